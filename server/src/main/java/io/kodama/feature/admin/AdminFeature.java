@@ -101,7 +101,7 @@ public record AdminFeature(
     }
     if (!result.unknown().isEmpty()) {
       LOG.warn(
-          "auth.admins names users that do not exist: {}; once they have registered, start again",
+          "auth.admins lists users that do not exist: {}. Restart the server after they have registered",
           result.unknown());
     }
   }

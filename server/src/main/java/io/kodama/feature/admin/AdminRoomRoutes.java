@@ -77,7 +77,7 @@ public record AdminRoomRoutes(
     List<@Nullable RoomSpec> specs =
         RequestFields.required(request.body(CreateRoomsRequest.class).rooms(), "rooms");
     if (specs.size() > MAX_ROOMS) {
-      throw ApiException.invalid("rooms holds at most " + MAX_ROOMS);
+      throw ApiException.invalid("rooms must have at most " + MAX_ROOMS + " items");
     }
     Map<String, Long> known =
         externalIds.findExisting(
@@ -91,7 +91,7 @@ public record AdminRoomRoutes(
       NewRoom made = newRoom(RequestFields.required(room, "rooms"), now);
       members += made.members().size();
       if (members > MAX_MEMBERS) {
-        throw ApiException.invalid("member_ids hold at most " + MAX_MEMBERS + " in all");
+        throw ApiException.invalid("member_ids must have at most " + MAX_MEMBERS + " items in total across all rooms");
       }
       allMembers.addAll(made.members());
       plans.add(new PlannedRoom(room.externalId(), made));
@@ -148,10 +148,10 @@ public record AdminRoomRoutes(
     RoomType type = RequestFields.roomType(room.roomType());
     List<UserId> members = List.copyOf(RequestFields.users(room.memberIds(), "member_ids"));
     if (members.isEmpty() && type != RoomType.CHANNEL) {
-      throw ApiException.invalid("member_ids needs at least one user, who is the owner");
+      throw ApiException.invalid("member_ids must contain at least one user; the first becomes the owner");
     }
     if (type == RoomType.DIRECT && members.size() != 2) {
-      throw ApiException.invalid("a direct room takes exactly two members");
+      throw ApiException.invalid("A direct room must have exactly two members.");
     }
     String name = RequestFields.roomName(room.name(), type);
     UserId owner = members.isEmpty() ? null : members.getFirst();
@@ -163,7 +163,7 @@ public record AdminRoomRoutes(
     users.findAll(allMembers).forEach(user -> unknown.remove(user.userId()));
     if (!unknown.isEmpty()) {
       throw ApiException.invalid(
-          "member_ids holds users that do not exist: " + unknown.stream().limit(10).toList());
+          "member_ids contains users that do not exist: " + unknown.stream().limit(10).toList());
     }
   }
 
@@ -201,7 +201,7 @@ public record AdminRoomRoutes(
             }
             case CreateResult.Existing(Room existing) -> existing;
             case CreateResult.UnknownUsers(List<UserId> unknown) ->
-                throw ApiException.invalid("member_ids holds users that do not exist: " + unknown);
+                throw ApiException.invalid("member_ids contains users that do not exist: " + unknown);
           };
       created.put(newRooms.get(next).roomId(), room.roomId());
       next++;

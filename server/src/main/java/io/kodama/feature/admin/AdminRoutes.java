@@ -73,11 +73,10 @@ public record AdminRoutes(
                       .toList()));
       case IssueResult.ChainTooLong() ->
           throw ApiException.notAllowed(
-              "this token was passed on by too many administrators; sign in or use an API key");
+              "This token was delegated through too many administrators. Sign in or use an API key.");
       case IssueResult.UnknownUsers(List<UserId> unknown) ->
           throw ApiException.invalid(
-              "user_ids holds users that do not exist: "
-                  + unknown.subList(0, Math.min(10, unknown.size())));
+              "user_ids contains users that do not exist: " + unknown.subList(0, Math.min(10, unknown.size())));
     };
   }
 
@@ -105,7 +104,7 @@ public record AdminRoutes(
   static <T extends @Nullable Object> List<T> bounded(@Nullable List<T> items, String name) {
     List<T> present = RequestFields.required(items, name);
     if (present.size() > MAX_USERS) {
-      throw ApiException.invalid(name + " holds at most " + MAX_USERS);
+      throw ApiException.invalid(name + " must have at most " + MAX_USERS + " items");
     }
     return present;
   }

@@ -114,7 +114,7 @@ public record AdminUserRoutes(
       case UpdateResult.Done(UserDetails person, _) ->
           ApiResponse.ok(views(List.of(person)).getFirst());
       case UpdateResult.LastAdmin() -> throw lastAdmin();
-      case UpdateResult.IsBot() -> throw ApiException.notAllowed("a bot administers nothing");
+      case UpdateResult.IsBot() -> throw ApiException.notAllowed("A bot cannot be an administrator.");
       case UpdateResult.Unknown() -> throw ApiException.notFound("user");
     };
   }
@@ -172,7 +172,7 @@ public record AdminUserRoutes(
   }
 
   private static ApiException lastAdmin() {
-    return ApiException.of(Code.LAST_ADMIN, "nobody would administer the server any more");
+    return ApiException.of(Code.LAST_ADMIN, "The server needs at least one administrator. Make another user an administrator first.");
   }
 
   private List<AdminUserView> views(List<UserDetails> accounts) {

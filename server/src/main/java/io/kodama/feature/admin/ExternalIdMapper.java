@@ -51,14 +51,14 @@ record ExternalIdMapper(ExternalIdStore store) {
         requested.keySet().stream().filter(id -> !claimed.containsKey(id)).toList();
     if (!conflicts.isEmpty()) {
       throw ApiException.invalid(
-          "has another external_id already: that of " + conflicts.getFirst());
+          "external_id " + conflicts.getFirst() + " cannot be assigned: the user or room already has a different external_id");
     }
     return claimed;
   }
 
   private static String validate(String id) {
     if (id.isBlank() || id.length() > MAX_LENGTH || id.indexOf(0) >= 0) {
-      throw ApiException.invalid("external_id has 1 to " + MAX_LENGTH + " characters");
+      throw ApiException.invalid("external_id must have 1 to " + MAX_LENGTH + " characters");
     }
     return id;
   }

@@ -170,7 +170,7 @@ record OperationsRoutes(SystemSampler samples, InstantSource clock) implements R
     try {
       return Instant.parse(text);
     } catch (DateTimeParseException e) {
-      throw ApiException.invalid("after must be a time as RFC 3339 has it");
+      throw ApiException.invalid("after must be an RFC 3339 timestamp");
     }
   }
 }

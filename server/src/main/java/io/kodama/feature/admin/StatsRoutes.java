@@ -39,9 +39,9 @@ record StatsRoutes(RoomStore rooms, Presence presence, ServerStatus status, Inst
 
   private ApiResponse stats(ApiRequest request) {
     long online =
-        TimedWaits.await(presence.onlineUsers(), PRESENCE_TIMEOUT, "counting who is online")
+        TimedWaits.await(presence.onlineUsers(), PRESENCE_TIMEOUT, "counting online users")
             .orElseThrow(
-                () -> ApiException.busy("presence does not answer", Duration.ofSeconds(1)));
+                () -> ApiException.busy("Presence is temporarily unavailable. Try again later.", Duration.ofSeconds(1)));
     Totals totals = rooms.totals();
     return ApiResponse.ok(
         new StatsResponse(

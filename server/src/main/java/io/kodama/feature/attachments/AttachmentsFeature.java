@@ -61,10 +61,10 @@ public final class AttachmentsFeature implements Feature {
     BlobStore blobs = place.files();
     FileCleaner remover =
         new FileCleaner(blobs, store, clock, core.config().get(AttachmentSettings.REMOVED_TTL));
-    lifecycle.onStop("the remover of files", remover::close);
+    lifecycle.onStop("the file cleaner", remover::close);
     remover.start();
     StorageUsageAggregator tally = new StorageUsageAggregator(usage, core.teamSettings()::current);
-    lifecycle.onStop("the tally of files", tally::close);
+    lifecycle.onStop("the storage usage aggregator", tally::close);
     tally.start(core.metrics());
     ThumbnailGenerator previews =
         new ThumbnailGenerator(core.config().get(AttachmentSettings.HEIF_DECODERS));

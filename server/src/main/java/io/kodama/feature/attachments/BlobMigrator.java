@@ -102,7 +102,7 @@ public record BlobMigrator(BlobStore from, BlobStore to, FileStore store) {
     }
     byte[] digest = sha256(source.get());
     if (!matchesChecksum(stored, digest)) {
-      LOG.warn("file {} has other bytes than its sender's, and stays where it is", id);
+      LOG.warn("Skipped file {}: its content does not match the checksum recorded at upload", id);
       return new FileResult(State.DAMAGED, false);
     }
     boolean isCopied = !existsAtTarget || !Arrays.equals(digest, sha256(target.get()));
@@ -134,7 +134,7 @@ public record BlobMigrator(BlobStore from, BlobStore to, FileStore store) {
     Blob copy = to.find(id).orElse(null);
     if (copy == null || !Arrays.equals(digest, sha256(copy))) {
       to.delete(id);
-      throw new IOException("file " + id + " was changed on its way");
+      throw new IOException("The copy of file " + id + " does not match the original");
     }
   }
 
@@ -150,7 +150,7 @@ public record BlobMigrator(BlobStore from, BlobStore to, FileStore store) {
           Files.deleteIfExists(tempFile);
         }
         if (!isSame(preview, to.findThumbnail(id, width).orElse(null))) {
-          throw new IOException("a preview of file " + id + " was changed on its way");
+          throw new IOException("The copy of a thumbnail of file " + id + " does not match the original");
         }
       }
     }
@@ -180,7 +180,7 @@ public record BlobMigrator(BlobStore from, BlobStore to, FileStore store) {
       }
       return digest.digest();
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 

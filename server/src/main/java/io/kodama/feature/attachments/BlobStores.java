@@ -104,7 +104,7 @@ public final class BlobStores {
       throws StartupException {
     try {
       S3BlobStore blobStore = new S3BlobStore(settings, metrics, clock);
-      lifecycle.onStop("the store of files", blobStore::close);
+      lifecycle.onStop("the file storage", blobStore::close);
       return blobStore;
     } catch (IOException e) {
       throw unusable(settings.drafts(), e, "files.s3.drafts");
@@ -113,7 +113,7 @@ public final class BlobStores {
 
   private static StartupException unusable(Path folder, IOException e, String setting) {
     return new StartupException(
-        "the folder %s for files cannot be used (%s); see %s"
+        "Cannot use the file storage directory %s (%s). Check %s."
             .formatted(folder, StartupException.rootMessage(e), setting),
         e);
   }
@@ -131,12 +131,12 @@ public final class BlobStores {
     } catch (IOException e) {
       LOG.atWarn()
           .setCause(e)
-          .log("{} does not answer: there are no files until it does", settings);
+          .log("Cannot reach {}; uploads and downloads fail until it is available", settings);
       AtomicBoolean isReady = new AtomicBoolean();
       PeriodicTask retryTask =
           new PeriodicTask(
               "file-store", RETRY_INTERVAL, () -> prepareLater(store, settings, isReady));
-      lifecycle.onStop("waiting for the store of files", retryTask::close);
+      lifecycle.onStop("the file storage reconnection task", retryTask::close);
       retryTask.startDelayed();
     }
   }
@@ -148,7 +148,7 @@ public final class BlobStores {
     try {
       store.ensureBucket();
       isReady.set(true);
-      LOG.info("{} answers", settings);
+      LOG.info("Connected to {}", settings);
     } catch (IOException e) {
       throw new UncheckedIOException(settings + " is still unreachable", e);
     }
@@ -156,7 +156,7 @@ public final class BlobStores {
 
   public static StartupException rejected(S3Config settings, S3RejectedException e) {
     return new StartupException(
-        "the store of files refuses the bucket %s (%s); see %s and files.s3.region"
+        "S3 rejected access to the bucket %s (%s). Check %s and files.s3.region. See docs/admin/file-storage.md."
             .formatted(
                 settings.bucket(),
                 StartupException.rootMessage(e),

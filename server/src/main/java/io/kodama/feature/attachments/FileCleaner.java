@@ -53,7 +53,7 @@ final class FileCleaner implements AutoCloseable {
   void runOnce() {
     while (store.deleteUnattached(clock.instant().minus(UNATTACHED_TTL), BATCH_SIZE)
         == BATCH_SIZE) {
-      LOG.debug("more files wait for a message that never came");
+      LOG.debug("Deleting another batch of files that were never attached to a message");
     }
     List<FileId> removed = store.listDeleted(ttl, BATCH_SIZE);
     while (!removed.isEmpty()) {
@@ -70,7 +70,7 @@ final class FileCleaner implements AutoCloseable {
         blobStore.delete(file);
         deleted.add(file);
       } catch (IOException e) {
-        task.failed(new IOException("cannot remove file " + file, e));
+        task.failed(new IOException("Cannot delete file " + file, e));
       }
     }
     return deleted;

@@ -77,7 +77,7 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
                       ? fileResponse(request, found, source, reader)
                       : thumbnailResponse(source, thumbnailWidth, found, reader));
     } catch (IOException e) {
-      LOG.atWarn().setCause(e).log("a file cannot be read");
+      LOG.atWarn().setCause(e).log("Failed to read a file");
       throw ApiException.filesUnavailable();
     }
   }
@@ -117,7 +117,7 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
           .orElseThrow(
               () ->
                   ApiException.notAllowed(
-                      "this link has expired or was revoked; request a new one"));
+                      "This link has expired or was revoked. Request a new one."));
     }
     return switch (authenticator.authenticate(request.headers(), Permission.READ)) {
       case Caller.Person person -> person.userId();
@@ -150,7 +150,7 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
       long end =
           first.isEmpty() || last.isEmpty() ? size : Math.min(size, Long.parseLong(last) + 1);
       if (from >= end) {
-        throw ApiException.of(Code.RANGE_NOT_SATISFIABLE, "the file has " + size + " bytes");
+        throw ApiException.of(Code.RANGE_NOT_SATISFIABLE, "The requested range is outside the file, which has " + size + " bytes.");
       }
       length = end - from;
       status = 206;

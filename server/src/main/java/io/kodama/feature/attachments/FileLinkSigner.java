@@ -78,7 +78,7 @@ public final class FileLinkSigner {
           .withoutPadding()
           .encodeToString(Arrays.copyOf(digest, SIGNATURE_BYTES));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java runtime has " + ALGORITHM, e);
+      throw new IllegalStateException(ALGORITHM + " is not available", e);
     }
   }
 

@@ -71,7 +71,7 @@ public record FileRoutes(
     access.requireMember(room, request.userId());
     FileReceiver receiver =
         files.storage().orElseThrow(FileRoutes::storageNotConfigured).receiver();
-    BodyStream body = Objects.requireNonNull(request.stream(), "the endpoint is streamed");
+    BodyStream body = Objects.requireNonNull(request.stream(), "request body stream");
     long maxBytes = teamSettings.current().maxFileSize();
     if (body.declaredBytes() > maxBytes) {
       throw tooLarge(maxBytes);
@@ -79,7 +79,7 @@ public record FileRoutes(
     String formFileName = body.fileName();
     String name = request.query().getOrDefault("name", formFileName);
     if (name != null && !ApiJson.isText(name)) {
-      throw ApiException.invalid("name must be text");
+      throw ApiException.invalid("name must be valid text");
     }
     IncomingFile incoming =
         new IncomingFile(
@@ -94,13 +94,13 @@ public record FileRoutes(
         case Outcome.Stored(Attachment file) -> ApiResponse.created(file);
         case Outcome.TooLarge() -> throw tooLarge(maxBytes);
         case Outcome.DigestMismatch() ->
-            throw ApiException.invalid("the bytes that arrived are not those of Content-Digest");
+            throw ApiException.invalid("The uploaded content does not match Content-Digest. Upload the file again.");
         case Outcome.OverQuota(ReservationResult.QuotaExceeded full) -> throw overQuota(full);
         case Outcome.DiskFull() -> throw diskFull();
       };
     } catch (IOException e) {
-      LOG.atError().setCause(e).log("a file cannot be kept");
-      throw ApiException.busy("files cannot be kept now", RETRY_AFTER);
+      LOG.atError().setCause(e).log("Failed to store a file");
+      throw ApiException.busy("File storage is temporarily unavailable. Try again later.", RETRY_AFTER);
     }
   }
 
@@ -116,20 +116,20 @@ public record FileRoutes(
                       DIGEST_PREFIX.length(),
                       Math.max(DIGEST_PREFIX.length(), header.length() - 1))));
     } catch (IllegalArgumentException e) {
-      throw ApiException.invalid(DIGEST_HEADER + " must be sha-256=:…: in base64");
+      throw ApiException.invalid(DIGEST_HEADER + " must have the form sha-256=:BASE64:");
     }
   }
 
   static ApiException diskFull() {
-    return ApiException.busy("there is no room for files", RETRY_AFTER);
+    return ApiException.busy("The server is out of disk space for files. Try again later or contact an administrator.", RETRY_AFTER);
   }
 
   static ApiException storageNotConfigured() {
-    return ApiException.busy("this server has no place for files; set files.dir", RETRY_AFTER);
+    return ApiException.busy("File storage is not configured on this server. An administrator must set files.dir.", RETRY_AFTER);
   }
 
   static ApiException tooLarge(long maxBytes) {
-    return ApiException.of(Code.TOO_LARGE, "a file has at most " + maxBytes + " bytes");
+    return ApiException.of(Code.TOO_LARGE, "The file exceeds the maximum size of " + maxBytes + " bytes.");
   }
 
   record RoomFileList(
@@ -161,8 +161,8 @@ public record FileRoutes(
     return switch (files.store().delete(file, request.userId())) {
       case DeleteResult.DONE -> ApiResponse.noContent();
       case DeleteResult.TAKEN ->
-          throw ApiException.of(Code.TAKEN, "a message has this file: delete that");
-      case DeleteResult.NOT_OWN -> throw ApiException.notAllowed("somebody else sent this file");
+          throw ApiException.of(Code.TAKEN, "This file is attached to a message. Delete the message instead.");
+      case DeleteResult.NOT_OWN -> throw ApiException.notAllowed("Only the user who uploaded this file can delete it.");
       case DeleteResult.NO_FILE -> throw notFound();
     };
   }
@@ -191,7 +191,7 @@ public record FileRoutes(
         RequestFields.files(
             RequestFields.required(request.body(CreateLinksRequest.class).fileIds(), "file_ids"));
     if (requested.size() > MAX_LINKS) {
-      throw ApiException.invalid("file_ids holds at most " + MAX_LINKS);
+      throw ApiException.invalid("file_ids must have at most " + MAX_LINKS + " items");
     }
     Instant expiresAt = files.links().expiry();
     return ApiResponse.ok(
@@ -218,11 +218,11 @@ public record FileRoutes(
   static ApiException overQuota(ReservationResult.QuotaExceeded full) {
     String owner =
         switch (full.scope()) {
-          case SERVER -> "the files of this server";
+          case SERVER -> "this server";
           case PERSON -> "your files";
         };
     return ApiException.overQuota(
-        "%s may have %d bytes together, and %d are left"
+        "The storage quota for %s is %d bytes, and only %d bytes are left."
             .formatted(owner, full.quota(), full.left()),
         new ApiException.Quota(ApiJson.wireName(full.scope()), full.quota(), full.left()));
   }

@@ -71,7 +71,7 @@ public record FileStore(ChatDatabase database) {
             .set("created_at", added.createdAt())
             .update();
     if (rows == 0) {
-      throw new IllegalStateException("file " + file.fileId() + " was not expected");
+      throw new IllegalStateException("File " + file.fileId() + " has no pending upload");
     }
   }
 

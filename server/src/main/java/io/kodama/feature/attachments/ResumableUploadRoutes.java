@@ -116,7 +116,7 @@ record ResumableUploadRoutes(
     String metadata = Objects.requireNonNullElse(request.headers().get("Upload-Metadata"), "");
     if (UploadMetadata.parse(metadata).isEmpty()) {
       throw ApiException.invalid(
-          "Upload-Metadata must be names and values in base64, of at most %d characters"
+          "Upload-Metadata must be a list of keys with base64 values, at most %d characters long"
               .formatted(UploadMetadata.MAX_LENGTH));
     }
     boolean hasBytes = hasChunkContentType(request);
@@ -141,7 +141,7 @@ record ResumableUploadRoutes(
   }
 
   private ApiResponse appendBody(ApiRequest request, Upload upload, long offset) {
-    BodyStream body = Objects.requireNonNull(request.stream(), "the endpoint is streamed");
+    BodyStream body = Objects.requireNonNull(request.stream(), "request body stream");
     if (body.declaredBytes() > upload.length() - offset) {
       throw tooLong();
     }
@@ -160,7 +160,7 @@ record ResumableUploadRoutes(
         : Ids.parse(value)
             .orElseThrow(
                 () ->
-                    ApiException.invalid(header + " must be a whole number that is not negative"));
+                    ApiException.invalid(header + " must be a non-negative integer"));
   }
 
   private ApiResponse getOffset(ApiRequest request) {
@@ -179,7 +179,7 @@ record ResumableUploadRoutes(
     access.requireMember(room, request.userId());
     Upload upload = requireUpload(request, room);
     if (!upload.isFullyReceived()) {
-      throw ApiException.notFound("file yet: only a part of it has arrived");
+      throw ApiException.of(Code.NOT_FOUND, "The upload is not complete yet.");
     }
     Outcome outcome = execute(() -> uploads().getStatus(upload));
     return outcome instanceof Outcome.Complete(_, Attachment file)
@@ -234,11 +234,11 @@ record ResumableUploadRoutes(
               .withHeader(FILE_ID_HEADER, file.fileId().toString());
       case Outcome.OffsetMismatch(long received) ->
           throw ApiException.of(
-              Code.OTHER_OFFSET, received + " bytes have arrived: go on from there");
+              Code.OTHER_OFFSET, "Upload-Offset does not match. Resume the upload at offset " + received + ".");
       case Outcome.Superseded() ->
-          throw ApiException.of(Code.OTHER_OFFSET, "a newer request goes on with this upload");
+          throw ApiException.of(Code.OTHER_OFFSET, "A newer request has taken over this upload.");
       case Outcome.TooLong() -> throw tooLong();
-      case Outcome.Busy() -> throw ApiException.busy("this upload is being worked on", RETRY_AFTER);
+      case Outcome.Busy() -> throw ApiException.busy("Another request is processing this upload. Try again later.", RETRY_AFTER);
       case Outcome.DiskFull() -> throw FileRoutes.diskFull();
       case Outcome.OverQuota(ReservationResult.QuotaExceeded full) ->
           throw FileRoutes.overQuota(full);
@@ -253,11 +253,11 @@ record ResumableUploadRoutes(
   }
 
   private static ApiException tooLong() {
-    return ApiException.of(Code.TOO_LARGE, "more bytes were sent than Upload-Length told");
+    return ApiException.of(Code.TOO_LARGE, "The upload is larger than Upload-Length.");
   }
 
   private static ApiException storageUnavailable(IOException e) {
-    LOG.atError().setCause(e).log("a part of a file cannot be kept");
-    return ApiException.busy("files cannot be kept now", RETRY_AFTER);
+    LOG.atError().setCause(e).log("Failed to store an upload chunk");
+    return ApiException.busy("File storage is temporarily unavailable. Try again later.", RETRY_AFTER);
   }
 }

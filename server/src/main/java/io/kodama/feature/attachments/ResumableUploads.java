@@ -234,7 +234,7 @@ public final class ResumableUploads implements AutoCloseable {
         case FileReceiver.Outcome.OverQuota(ReservationResult.QuotaExceeded full) ->
             new Outcome.OverQuota(full);
         case FileReceiver.Outcome.TooLarge(), FileReceiver.Outcome.DigestMismatch() ->
-            throw new IOException("the parts of upload " + upload.uploadId() + " do not fit");
+            throw new IOException("The chunks of upload " + upload.uploadId() + " do not match the checksum");
       };
     }
   }
@@ -253,7 +253,7 @@ public final class ResumableUploads implements AutoCloseable {
   /** Terminates an upload. A file that it already produced is kept. */
   public void terminate(Upload upload) throws IOException {
     try (UploadLock lock = locks.acquire(upload.uploadId(), () -> {}).orElse(null)) {
-      LOG.debug("upload {} ends with {}", upload.uploadId(), lock);
+      LOG.debug("Terminating upload {} with lock {}", upload.uploadId(), lock);
       remove(upload.uploadId());
     }
   }
@@ -275,7 +275,7 @@ public final class ResumableUploads implements AutoCloseable {
           remove(upload);
           removed++;
         } catch (IOException e) {
-          cleanupTask.failed(new IOException("cannot remove upload " + upload, e));
+          cleanupTask.failed(new IOException("Cannot delete upload " + upload, e));
         }
       }
       expired =

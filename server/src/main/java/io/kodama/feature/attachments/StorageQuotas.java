@@ -96,7 +96,7 @@ public record StorageQuotas(
       try {
         usage.release(file);
       } catch (StoreUnavailableException e) {
-        LOG.debug("the room of file {} is released a little later: {}", file, e.toString());
+        LOG.debug("Failed to release the quota reservation of file {}; it will be released later: {}", file, e.toString());
       }
     }
   }

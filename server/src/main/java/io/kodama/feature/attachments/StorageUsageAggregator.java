@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class StorageUsageAggregator implements AutoCloseable {
 
   private static final Meter.Gauge FILES =
-      new Meter.Gauge("kodama.files.stored", "Files that are kept, of the whole server");
+      new Meter.Gauge("kodama.files.stored", "Number of files stored on the server");
   private static final Meter.Gauge BYTES =
-      new Meter.Gauge("kodama.files.stored.bytes", "Their size, without smaller pictures");
+      new Meter.Gauge("kodama.files.stored.bytes", "Total size of stored files in bytes, excluding thumbnails");
   private static final Meter.Gauge QUOTA =
       new Meter.Gauge(
-          "kodama.files.quota.bytes", "How large they may be together; 0: as large as they like");
+          "kodama.files.quota.bytes", "Storage quota of the server in bytes; 0 means unlimited");
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 

@@ -40,7 +40,7 @@ public record StorageUsageStore(ChatDatabase database) {
         .set("kind", kind)
         .set("id", id)
         .one(row -> new Usage(row.getLong(1), row.getLong(2)))
-        .orElseThrow(() -> new IllegalStateException("a sum has one row"));
+        .orElseThrow(() -> new IllegalStateException("The aggregate query returned no row"));
   }
 
   /**
@@ -59,7 +59,7 @@ public record StorageUsageStore(ChatDatabase database) {
         .set("quota", quota.server())
         .set("quota_per_person", quota.user())
         .one(row -> readReservation(row, quota))
-        .orElseThrow(() -> new IllegalStateException("the function answers once"));
+        .orElseThrow(() -> new IllegalStateException("The database function returned no row"));
   }
 
   /** If both quotas are exceeded, reports the one with less space remaining. */
@@ -90,7 +90,7 @@ public record StorageUsageStore(ChatDatabase database) {
    */
   public void aggregate() {
     database.autocommit(
-        "add up the room of files",
+        "aggregate storage usage",
         connection -> {
           AGGREGATE_USAGE.on(connection).set("limit", BATCH_SIZE).update();
           DELETE_EMPTY_USAGE.on(connection).update();

@@ -47,7 +47,7 @@ final class UploadLocks {
       try {
         body.close();
       } catch (IOException e) {
-        LOG.debug("upload {} was let go already: {}", upload, e.toString());
+        LOG.debug("Failed to close the preempted request of upload {}: {}", upload, e.toString());
       }
     }
 

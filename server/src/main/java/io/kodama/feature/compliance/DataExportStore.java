@@ -160,7 +160,7 @@ public record DataExportStore(ChatDatabase database) {
   public Chunk<Author> listAuthors(LegalHold hold, long from) {
     List<Author> found =
         database.autocommit(
-            "read who wrote what is held",
+            "list authors under a legal hold",
             connection -> {
               UserId user = hold.userId();
               RoomId room = hold.roomId();

@@ -99,7 +99,7 @@ public final class LegalHoldRoutes implements Routes {
     String room = body.roomId();
     String user = body.userId();
     if ((room == null) == (user == null)) {
-      throw ApiException.invalid("a hold is of one room_id or of one user_id");
+      throw ApiException.invalid("Specify exactly one of room_id and user_id.");
     }
     Optional<LegalHold> created =
         room != null
@@ -117,14 +117,14 @@ public final class LegalHoldRoutes implements Routes {
 
   private ApiResponse release(ApiRequest request) {
     if (!store.release(request.idInPath("hold_id"), request.actor(), clock.instant())) {
-      throw ApiException.notFound("hold");
+      throw ApiException.notFound("legal hold");
     }
     return ApiResponse.noContent();
   }
 
   private ApiResponse export(ApiRequest request) {
     LegalHold hold =
-        store.find(request.idInPath("hold_id")).orElseThrow(() -> ApiException.notFound("hold"));
+        store.find(request.idInPath("hold_id")).orElseThrow(() -> ApiException.notFound("legal hold"));
     String target = String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
     audit.add(request.actor(), Action.HOLD_EXPORTED, target, clock.instant());
     return new ApiResponse(

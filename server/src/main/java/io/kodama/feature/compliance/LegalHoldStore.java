@@ -41,7 +41,7 @@ public record LegalHoldStore(ChatDatabase database) {
   /** Places a hold on a room. Returns empty if the room does not exist. */
   public Optional<LegalHold> create(RoomId room, String reason, Actor by, Instant now) {
     return database.transact(
-        "hold room " + room,
+        "place a legal hold on room " + room,
         connection -> {
           Optional<String> name =
               FIND_ROOM_NAME.on(connection).set("room_id", room).one(row -> row.getString(1));
@@ -54,7 +54,7 @@ public record LegalHoldStore(ChatDatabase database) {
   /** Places a hold on a user. Returns empty if the user does not exist. */
   public Optional<LegalHold> create(UserId user, String reason, Actor by, Instant now) {
     return database.transact(
-        "hold what user " + user + " writes",
+        "place a legal hold on user " + user,
         connection -> {
           Optional<String> name =
               FIND_USER_NAME.on(connection).set("user_id", user).one(row -> row.getString(1));
@@ -108,7 +108,7 @@ public record LegalHoldStore(ChatDatabase database) {
   }
 
   public Optional<LegalHold> find(long holdId) {
-    return database.autocommit("find hold " + holdId, connection -> find(connection, holdId));
+    return database.autocommit("find legal hold " + holdId, connection -> find(connection, holdId));
   }
 
   private static Optional<LegalHold> find(Connection connection, long holdId) throws SQLException {
@@ -122,7 +122,7 @@ public record LegalHoldStore(ChatDatabase database) {
    */
   public boolean release(long holdId, Actor by, Instant now) {
     return database.transact(
-        "release hold " + holdId,
+        "release legal hold " + holdId,
         connection -> {
           Optional<LegalHold> hold = find(connection, holdId);
           int released = RELEASE.on(connection).set("hold_id", holdId).set("now", now).update();

@@ -43,7 +43,7 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
   @Override
   public OptionalInt findRetentionDays(RoomId room) {
     return database.autocommit(
-        "read how long room " + room + " keeps its messages",
+        "read the retention period of room " + room,
         connection -> findRetentionDays(connection, room));
   }
 
@@ -59,7 +59,7 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
   @Override
   public void setRetentionDays(RoomId room, OptionalInt days, Actor by, Instant now) {
     database.transact(
-        "set how long room " + room + " keeps its messages",
+        "set the retention period of room " + room,
         connection -> {
           if (findRetentionDays(connection, room).equals(days)) {
             return false;
@@ -72,7 +72,7 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
             statement.set("days", days.getAsInt());
           }
           statement.update();
-          String detail = days.isPresent() ? "days: " + days.getAsInt() : "as the server's";
+          String detail = days.isPresent() ? "days: " + days.getAsInt() : "server default";
           new AuditLogWriter(connection, by, now)
               .add(Action.RETENTION_CHANGED, room.toString(), detail);
           return true;

@@ -25,7 +25,7 @@ final class RetentionJob implements AutoCloseable {
   private static final Meter.Gauge LAG =
       new Meter.Gauge(
           "kodama.retention.behind.seconds",
-          "How long ago the oldest expired message should have been deleted");
+          "Seconds since the oldest expired message was due for deletion");
 
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 

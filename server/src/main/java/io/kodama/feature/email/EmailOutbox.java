@@ -64,7 +64,7 @@ public record EmailOutbox(ChatDatabase database) {
    */
   public boolean enqueueForgotPassword(String usernameOrEmail, String language, Instant now) {
     return database.autocommit(
-        "add letter",
+        "enqueue email",
         connection ->
             enqueue(connection, new Purpose.ForgotPassword(usernameOrEmail), language, now));
   }
@@ -75,7 +75,7 @@ public record EmailOutbox(ChatDatabase database) {
    */
   public boolean enqueueSelfRegistration(String email, String language, Instant now) {
     return database.autocommit(
-        "add letter",
+        "enqueue email",
         connection -> enqueue(connection, new Purpose.SelfRegistration(email), language, now));
   }
 
@@ -87,7 +87,7 @@ public record EmailOutbox(ChatDatabase database) {
    */
   public boolean enqueuePasswordReset(UserId user, String language, Instant now) {
     return database.transact(
-        "add letter",
+        "enqueue email",
         connection -> {
           Optional<String> deviceLanguage =
               FIND_USER_LANGUAGE.on(connection).set("user_id", user).one(row -> row.getString(1));
@@ -226,10 +226,10 @@ public record EmailOutbox(ChatDatabase database) {
   public void resolve(QueuedEmail request, Instant now, Instant expires) {
     String usernameOrEmail = userInput(request.purpose());
     if (usernameOrEmail == null) {
-      throw new IllegalArgumentException("it is known whom this is for: " + request);
+      throw new IllegalArgumentException("The email already has a recipient: " + request);
     }
     database.transact(
-        "find whom a letter is for",
+        "resolve email recipients",
         connection -> {
           boolean found = enqueueResets(connection, usernameOrEmail, request.language(), now);
           if (!found && request.purpose() instanceof Purpose.SelfRegistration) {
@@ -292,7 +292,7 @@ public record EmailOutbox(ChatDatabase database) {
 
   /** Deletes an email that was sent or has no recipient. */
   public void delete(QueuedEmail email) {
-    database.autocommit("remove letter", connection -> delete(connection, email));
+    database.autocommit("remove queued email", connection -> delete(connection, email));
   }
 
   private static boolean delete(Connection connection, QueuedEmail email) throws SQLException {
@@ -302,7 +302,7 @@ public record EmailOutbox(ChatDatabase database) {
   /** Records a permanent delivery failure in the audit log and on the email's invitation. */
   public void markUndeliverable(QueuedEmail email, String address, String reason, Instant now) {
     database.transact(
-        "give up letter",
+        "discard undeliverable email",
         connection -> {
           String target = address;
           if (email.purpose() instanceof Purpose.PasswordReset(UserId user)) {

@@ -109,16 +109,16 @@ public record EmailRoutes(
     RegistrationEmailRequest body = request.body(RegistrationEmailRequest.class);
     String email =
         AccountRules.email(RequestFields.required(body.email(), "email"))
-            .orElseThrow(() -> ApiException.invalid("email must be an e-mail address"));
+            .orElseThrow(() -> ApiException.invalid("email must be a valid email address"));
     String language = RequestFields.language(body.language());
     EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
     TeamConfig settings = teamSettings.current();
     if (settings.registration() != RegistrationPolicy.OPEN || settings.emailDomains().isEmpty()) {
-      throw ApiException.of(Code.REGISTRATION_CLOSED, "no address opens an account on this server");
+      throw ApiException.of(Code.REGISTRATION_CLOSED, "Registration by email is disabled on this server.");
     }
     if (!settings.allowsEmail(email)) {
       throw ApiException.invalid(
-          "email must be an address of " + String.join(", ", settings.emailDomains()));
+          "email must be an address in one of these domains: " + String.join(", ", settings.emailDomains()));
     }
     if (limits.tryAcquire("letter:" + email.toLowerCase(Locale.ROOT), PER_RECIPIENT_RATE)
             instanceof Decision.Allowed
@@ -169,15 +169,15 @@ public record EmailRoutes(
       addresses.add(
           AccountRules.email(email == null ? "" : email)
               .orElseThrow(
-                  () -> ApiException.invalid("emails holds something that is no address")));
+                  () -> ApiException.invalid("emails contains an invalid email address")));
     }
     if (addresses.isEmpty() || addresses.size() > MAX_RECIPIENTS) {
-      throw ApiException.invalid("emails holds 1 to " + MAX_RECIPIENTS);
+      throw ApiException.invalid("emails must have 1 to " + MAX_RECIPIENTS + " items");
     }
     return addresses;
   }
 
   private static ApiException emailNotConfigured() {
-    return ApiException.notAllowed("this server sends no e-mail");
+    return ApiException.notAllowed("Email is not configured on this server.");
   }
 }

@@ -13,69 +13,71 @@ import java.util.regex.Pattern;
 enum EmailTemplates {
   EN(
       "d MMMM y",
-      "A new password for %s",
+      "Reset your password for %s",
       """
-      %s, somebody asked for a new password for your account %s at %s.
+      Hello %s,
 
-      To choose one, open this link. It works once, within a day:
+      We received a request to reset the password of your account %s at %s.
+
+      Open this link to choose a new password. It can be used once and expires in 24 hours:
 
       %s
 
-      If that was not you, do nothing. Your password stays as it is.
+      If you did not request this, you can ignore this email. Your password will not change.
       """,
-      "%s invites you to %s",
+      "%s invited you to %s",
       """
-      %s invites you to %s.
+      %s invited you to join %s.
 
-      Open this link and choose a name and a password:
+      Open this link to create your account:
 
       %s
 
-      The link works once, until %s.
+      The link can be used once and expires on %s.
       """,
-      "Your account at %s",
+      "Create your account at %s",
       """
-      Somebody wants to join %s with this address.
+      We received a request to join %s with this email address.
 
-      If that was you, open this link and choose a name and a password. It works once, within a day:
+      Open this link to create your account. It can be used once and expires in 24 hours:
 
       %s
 
-      If not, do nothing.
+      If you did not request this, you can ignore this email.
       """),
   JA(
       "y年M月d日",
-      "%sの新しいパスワード",
+      "%sのパスワード再設定",
       """
       %sさん
 
-      アカウント %s（%s）の新しいパスワードの設定が申し込まれました。
+      アカウント %s（%s）のパスワード再設定のリクエストを受け付けました。
 
-      次のリンクを開いて、新しいパスワードを決めてください。リンクは1日以内に1回だけ使えます。
+      次のリンクを開いて、新しいパスワードを設定してください。リンクの有効期限は24時間で、1回のみ使用できます。
 
       %s
 
-      お心当たりがなければ、何もする必要はありません。パスワードは変わりません。
+      お心当たりがない場合は、このメールを破棄してください。パスワードは変更されません。
       """,
       "%sさんから%sへの招待",
       """
       %sさんから%sへの招待です。
 
-      次のリンクを開いて、名前とパスワードを決めてください。
+      次のリンクを開いて、アカウントを作成してください。
 
       %s
 
-      リンクは%sまで、1回だけ使えます。
+      リンクの有効期限は%sで、1回のみ使用できます。
       """,
       "%sのアカウント作成",
       """
-      このメールアドレスで%sへの登録が申し込まれました。
+      このメールアドレスで%sへの登録のリクエストを受け付けました。
 
-      次のリンクを開いて、名前とパスワードを決めてください。リンクは1日以内に1回だけ使えます。
+      次のリンクを開いて、アカウントを作成してください。リンクの有効期限は24時間で、1回のみ使用できます。
 
       %s
 
-      お心当たりがなければ、何もする必要はありません。
+      お心当たりがない場合は、このメールを破棄してください。
       """);
 
   /**

@@ -124,7 +124,7 @@ public final class Mailer implements AutoCloseable {
           giveUp(queued, email, reason);
         } else {
           metrics.increment(EmailOutcome.POSTPONED);
-          LOG.warn("cannot send an email, retrying later: {}", reason);
+          LOG.warn("Failed to send an email; will retry: {}", reason);
           dependencies
               .outbox()
               .reschedule(queued, now.plus(RETRY_POLICY.delay(queued.attempts() - 1)));
@@ -135,7 +135,7 @@ public final class Mailer implements AutoCloseable {
 
   private void giveUp(QueuedEmail queued, Email email, String reason) {
     metrics.increment(EmailOutcome.REFUSED);
-    LOG.warn("an email cannot be delivered: {}", reason);
+    LOG.warn("Failed to deliver an email; giving up: {}", reason);
     dependencies.outbox().markUndeliverable(queued, email.to(), reason, clock.instant());
   }
 

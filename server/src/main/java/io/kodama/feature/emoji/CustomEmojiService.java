@@ -69,7 +69,7 @@ public final class CustomEmojiService {
           .withoutPadding()
           .encodeToString(Arrays.copyOf(sha.digest(), ID_BYTES));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 }

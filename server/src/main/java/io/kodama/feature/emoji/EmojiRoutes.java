@@ -95,13 +95,13 @@ final class EmojiRoutes implements Routes {
     return switch (emojiService.put(name, request.body().getBytes(), request.userId())) {
       case Outcome.Added(Emoji emoji) -> ApiResponse.ok(EmojiView.of(emoji));
       case Outcome.TooMany() ->
-          throw ApiException.invalid("there are " + CustomEmojiStore.MAX_EMOJI + " emoji already");
+          throw ApiException.invalid("The server has reached the limit of " + CustomEmojiStore.MAX_EMOJI + " custom emoji. Delete one first.");
       case Outcome.InvalidImage() ->
-          throw ApiException.invalid("the body must be a PNG, JPEG, WebP or GIF that can be read");
+          throw ApiException.invalid("The request body must be a valid PNG, JPEG, WebP or GIF image.");
       case Outcome.TooLarge() ->
           throw ApiException.of(
               Code.TOO_LARGE,
-              "an emoji has at most 16 megapixels, and one that moves %d pixels on each side"
+              "The image is too large. An emoji can have at most 16 megapixels, or %d pixels per side if it is animated."
                   .formatted(EmojiImageProcessor.MAX_ANIMATED_SIDE));
     };
   }
@@ -118,7 +118,7 @@ final class EmojiRoutes implements Routes {
         .orElseThrow(
             () ->
                 ApiException.invalid(
-                    "name must be 2 to 30 letters, digits, _, + or -, with one letter at least"));
+                    "name must be 2 to 30 letters, digits, _, + or -, with at least one letter"));
   }
 
   /**
@@ -130,10 +130,10 @@ final class EmojiRoutes implements Routes {
       return;
     }
     if (teamSettings.current().emoji() == PermittedUsers.ADMINS) {
-      throw ApiException.notAllowed("on this server administrators choose the emoji");
+      throw ApiException.notAllowed("Only administrators can manage custom emoji on this server.");
     }
     if (store.find(name).filter(it -> !it.addedBy().equals(request.userId())).isPresent()) {
-      throw ApiException.notAllowed("somebody else added this emoji");
+      throw ApiException.notAllowed("Only the user who added this emoji or an administrator can change it.");
     }
   }
 
@@ -141,7 +141,7 @@ final class EmojiRoutes implements Routes {
     Image image =
         store
             .findImage(request.path().getOrDefault("picture_id", ""))
-            .orElseThrow(() -> ApiException.notFound("picture"));
+            .orElseThrow(() -> ApiException.notFound("emoji image"));
     byte[] bytes = new byte[image.bytes().remaining()];
     image.bytes().get(bytes);
     return new ApiResponse(

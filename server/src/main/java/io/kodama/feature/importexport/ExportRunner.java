@@ -54,7 +54,7 @@ public final class ExportRunner {
       Consumer<String> progress)
       throws StartupException {
     if (Files.exists(file)) {
-      throw new StartupException("there is a file " + file + " already");
+      throw new StartupException("The file " + file + " already exists. Choose another name or delete it.");
     }
 
     Path partFile = file.resolveSibling(file.getFileName() + ".part");
@@ -77,7 +77,7 @@ public final class ExportRunner {
       return summary;
     } catch (IOException e) {
       throw new StartupException(
-          "%s cannot be written (%s)".formatted(file, StartupException.rootMessage(e)), e);
+          "Cannot write %s: %s".formatted(file, StartupException.rootMessage(e)), e);
     } finally {
       deleteIfExists(partFile);
     }
@@ -117,7 +117,7 @@ public final class ExportRunner {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      throw new StartupException("%s cannot be removed: %s".formatted(file, e), e);
+      throw new StartupException("Cannot delete %s: %s".formatted(file, e), e);
     }
   }
 
@@ -129,7 +129,7 @@ public final class ExportRunner {
           stores
               .users()
               .findCredentials(username)
-              .orElseThrow(() -> new StartupException("there is no user named " + username))
+              .orElseThrow(() -> new StartupException("User not found: " + username))
               .user()
               .userId();
     }
@@ -143,7 +143,7 @@ public final class ExportRunner {
           new ArrayList<>(new ExportStore(stores.database()).findRoomsByNameOrId(room));
       matches.retainAll(all);
       if (matches.isEmpty()) {
-        throw new StartupException("there is no room named " + room);
+        throw new StartupException("Room not found: " + room);
       }
       selected.addAll(matches);
     }

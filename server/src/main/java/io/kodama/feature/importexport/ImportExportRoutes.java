@@ -74,7 +74,7 @@ record ImportExportRoutes(
   }
 
   private ApiResponse startImport(ApiRequest request) {
-    BodyStream file = Objects.requireNonNull(request.stream(), "the endpoint is streamed");
+    BodyStream file = Objects.requireNonNull(request.stream(), "request body stream");
     String name = Objects.requireNonNullElse(request.queryText("name"), "export");
     try {
       long id =
@@ -94,7 +94,7 @@ record ImportExportRoutes(
           "The export does not fit into the server's temporary directory. Free disk space there,"
               + " or run `kodama import` on the server.");
     } catch (IOException e) {
-      LOG.warn("an uploaded export could not be stored", e);
+      LOG.warn("Failed to store an uploaded export", e);
       throw ApiException.busy(
           "The server could not store the export. See the server's log, then try again.",
           RETRY_AFTER);
@@ -106,7 +106,7 @@ record ImportExportRoutes(
       return ZoneId.of(
           Objects.requireNonNullElse(request.queryText("time_zone"), DEFAULT_TIME_ZONE));
     } catch (DateTimeException e) {
-      throw ApiException.invalid("time_zone must be one that IANA knows");
+      throw ApiException.invalid("time_zone must be an IANA time zone such as Asia/Tokyo");
     }
   }
 
@@ -123,7 +123,7 @@ record ImportExportRoutes(
                 ? new ImportRun(
                     run.id(),
                     State.FAILED,
-                    "the server that worked at it has gone; begin again",
+                    "The server that was running this import has stopped. Start the import again.",
                     run.report(),
                     run.updatedAt())
                 : run));
@@ -228,7 +228,7 @@ record ImportExportRoutes(
       case "kodama" -> ExportFormat.KODAMA;
       case "mattermost" -> ExportFormat.MATTERMOST;
       case "html" -> ExportFormat.HTML;
-      default -> throw ApiException.invalid("format is html, mattermost or kodama");
+      default -> throw ApiException.invalid("format must be html, mattermost or kodama");
     };
   }
 }

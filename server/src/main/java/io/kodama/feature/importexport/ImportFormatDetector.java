@@ -45,7 +45,7 @@ final class ImportFormatDetector {
    */
   static ImportSource open(Path file, ZoneId zone) throws IOException {
     if (!Files.isRegularFile(file)) {
-      throw new IOException("there is no file " + file);
+      throw new IOException("File not found: " + file);
     }
     return isZip(file) ? openZip(file) : openText(file, zone);
   }
@@ -64,7 +64,7 @@ final class ImportFormatDetector {
           ImportArchive.open(
               file, name -> SlackSource.isList(name) || ImportBundle.isManifest(name));
     } catch (IOException e) {
-      throw new IOException("%s is not a readable zip: %s".formatted(file, e.getMessage()), e);
+      throw new IOException("%s is not a valid zip file: %s".formatted(file, e.getMessage()), e);
     }
     try {
       return detectArchive(file, archive);
@@ -129,7 +129,7 @@ final class ImportFormatDetector {
         }
         case UserList.Result.TooMany() ->
             throw new IOException(
-                "%s has more than %,d people: split it".formatted(file, UserList.MAX_USERS));
+                "%s has more than %,d users. Split it and import each part.".formatted(file, UserList.MAX_USERS));
         case UserList.Result.NotText(), UserList.Result.NoHeading() -> {}
       }
     }
@@ -154,7 +154,7 @@ final class ImportFormatDetector {
 
   private static IOException unknownFormat(Path file) {
     return new IOException(
-        "%s is neither an export of Slack or Mattermost nor a talk of LINE nor a table of people"
+        "%s is empty or not in a supported format: a Slack, Mattermost or Kodama export, a LINE chat history, or a CSV user list."
             .formatted(file));
   }
 }

@@ -109,7 +109,7 @@ public final class ImportRunner {
       throw new StartupException("Nothing was imported. " + e.getMessage(), e);
     } catch (IOException | UncheckedIOException e) {
       throw new StartupException(
-          "the import ended early (%s); what came is kept: run it again"
+          "The import stopped early (%s). The data imported so far is kept. Run the import again to continue."
               .formatted(StartupException.rootMessage(e)),
           e);
     }

@@ -229,7 +229,7 @@ public final class BotInteractionRoutes implements Routes {
       }
       case null -> ApiResponse.ok(new CommandResponse(response.text()));
       case "caller" -> ApiResponse.ok(new CommandResponse(response.text()));
-      default -> throw botFailed("to must be caller or room");
+      default -> throw botFailed("The bot's response is invalid: to must be caller or room");
     };
   }
 
@@ -254,7 +254,7 @@ public final class BotInteractionRoutes implements Routes {
 
   private static void requireWriteRight(Bot bot) {
     if (!bot.rights().contains(Right.WRITE)) {
-      throw botFailed("it was made without the right to write");
+      throw botFailed("The bot does not have the write permission.");
     }
   }
 
@@ -335,7 +335,7 @@ public final class BotInteractionRoutes implements Routes {
   private BotResponse callBot(
       @Nullable CallbackEndpoint endpoint, User caller, String type, Object data) {
     if (endpoint == null) {
-      throw botFailed("it has no address where it is asked");
+      throw botFailed("The bot has no callback URL.");
     }
     byte[] payload = ApiJson.write(new BotRequest(type, clock.instant(), data));
     return switch (botClient.invoke(endpoint, caller.userId().value(), payload)) {
@@ -343,7 +343,7 @@ public final class BotInteractionRoutes implements Routes {
       case CallResult.Failed(String reason) -> throw botFailed(reason);
       case CallResult.Busy() ->
           throw ApiException.busy(
-              "too many commands and buttons are waiting for a response; try again", RETRY_AFTER);
+              "Too many commands and buttons are waiting for a response. Try again later.", RETRY_AFTER);
     };
   }
 
@@ -361,7 +361,7 @@ public final class BotInteractionRoutes implements Routes {
   /** Reports an invalid response as a failure of the integration, not of the caller. */
   private static ApiException asBotFailure(ApiException problem) {
     return switch (problem.code()) {
-      case INVALID, TOO_LARGE, NOT_ALLOWED -> botFailed("of its answer: " + problem.detail());
+      case INVALID, TOO_LARGE, NOT_ALLOWED -> botFailed("The bot's response is invalid: " + problem.detail());
       default -> problem;
     };
   }

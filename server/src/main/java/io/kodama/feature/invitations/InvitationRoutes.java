@@ -96,7 +96,7 @@ public final class InvitationRoutes implements Routes {
 
   static ApiException tooManyInvitations() {
     return ApiException.invalid(
-        "you have %d invitations: end some first".formatted(InviteStore.MAX_ACTIVE_PER_USER));
+        "You can have at most %d active invitations. Revoke some first.".formatted(InviteStore.MAX_ACTIVE_PER_USER));
   }
 
   private ApiResponse list(ApiRequest request) {

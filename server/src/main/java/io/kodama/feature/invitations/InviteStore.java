@@ -156,7 +156,7 @@ public record InviteStore(ChatDatabase database) {
    */
   public boolean revoke(long id, @Nullable UserId inviter, Actor by, Instant now) {
     return database.transact(
-        "end invitation",
+        "revoke invitation",
         connection -> {
           Optional<Boolean> wasActive =
               REVOKE_INVITE

@@ -40,7 +40,7 @@ public record InviteValidator(TeamSettingsService teamSettings, RoomAccess acces
     List<RoomId> rooms = parseRoomIds(ids);
     if (teamSettings.current().invites() == PermittedUsers.ADMINS
         && !request.requireUser().admin()) {
-      throw ApiException.notAllowed("on this server administrators invite");
+      throw ApiException.notAllowed("Only administrators can invite users on this server.");
     }
     rooms.forEach(room -> access.requireAdmin(room, request.userId()));
     return rooms;
@@ -52,10 +52,10 @@ public record InviteValidator(TeamSettingsService teamSettings, RoomAccess acces
       rooms.add(
           RoomId.parse(id == null ? "" : id)
               .orElseThrow(
-                  () -> ApiException.invalid("room_ids holds something that is no room id")));
+                  () -> ApiException.invalid("room_ids contains an invalid room ID")));
     }
     if (rooms.size() > MAX_ROOMS) {
-      throw ApiException.invalid("room_ids holds at most " + MAX_ROOMS);
+      throw ApiException.invalid("room_ids must have at most " + MAX_ROOMS + " items");
     }
     return List.copyOf(rooms);
   }

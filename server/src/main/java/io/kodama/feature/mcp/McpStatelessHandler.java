@@ -132,7 +132,7 @@ final class McpStatelessHandler {
         server.handleNotification(context, notification).block();
         yield McpResponse.ACCEPTED;
       }
-      default -> throw new IOException("an answer to no question");
+      default -> throw new IOException("Unexpected JSON-RPC response from the client");
     };
   }
 
@@ -142,7 +142,7 @@ final class McpStatelessHandler {
       case McpTransportResponse.Result result ->
           new McpResponse(200, json.writeValueAsString(result.response()));
       case McpTransportResponse.Error error -> failure(error.response());
-      case null, default -> throw new IOException("nothing here is told bit by bit");
+      case null, default -> throw new IOException("Streaming responses are not supported");
     };
   }
 
@@ -166,15 +166,15 @@ final class McpStatelessHandler {
     Map<?, ?> params = request.params() instanceof Map<?, ?> map ? map : Map.of();
     Map<?, ?> meta = params.get("_meta") instanceof Map<?, ?> map ? map : Map.of();
     if (!request.method().equals(headers.apply("Mcp-Method"))) {
-      return "Mcp-Method is not the method";
+      return "Mcp-Method does not match the method in the request body";
     }
     if (!String.valueOf(meta.get(META_VERSION)).equals(headers.apply(McpEndpoint.VERSION_HEADER))) {
-      return McpEndpoint.VERSION_HEADER + " is not the version in _meta";
+      return McpEndpoint.VERSION_HEADER + " does not match the version in _meta";
     }
     String name = headers.apply("Mcp-Name");
     boolean isSame =
         name != null
             && String.valueOf(params.get("name")).equals(McpHeaderDecoder.decodeValue(name));
-    return request.method().equals("tools/call") && !isSame ? "Mcp-Name is not the tool" : null;
+    return request.method().equals("tools/call") && !isSame ? "Mcp-Name does not match the tool name in the request body" : null;
   }
 }

@@ -31,7 +31,7 @@ public record McpTokenStore(ChatDatabase database) {
   /** Stores a new token. Returns false if the user already has {@link #MAX_TOKENS_PER_USER}. */
   public boolean add(McpToken mcpToken, TokenHash token, Actor by) {
     return database.transact(
-        "let an assistant in",
+        "create an MCP token",
         connection -> {
           boolean inserted =
               INSERT_MCP_TOKEN
@@ -82,7 +82,7 @@ public record McpTokenStore(ChatDatabase database) {
   /** Revokes a token. Returns false if the user has no such token. */
   public boolean revoke(long id, UserId user, Actor by, Instant now) {
     return database.transact(
-        "shut an assistant out",
+        "revoke an MCP token",
         connection -> {
           boolean deleted =
               DELETE_MCP_TOKEN.on(connection).set("token_id", id).set("user_id", user).updateAny();

@@ -22,7 +22,7 @@ final class McpTools {
   private static final String ROOM = "room_id";
   private static final String CURSOR = "cursor";
   private static final Map<String, Object> CURSOR_PROPERTY =
-      stringProperty("next_cursor of the page before, for the next one");
+      stringProperty("The next_cursor of the previous page. Omit it for the first page.");
 
   private final List<Endpoint> endpoints;
 
@@ -35,12 +35,11 @@ final class McpTools {
         readOnlyTool(
             "find_messages",
             "Find messages",
-            "Finds messages in the person's conversations by words. Filters in the query: from:NAME, in:ROOM, before:2026-12-01, after:,"
-                + " has:file; \"in quotes\" exactly, -without. Newest first.",
+            "Searches the messages in the user's conversations by keyword, newest first. The query supports the filters from:NAME, in:ROOM, before:2026-12-01, after:DATE and has:file, \"quotes\" for an exact phrase, and -word to exclude a word.",
             "/search",
             Map.of(
                 "q",
-                stringProperty("what to look for"),
+                stringProperty("The search query."),
                 "limit",
                 integerProperty("1 to 200"),
                 CURSOR,
@@ -49,11 +48,11 @@ final class McpTools {
         readOnlyTool(
             "list_conversations",
             "List conversations",
-            "The person's rooms, the latest activity first, with their newest message and how much is unread.",
+            "Lists the user's rooms, most recently active first, with the latest message and unread count of each.",
             "/rooms",
             Map.of(
                 "query",
-                stringProperty("a part of a name"),
+                stringProperty("Part of a room name to filter by."),
                 "limit",
                 integerProperty("1 to 500"),
                 CURSOR,
@@ -61,28 +60,28 @@ final class McpTools {
         readOnlyTool(
             "read_messages",
             "Read a conversation",
-            "Messages of a room, oldest first; without a place the newest ones. Each has a seq; thread_seq reads one thread.",
+            "Returns the messages of a room, oldest first. Without before_seq or after_seq, returns the latest messages. Each message has a sequence number, seq. Use thread_seq to read one thread.",
             "/rooms/:room_id/messages",
             Map.of(
                 ROOM,
-                stringProperty("of the room"),
+                stringProperty("The room ID."),
                 "before_seq",
-                integerProperty("only older ones"),
+                integerProperty("Return only messages with a lower seq."),
                 "after_seq",
-                integerProperty("only newer ones"),
+                integerProperty("Return only messages with a higher seq."),
                 "thread_seq",
-                integerProperty("the message that begins the thread"),
+                integerProperty("The seq of the first message of the thread to read."),
                 "limit",
                 integerProperty("1 to 200")),
             ROOM),
         readOnlyTool(
             "list_members",
             "List members",
-            "Who is in a room, with the names that belong to user_id.",
+            "Lists the members of a room, with the user_id and name of each.",
             "/rooms/:room_id/members",
             Map.of(
                 ROOM,
-                stringProperty("of the room"),
+                stringProperty("The room ID."),
                 "limit",
                 integerProperty("1 to 500"),
                 CURSOR,
@@ -91,23 +90,23 @@ final class McpTools {
         readOnlyTool(
             "find_people",
             "Find people",
-            "People of this server by a part of their name.",
+            "Searches the users of this server by name.",
             "/users",
             Map.of(
-                "query", stringProperty("a part of a name"), "limit", integerProperty("1 to 100")),
+                "query", stringProperty("Part of a username or display name."), "limit", integerProperty("1 to 100")),
             "query"),
         new McpTool(
             "send_message",
             "Send a message",
-            "Sends a message in the person's name, in Markdown; @username calls somebody. Ask the person first.",
+            "Sends a Markdown message as the user. Use @username to mention another user. Ask the user for confirmation first.",
             schema(
                 Map.of(
                     ROOM,
-                    stringProperty("of the room"),
+                    stringProperty("The room ID."),
                     "content",
-                    stringProperty("at most 4,000 characters"),
+                    stringProperty("The message text, at most 4,000 characters."),
                     "thread_seq",
-                    integerProperty("the message that it answers in a thread")),
+                    integerProperty("To reply in a thread, the seq of its first message.")),
                 ROOM,
                 "content"),
             false,
@@ -119,8 +118,8 @@ final class McpTools {
         new McpTool(
             "open_direct_conversation",
             "Open a direct conversation",
-            "The room of the person and one other, made when there is none; its room_id takes messages.",
-            schema(Map.of("user_id", stringProperty("of the other one")), "user_id"),
+            "Returns the direct room between the user and another user, and creates it if needed. Pass its room_id to send_message.",
+            schema(Map.of("user_id", stringProperty("The ID of the other user.")), "user_id"),
             false,
             (caller, arguments) ->
                 invoke(

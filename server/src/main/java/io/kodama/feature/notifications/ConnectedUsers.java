@@ -32,7 +32,7 @@ record ConnectedUsers(Set<UserId> users) {
       return new ConnectedUsers(
           statuses.stream().filter(Status::online).map(Status::userId).collect(Collectors.toSet()));
     } catch (ExecutionException | TimeoutException e) {
-      LOG.warn("it is not known who has a live device: {}", e.toString());
+      LOG.warn("Failed to look up which users are online: {}", e.toString());
       return new ConnectedUsers(users);
     }
   }

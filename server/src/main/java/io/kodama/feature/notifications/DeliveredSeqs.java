@@ -50,7 +50,7 @@ record DeliveredSeqs(Map<RoomId, Map<UserId, Long>> shown) {
           });
       return new DeliveredSeqs(shown);
     } catch (ExecutionException | TimeoutException e) {
-      LOG.warn("it is not known what devices have shown: {}", e.toString());
+      LOG.warn("Failed to look up which messages devices have displayed: {}", e.toString());
       return new DeliveredSeqs(Map.of());
     }
   }

@@ -48,7 +48,7 @@ final class NotificationSender {
   /** From a notification's oldest message to the first attempt to send it. */
   static final Meter.Histogram MESSAGE_TO_PUSH =
       new Meter.Histogram(
-          "kodama.message.to.push", "From taking a message to asking a push service");
+          "kodama.message.to.push", "Time from accepting a message to the first attempt to send its notification to a push service");
 
   private static final Logger LOG = LoggerFactory.getLogger(NotificationSender.class);
 
@@ -213,7 +213,7 @@ final class NotificationSender {
         try {
           settled.add(call.get());
         } catch (ExecutionException e) {
-          LOG.atError().setCause(e.getCause()).log("a notification failed and comes due again");
+          LOG.atError().setCause(e.getCause()).log("Failed to send a notification; will retry");
         }
       }
     }

@@ -83,7 +83,7 @@ public record NotificationSettingsRoutes(DeviceStore devices, RoomChangePublishe
                       .map(NotificationSettingsRoutes::parseDay)
                       .collect(Collectors.toSet()));
       if (hours.from().equals(hours.to())) {
-        throw ApiException.invalid("quiet_hours must begin and end at different times");
+        throw ApiException.invalid("quiet_hours must start and end at different times");
       }
       return hours;
     }
@@ -150,7 +150,7 @@ public record NotificationSettingsRoutes(DeviceStore devices, RoomChangePublishe
 
   private static DayOfWeek parseDay(@Nullable Integer number) {
     if (number == null || number < 1 || number > 7) {
-      throw ApiException.invalid("quiet_hours.days are numbers from 1, Monday, to 7, Sunday");
+      throw ApiException.invalid("quiet_hours.days must be numbers from 1 (Monday) to 7 (Sunday)");
     }
     return DayOfWeek.of(number);
   }

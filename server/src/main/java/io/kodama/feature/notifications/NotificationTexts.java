@@ -9,7 +9,7 @@ enum NotificationTexts {
   EN(
       "New message",
       "%d new messages",
-      "%s wrote a message",
+      "%s sent a message",
       "%s: %s",
       "%d new messages, %s",
       "%d new messages in %d rooms"),

@@ -67,7 +67,7 @@ final class PushCaller {
       if (delay.isPositive()) {
         return new Result.Deferred(jittered(delay));
       }
-      PushOutcome outcome = new PushOutcome.RetryLater("a fault of ours", null);
+      PushOutcome outcome = new PushOutcome.RetryLater("internal error", null);
       try {
         beforeSend.run();
         outcome = service.send(device, notification);

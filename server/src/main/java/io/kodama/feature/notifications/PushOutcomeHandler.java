@@ -71,7 +71,7 @@ final class PushOutcomeHandler {
         LOG.atWarn()
             .addKeyValue("userId", pending.lease().userId())
             .addKeyValue("deviceId", pending.lease().deviceId())
-            .log("{} refuses a notification: {}", kind, reason);
+            .log("Push service {} rejected a notification: {}", kind, reason);
         yield done;
       }
       case PushOutcome.RetryLater(String reason, Duration first, Duration retryAfter) ->
@@ -101,7 +101,7 @@ final class PushOutcomeHandler {
     LOG.atInfo()
         .addKeyValue("userId", due.userId())
         .addKeyValue("deviceId", due.deviceId())
-        .log("a device is not notified any more: {}", gone.reason());
+        .log("Removed the push subscription of a device: {}", gone.reason());
     return new LeaseResult(due, LeaseResult.ALL, now, 0);
   }
 
@@ -112,7 +112,7 @@ final class PushOutcomeHandler {
       @Nullable Duration retryAfter,
       Instant now) {
     PushStage.POSTPONED.record(metrics, kind);
-    LOG.debug("{} will be asked again: {}", kind, reason);
+    LOG.debug("Will retry a notification through {}: {}", kind, reason);
     return scheduleRetry(pending, first, retryAfter, now);
   }
 
@@ -126,7 +126,7 @@ final class PushOutcomeHandler {
   private void reportMisconfiguration(String reason, String remedy) {
     PushStage.MISCONFIGURED.record(metrics, kind);
     if (loggedRemedies.add(remedy)) {
-      LOG.error("notifications by {} do not arrive ({}): {}", kind, reason, remedy);
+      LOG.error("Cannot deliver notifications through {} ({}): {}", kind, reason, remedy);
     }
   }
 }

@@ -59,7 +59,7 @@ final class PushServices {
     } catch (IOException e) {
       services.forEach(PushService::close);
       throw new StartupException(
-          "notifications cannot be sent (%s); see push.fcm-key-file and push.apns-key-file"
+          "Cannot set up push notifications (%s). Check push.fcm-key-file and push.apns-key-file. See docs/admin/notifications.md."
               .formatted(e.getMessage()),
           e);
     }

@@ -27,7 +27,7 @@ public enum PushStage {
   public void record(Metrics metrics, PushKind kind, int notifications) {
     metrics.increment(
         "kodama.push.notifications",
-        "Notifications by how far they got",
+        "Push notifications by delivery stage (hop) and push service (kind)",
         Map.of("hop", this, "kind", kind),
         notifications);
   }

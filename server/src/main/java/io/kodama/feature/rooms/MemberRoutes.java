@@ -108,11 +108,11 @@ public record MemberRoutes(
       return ApiResponse.noContent();
     }
     if (requestedRole != Role.MEMBER && profiles.getProfile(user).bot()) {
-      throw ApiException.notAllowed("a bot looks after no room");
+      throw ApiException.notAllowed("A bot cannot be a room owner or room admin.");
     }
     if (requestedRole == Role.OWNER) {
       if (actor.role() != Role.OWNER) {
-        throw ApiException.notAllowed("only the owner hands a room over");
+        throw ApiException.notAllowed("Only the room owner can transfer ownership.");
       }
       roomAdmin.transferOwnership(id, user, request.actor());
       return ApiResponse.noContent();
@@ -121,7 +121,7 @@ public record MemberRoutes(
       throw ownerRoleIsFixed();
     }
     if (actor.role() != Role.OWNER && (requestedRole == Role.ADMIN || currentRole.isPresent())) {
-      throw ApiException.notAllowed("only the owner makes admins or ends that");
+      throw ApiException.notAllowed("Only the room owner can add or remove room admins.");
     }
     switch (rooms.putMember(id, user, requestedRole, request.userId(), clock.instant())) {
       case ADDED -> {
@@ -145,18 +145,18 @@ public record MemberRoutes(
     UserId user = request.userInPath();
     if (!user.equals(request.userId())) {
       if (actor.role() == Role.MEMBER) {
-        throw ApiException.notAllowed("the room's owner and admins remove members");
+        throw ApiException.notAllowed("Only the room owner and room admins can remove members.");
       }
       Role role =
           rooms
               .findMembership(id, user)
-              .orElseThrow(() -> ApiException.notFound("member of this room"))
+              .orElseThrow(() -> ApiException.notFound("room member"))
               .role();
       if (role == Role.OWNER) {
-        throw ApiException.notAllowed("the owner can only leave");
+        throw ApiException.notAllowed("The room owner cannot be removed from the room.");
       }
       if (role == Role.ADMIN && actor.role() != Role.OWNER) {
-        throw ApiException.notAllowed("only the owner removes admins");
+        throw ApiException.notAllowed("Only the room owner can remove a room admin from the room.");
       }
     }
     publisher.publishRemoval(
@@ -166,7 +166,7 @@ public record MemberRoutes(
   }
 
   private static ApiException ownerRoleIsFixed() {
-    return ApiException.notAllowed("the owner's role cannot be changed");
+    return ApiException.notAllowed("The room owner's role cannot be changed. Transfer ownership first.");
   }
 
   private static Role parseRole(@Nullable String text) {

@@ -71,9 +71,9 @@ public record RoomAdminService(
       case TransferResult.Unchanged() -> {}
       case TransferResult.NotMember() ->
           throw ApiException.invalid(
-              "a room is given to somebody who is in it, while there is anybody");
+              "The new owner must be a member of the room, unless the room has no members.");
       case TransferResult.IsBot() ->
-          throw ApiException.notAllowed("a bot cannot own a room: choose a person");
+          throw ApiException.notAllowed("A bot cannot own a room. Choose another user.");
       case TransferResult.UnknownUser() -> throw ApiException.notFound("user");
       case TransferResult.UnknownRoom() -> throw RoomAccess.notFound();
     }

@@ -123,7 +123,7 @@ public record RoomAdminStore(ChatDatabase database) {
    */
   public Optional<List<User>> listOwnerCandidates(RoomId room, String query, int limit) {
     return database.autocommit(
-        "list who can own room " + room,
+        "list the owner candidates of room " + room,
         connection -> {
           if (!hasMembers(connection, room)) {
             return Optional.empty();
@@ -150,7 +150,7 @@ public record RoomAdminStore(ChatDatabase database) {
   /** Transfers ownership of a room. The previous owner becomes a room admin. */
   public TransferResult transferOwnership(RoomId room, UserId to, Actor by, Instant now) {
     return database.transact(
-        "hand over room " + room,
+        "transfer ownership of room " + room,
         connection -> {
           MembershipChange membership = new MembershipChange(connection, room, to);
           Optional<RoomDetails> found = find(connection, room);

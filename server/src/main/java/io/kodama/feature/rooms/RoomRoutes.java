@@ -67,7 +67,7 @@ public record RoomRoutes(
     Set<UserId> members = RequestFields.users(body.memberIds(), "member_ids");
     members.remove(request.userId());
     if (type == RoomType.DIRECT && members.size() != 1) {
-      throw ApiException.invalid("a direct room takes exactly one other member in member_ids");
+      throw ApiException.invalid("member_ids must contain exactly one other user for a direct room");
     }
     if (type == RoomType.DIRECT) {
       // Returning an existing direct room does not count against the rate limit.
@@ -93,7 +93,7 @@ public record RoomRoutes(
       case CreateResult.Existing(Room room) -> ApiResponse.ok(viewFor(request, room));
       case CreateResult.UnknownUsers(List<UserId> unknown) ->
           throw ApiException.invalid(
-              "member_ids holds users that do not exist: " + firstTen(unknown));
+              "member_ids contains users that do not exist: " + firstTen(unknown));
     };
   }
 

@@ -41,7 +41,7 @@ public record RoomSettingsRoutes(
     UpdateRoomRequest body = request.body(UpdateRoomRequest.class);
     String name = body.name() == null ? null : RequestFields.roomName(body.name());
     if (body.archived() != null && membership.role() != Role.OWNER) {
-      throw ApiException.notAllowed("only its owner archives a room or brings it back");
+      throw ApiException.notAllowed("Only the room owner can archive or unarchive a room.");
     }
     EventPublishers publishers =
         body.eventsFrom() == null ? null : RequestFields.eventsFrom(body.eventsFrom());
@@ -70,7 +70,7 @@ public record RoomSettingsRoutes(
         access.requireNonDirectMember(id, request.userId());
       }
     } else if (access.requireAdmin(id, request.userId()).role() != Role.OWNER) {
-      throw ApiException.notAllowed("only its owner may delete a room");
+      throw ApiException.notAllowed("Only the room owner can delete a room.");
     }
     roomAdmin.delete(id, request.actor());
     return ApiResponse.noContent();

@@ -48,7 +48,7 @@ record SavedMessageRoutes(
     limits.checkMessageChange(request.userId());
     return switch (store.save(request.userId(), message)) {
       case DONE -> publishChange(request);
-      case DELETED -> throw ApiException.of(Code.DELETED, "the message was deleted");
+      case DELETED -> throw ApiException.of(Code.DELETED, "The message was deleted.");
       case NO_MESSAGE -> throw ApiException.notFound("message");
     };
   }

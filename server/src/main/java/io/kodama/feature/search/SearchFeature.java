@@ -45,7 +45,7 @@ public final class SearchFeature implements Feature {
       return Optional.of(new SearchService(store, indexes::activeIndex));
     } catch (IOException e) {
       LOG.warn(
-          "nobody can search on this server: the folder {} cannot be used ({}); see search.dir",
+          "Search is disabled: cannot use the directory {} ({}). Check search.dir",
           folder,
           StartupException.rootMessage(e));
       return Optional.empty();

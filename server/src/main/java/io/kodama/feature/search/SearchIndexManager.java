@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 public final class SearchIndexManager implements AutoCloseable {
 
   private static final Meter.Gauge MESSAGES =
-      new Meter.Gauge("kodama.search.messages", "Messages in the search index");
+      new Meter.Gauge("kodama.search.messages", "Number of messages in the search index");
   private static final Meter.Gauge BYTES =
-      new Meter.Gauge("kodama.search.bytes", "Size of the search index on the disk");
+      new Meter.Gauge("kodama.search.bytes", "Size of the search index on disk, in bytes");
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchIndexManager.class);
 
@@ -40,7 +40,7 @@ public final class SearchIndexManager implements AutoCloseable {
       try {
         index.close();
       } catch (IOException e) {
-        LOG.warn("the search index was not closed well: {}", e.toString());
+        LOG.warn("Failed to close the search index: {}", e.toString());
       }
     }
   }
@@ -113,7 +113,7 @@ public final class SearchIndexManager implements AutoCloseable {
     }
     try {
       if (!active.index().isOpen()) {
-        LOG.warn("the search index could not be written, and is opened anew");
+        LOG.warn("Failed to write the search index; reopening it");
         active.close();
         active = startGeneration(directory, store, active.number());
       }
@@ -127,11 +127,11 @@ public final class SearchIndexManager implements AutoCloseable {
       if (upcoming == null) {
         long requested = store.indexGeneration();
         if (requested > active.number()) {
-          LOG.info("the search index is built anew");
+          LOG.info("Rebuilding the search index");
           next = startGeneration(directory, store, requested);
         }
       } else if (upcoming.indexer().hasCaughtUp()) {
-        LOG.info("the new search index answers: {} messages", upcoming.index().messageCount());
+        LOG.info("The rebuilt search index is in use: {} messages", upcoming.index().messageCount());
         replaced = active;
         active = upcoming;
         next = null;

@@ -166,7 +166,7 @@ final class SearchIndexer implements AutoCloseable {
       caughtUp |= !closing;
       commitIfDue();
     } catch (IOException e) {
-      throw new UncheckedIOException("the search index cannot be written", e);
+      throw new UncheckedIOException("Failed to write the search index", e);
     }
   }
 
@@ -191,7 +191,7 @@ final class SearchIndexer implements AutoCloseable {
     pollCursor = moved.watermark();
     backlog = countBacklog();
     if (backlog > BACKLOG_LOG_THRESHOLD) {
-      LOG.info("the search index takes in {} messages", backlog);
+      LOG.info("Indexing a backlog of {} messages for search", backlog);
     }
   }
 
@@ -303,7 +303,7 @@ final class SearchIndexer implements AutoCloseable {
         commit();
       }
     } catch (IOException e) {
-      LOG.warn("the search index will read the last minute again: {}", e.toString());
+      LOG.warn("Failed to commit the search index; recent messages will be indexed again: {}", e.toString());
     }
   }
 }

@@ -64,7 +64,7 @@ record SearchRoutes(
         SearchQueryParser.parse(
             text, parseTimeZone(request.queryText("time_zone")), clock.instant());
     if (query.isEmpty()) {
-      throw ApiException.invalid("q holds nothing to look for");
+      throw ApiException.invalid("q must contain a search term or filter");
     }
     Order order = parseOrder(request.queryText("sort"));
     SearchService service = searchService.orElseThrow(SearchRoutes::unavailable);
@@ -79,7 +79,7 @@ record SearchRoutes(
                   request.queryText("cursor"),
                   request.limit(200, 50))));
     } catch (IOException e) {
-      LOG.atError().setCause(e).log("the search index cannot be read");
+      LOG.atError().setCause(e).log("Failed to read the search index");
       throw unavailable();
     }
   }
@@ -110,7 +110,7 @@ record SearchRoutes(
       case null -> Order.NEWEST;
       case "newest" -> Order.NEWEST;
       case "best" -> Order.BEST;
-      default -> throw ApiException.invalid("sort is newest or best");
+      default -> throw ApiException.invalid("sort must be newest or best");
     };
   }
 
@@ -118,11 +118,11 @@ record SearchRoutes(
     try {
       return name == null ? ZoneOffset.UTC : ZoneId.of(name);
     } catch (DateTimeException e) {
-      throw ApiException.invalid("time_zone must be one of IANA's, such as Asia/Tokyo");
+      throw ApiException.invalid("time_zone must be an IANA time zone such as Asia/Tokyo");
     }
   }
 
   private static ApiException unavailable() {
-    return ApiException.busy("this server cannot search now", RETRY_AFTER);
+    return ApiException.busy("Search is temporarily unavailable. Try again later.", RETRY_AFTER);
   }
 }

@@ -19,9 +19,7 @@ public final class SearchSettings {
           "search.dir",
           "",
           path(),
-          "Folder for the index with which messages are found, for this process alone and best on a"
-              + " local disk; without it, one in `data.dir` that has the name of the process. It needs"
-              + " no backup: what is missing is built again from the database.");
+          "Directory for the search index, preferably on a local disk. It must not be shared with another process. The default is a directory named after the process under `search` in `data.dir`. It needs no backup: a missing index is rebuilt from the database.");
 
   private SearchSettings() {}
 

@@ -72,25 +72,25 @@ public final class AccountCreator {
     String username = AccountRules.newUsername(name).orElse(null);
     if (username == null) {
       return new Outcome.Invalid(
-          "'%s' cannot be a user name: 1 to 64 letters, digits and . _ - are, beginning with a letter or digit"
+          "'%s' is not a valid username. Use 1 to 64 letters, digits, periods, underscores or hyphens, starting with a letter or digit."
               .formatted(name));
     }
     String effectiveName =
         displayName == null ? username : AccountRules.displayName(displayName).orElse(null);
     if (effectiveName == null) {
-      return new Outcome.Invalid("a display name has 1 to 64 characters that can be seen");
+      return new Outcome.Invalid("The display name must have 1 to 64 visible characters.");
     }
     if (password == null) {
       return create(username, effectiveName, null, admin, actor);
     }
     if (!AccountRules.isValidPassword(password)) {
-      return new Outcome.Invalid("a password has 8 to 256 characters");
+      return new Outcome.Invalid("The password must have 8 to 256 characters.");
     }
     return switch (passwords.hashNewPassword(password, username)) {
       case HashResult.Hashed(String hash) -> create(username, effectiveName, hash, admin, actor);
       case HashResult.TooCommon() ->
-          new Outcome.Invalid("this password is among the first that anybody would try");
-      case HashResult.Busy() -> new Outcome.Invalid("the password could not be hashed in time");
+          new Outcome.Invalid("This password is too common. Choose a stronger password.");
+      case HashResult.Busy() -> new Outcome.Invalid("Hashing the password timed out. Try again.");
     };
   }
 

@@ -105,10 +105,10 @@ public record AdminExternalIdentityRoutes(
     LinkIdentityRequest body = request.body(LinkIdentityRequest.class);
     String provider = RequestFields.required(body.providerId(), "provider_id");
     if (providers.find(provider).isEmpty()) {
-      throw ApiException.invalid("provider_id is none that the settings of the server name");
+      throw ApiException.invalid("provider_id must be the ID of a configured identity provider");
     }
     if ((body.subject() == null) == (body.email() == null)) {
-      throw ApiException.invalid("either subject or email says who it is");
+      throw ApiException.invalid("Specify exactly one of subject and email.");
     }
     String subject = body.subject() == null ? null : parseSubject(body.subject());
     String email = body.email() == null ? null : parseEmail(body.email());
@@ -116,22 +116,22 @@ public record AdminExternalIdentityRoutes(
     return switch (identities.createPendingLink(user, provider, subject, email, request.actor())) {
       case DONE -> ApiResponse.created(identitiesOf(user));
       case TAKEN ->
-          throw ApiException.of(Code.IDENTITY_TAKEN, "it is meant for somebody else already");
-      case TOO_MANY -> throw ApiException.invalid("more accounts elsewhere than anybody needs");
+          throw ApiException.of(Code.IDENTITY_TAKEN, "This external identity is already assigned to another user.");
+      case TOO_MANY -> throw ApiException.invalid("The user has the maximum number of external identities. Unlink one first.");
     };
   }
 
   private static String parseSubject(String text) {
     String subject = text.strip();
     if (subject.isEmpty() || subject.length() > MAX_SUBJECT_LENGTH) {
-      throw ApiException.invalid("subject has 1 to " + MAX_SUBJECT_LENGTH + " characters");
+      throw ApiException.invalid("subject must have 1 to " + MAX_SUBJECT_LENGTH + " characters");
     }
     return subject;
   }
 
   private static String parseEmail(String text) {
     return AccountRules.email(text)
-        .orElseThrow(() -> ApiException.invalid("email must be an e-mail address"));
+        .orElseThrow(() -> ApiException.invalid("email must be a valid email address"));
   }
 
   private ApiResponse unlink(ApiRequest request) {
@@ -141,7 +141,7 @@ public record AdminExternalIdentityRoutes(
       case UNKNOWN -> throw ApiException.notFound("identity");
       case ONLY_WAY ->
           throw ApiException.of(
-              Code.ONLY_WAY_IN, "they need a password first, or could not sign in any more");
+              Code.ONLY_WAY_IN, "This is the user's only sign-in method. The user must set a password first.");
     };
   }
 

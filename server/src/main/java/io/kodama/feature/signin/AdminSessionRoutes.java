@@ -51,7 +51,7 @@ record AdminSessionRoutes(
   private ApiResponse revoke(ApiRequest request) {
     UserId user = request.userInPath();
     if (!accounts.revokeSession(user, request.idInPath("sign_in_id"))) {
-      throw ApiException.notFound("sign-in");
+      throw ApiException.notFound("session");
     }
     audit.add(request.actor(), Action.SIGN_IN_ENDED, user.toString(), clock.instant());
     return ApiResponse.noContent();

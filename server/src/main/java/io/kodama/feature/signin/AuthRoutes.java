@@ -94,7 +94,7 @@ public record AuthRoutes(
   private ApiException rejectSignIn(ApiRequest request, String username, boolean userExists) {
     SecurityLog.failedSignIn(request, username, userExists);
     audit.add(request.actor(), Action.SIGN_IN_REFUSED, userExists ? username : "", clock.instant());
-    return ApiException.of(Code.WRONG_CREDENTIALS, "no user has this name and this password");
+    return ApiException.of(Code.WRONG_CREDENTIALS, "Incorrect username or password.");
   }
 
   private ApiResponse resetPassword(ApiRequest request) {
@@ -107,7 +107,7 @@ public record AuthRoutes(
       case PasswordResetResult.Done(SignInResult signIn) -> toResponse(request, "", signIn);
       case PasswordResetResult.Rejected() ->
           throw ApiException.of(
-              Code.RESET_INVALID, "the link was used, has expired or never was one");
+              Code.RESET_INVALID, "This password reset link is invalid, has expired or was already used. Request a new one.");
       case PasswordResetResult.CommonPassword() -> throw commonPassword();
       case PasswordResetResult.Busy() -> throw busy();
     };
@@ -122,7 +122,7 @@ public record AuthRoutes(
       case RefreshResult.Reused(UserId userId) -> {
         LOG.atWarn()
             .addKeyValue("userId", userId)
-            .log("a refresh token was used twice: somebody has a copy, and the sign-in is ended");
+            .log("Revoked a session because its refresh token was reused; the token may have been stolen");
         throw invalidRefreshToken();
       }
     };
@@ -140,15 +140,15 @@ public record AuthRoutes(
 
   static ApiException commonPassword() {
     return ApiException.of(
-        Code.COMMON_PASSWORD, "this password is among the first that anybody would try");
+        Code.COMMON_PASSWORD, "This password is too common. Choose a stronger password.");
   }
 
   private static ApiException invalidRefreshToken() {
     return ApiException.of(
-        Code.INVALID_REFRESH_TOKEN, "the refresh token is unknown, used or no longer good");
+        Code.INVALID_REFRESH_TOKEN, "The refresh token is invalid, has expired or was already used. Sign in again.");
   }
 
   static ApiException busy() {
-    return ApiException.busy("too many sign-ins at once", Duration.ofSeconds(2));
+    return ApiException.busy("The server is handling too many sign-ins. Try again later.", Duration.ofSeconds(2));
   }
 }

@@ -92,13 +92,13 @@ public record PasskeyRoutes(
             .signIn(user.get(), AuthRoutes.origin(request, device))
             .orElseThrow(
                 () ->
-                    ApiException.of(Code.DEACTIVATED, "an administrator has closed this account"));
+                    ApiException.of(Code.DEACTIVATED, "This account has been deactivated. Contact an administrator."));
     return ApiResponse.ok(AuthRoutes.SessionResponse.of(grant));
   }
 
   static ApiException passkeyRejected() {
     return ApiException.of(
-        Code.PASSKEY_REFUSED, "the passkey is not known here, or it took too long");
+        Code.PASSKEY_REFUSED, "The passkey was not recognized, or the request expired. Try again.");
   }
 
   private ApiResponse creationOptions(ApiRequest request) {
@@ -139,7 +139,7 @@ public record PasskeyRoutes(
       case UNKNOWN -> throw ApiException.notFound("passkey");
       case ONLY_WAY ->
           throw ApiException.of(
-              Code.ONLY_WAY_IN, "choose a password first, or nobody could sign in");
+              Code.ONLY_WAY_IN, "This is your only sign-in method. Set a password first.");
     };
   }
 }

@@ -76,7 +76,7 @@ public record Reauthenticator(
       case MATCHES -> {}
       case DIFFERS -> {
         SecurityLog.failedPasswordChange(request);
-        throw ApiException.of(Code.WRONG_PASSWORD, "password is not the current one");
+        throw ApiException.of(Code.WRONG_PASSWORD, "The current password is incorrect.");
       }
       case BUSY -> throw AuthRoutes.busy();
     }

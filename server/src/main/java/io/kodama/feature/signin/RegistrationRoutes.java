@@ -113,7 +113,7 @@ public record RegistrationRoutes(
         yield ApiResponse.created(SessionResponse.of(grant));
       }
       case RegistrationResult.NotAdmitted() ->
-          throw ApiException.of(Code.ALREADY_SET_UP, "somebody administers this server");
+          throw ApiException.of(Code.ALREADY_SET_UP, "This server is already set up and has an administrator.");
       case RegistrationResult.Rejected rejected -> throw toProblem(rejected);
     };
   }
@@ -154,15 +154,15 @@ public record RegistrationRoutes(
   }
 
   static ApiException usernameTaken() {
-    return ApiException.of(Code.USERNAME_TAKEN, "somebody has this user name");
+    return ApiException.of(Code.USERNAME_TAKEN, "This username is taken. Choose another username.");
   }
 
   static ApiException registrationDenied(RegistrationGrant registrationGrant) {
     return registrationGrant instanceof RegistrationGrant.Invited
-        ? ApiException.of(Code.INVITE_INVALID, "the invitation is not good, or not any more")
+        ? ApiException.of(Code.INVITE_INVALID, "The invitation is invalid or has expired. Ask for a new one.")
         : ApiException.of(
             Code.REGISTRATION_CLOSED,
-            "this server lets in who is invited or proves an e-mail address, or nobody");
+            "Registration on this server is closed, or requires an invitation or a verified email address.");
   }
 
   static ApiException toProblem(RegistrationResult.Rejected rejected) {

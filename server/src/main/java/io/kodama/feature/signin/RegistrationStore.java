@@ -90,10 +90,10 @@ public record RegistrationStore(ChatDatabase database) {
     }
     if (identity != null
         && !ExternalIdentityStore.insert(connection, user.userId(), identity, user.now())) {
-      throw new IllegalStateException("linked to somebody else at this moment; try again");
+      throw new IllegalStateException("The external identity was concurrently linked to another user");
     }
     if (passkey != null && !PasskeyStore.insert(connection, user.userId(), passkey, user.now())) {
-      throw new IllegalStateException("this passkey is somebody else's");
+      throw new IllegalStateException("The passkey belongs to another user");
     }
     List<RoomId> rooms = List.of();
     if (invite != null) {
@@ -125,10 +125,10 @@ public record RegistrationStore(ChatDatabase database) {
       case RegistrationGrant.Open() -> true;
       case RegistrationGrant.FirstUser() ->
           database.autocommit(
-              "see whether somebody administers the server", RegistrationStore::hasNoAdmin);
+              "check whether an administrator exists", RegistrationStore::hasNoAdmin);
       case RegistrationGrant.Invited(TokenHash code, boolean adminsOnly) ->
           database.autocommit(
-              "see whether an invitation is good",
+              "validate invitation",
               connection ->
                   InviteRedemption.find(connection, code, now)
                       .filter(invite -> invite.allowsRegistration(adminsOnly))

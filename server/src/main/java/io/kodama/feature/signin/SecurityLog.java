@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs security events: failed sign-ins, new accounts and new administrators. External tools parse
- * these lines ({@code docs/security.md}), so their wording must not change.
+ * these lines ({@code docs/admin/security.md}), so their wording must not change.
  *
  * <p>Log injection is not possible, because usernames contain only letters, digits and {@code . _
  * -}. An unknown username is never logged, because it may be a password typed into the wrong field.

@@ -85,7 +85,7 @@ public record SessionRoutes(
 
   private ApiResponse revoke(ApiRequest request) {
     if (!accounts.revokeSession(request.userId(), request.idInPath("sign_in_id"))) {
-      throw ApiException.notFound("sign-in");
+      throw ApiException.notFound("session");
     }
     return ApiResponse.noContent();
   }
@@ -105,7 +105,7 @@ public record SessionRoutes(
       case CHANGED -> ApiResponse.noContent();
       case WRONG_PASSWORD -> {
         SecurityLog.failedPasswordChange(request);
-        throw ApiException.of(Code.WRONG_PASSWORD, "password is not the current one");
+        throw ApiException.of(Code.WRONG_PASSWORD, "The current password is incorrect.");
       }
       case COMMON_PASSWORD -> throw AuthRoutes.commonPassword();
       case BUSY -> throw AuthRoutes.busy();

@@ -126,7 +126,7 @@ public record SingleSignOnRoutes(
   private OpenIdProvider providerInPath(ApiRequest request) {
     return providers
         .find(request.path().getOrDefault("provider_id", ""))
-        .orElseThrow(() -> ApiException.notFound("provider"));
+        .orElseThrow(() -> ApiException.notFound("identity provider"));
   }
 
   private ApiResponse startAuthorization(ApiRequest request) {
@@ -141,7 +141,7 @@ public record SingleSignOnRoutes(
   }
 
   private static ApiException providerUnavailable(OpenIdProvider provider) {
-    return ApiException.busy(provider.name() + " does not answer", RETRY_AFTER);
+    return ApiException.busy("The identity provider " + provider.name() + " is unavailable. Try again later.", RETRY_AFTER);
   }
 
   private ApiResponse handleCallback(ApiRequest request) {
@@ -159,13 +159,13 @@ public record SingleSignOnRoutes(
           ApiResponse.ok(toCallbackResponse(externalIdentity));
       case CallbackResult.DomainNotAllowed() ->
           throw ApiException.of(
-              Code.IDENTITY_REFUSED, "this account does not belong to those that may come");
+              Code.IDENTITY_REFUSED, "This account does not have a verified email address in an allowed domain.");
       case CallbackResult.Rejected(String reason) -> {
-        LOG.info("sign-in with {} was refused: {}", provider.name(), reason);
+        LOG.info("Single sign-on with {} was rejected: {}", provider.name(), reason);
         throw invalidIdentity();
       }
       case CallbackResult.Unreachable(String reason) -> {
-        LOG.warn("sign-in with {} did not work: {}", provider.name(), reason);
+        LOG.warn("Single sign-on with {} failed: {}", provider.name(), reason);
         throw providerUnavailable(provider);
       }
     };
@@ -185,7 +185,7 @@ public record SingleSignOnRoutes(
 
   private static ApiException invalidIdentity() {
     return ApiException.of(
-        Code.IDENTITY_INVALID, "the provider did not confirm it, or too long ago");
+        Code.IDENTITY_INVALID, "The identity provider did not confirm the sign-in, or the confirmation expired. Sign in again.");
   }
 
   private ExternalIdentity readIdentityTicket(@Nullable String identity) {
@@ -215,7 +215,7 @@ public record SingleSignOnRoutes(
             .signIn(user, AuthRoutes.origin(request, device))
             .orElseThrow(
                 () ->
-                    ApiException.of(Code.DEACTIVATED, "an administrator has closed this account"));
+                    ApiException.of(Code.DEACTIVATED, "This account has been deactivated. Contact an administrator."));
     Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
     GroupGrants granted = groups.apply(user, externalIdentity.groups(), link.given(), actor);
     identities.recordSignIn(link, externalIdentity, granted);
@@ -253,7 +253,7 @@ public record SingleSignOnRoutes(
   }
 
   private static ApiException identityTaken() {
-    return ApiException.of(Code.IDENTITY_TAKEN, "it opens another account here already");
+    return ApiException.of(Code.IDENTITY_TAKEN, "This external identity is already linked to another account.");
   }
 
   private ApiResponse list(ApiRequest request) {
@@ -280,7 +280,7 @@ public record SingleSignOnRoutes(
     return switch (identities.link(request.userId(), externalIdentity, request.actor())) {
       case DONE -> ApiResponse.noContent();
       case TAKEN -> throw identityTaken();
-      case TOO_MANY -> throw ApiException.invalid("more accounts elsewhere than anybody needs");
+      case TOO_MANY -> throw ApiException.invalid("You have the maximum number of external identities. Unlink one first.");
     };
   }
 
@@ -291,7 +291,7 @@ public record SingleSignOnRoutes(
       case UNKNOWN -> throw ApiException.notFound("identity");
       case ONLY_WAY ->
           throw ApiException.of(
-              Code.ONLY_WAY_IN, "choose a password first, or nobody could sign in");
+              Code.ONLY_WAY_IN, "This is your only sign-in method. Set a password first.");
     };
   }
 }

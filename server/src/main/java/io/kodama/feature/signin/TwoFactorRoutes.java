@@ -90,11 +90,11 @@ public record TwoFactorRoutes(
 
   private static ApiException ticketExpired() {
     return ApiException.of(
-        Code.IDENTITY_INVALID, "it took too long; begin with the password again");
+        Code.IDENTITY_INVALID, "The sign-in attempt has expired. Enter your password again.");
   }
 
   private static ApiException wrongCode() {
-    return ApiException.of(Code.WRONG_CODE, "this is no code of now, or it was used before");
+    return ApiException.of(Code.WRONG_CODE, "The code is incorrect, has expired or was already used.");
   }
 
   private ApiResponse getStatus(ApiRequest request) {

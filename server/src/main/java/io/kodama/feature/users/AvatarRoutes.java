@@ -71,13 +71,13 @@ public final class AvatarRoutes implements Routes {
       case Outcome.Processed(ByteBuffer small, ByteBuffer large) ->
           replace(request.userId(), new Avatar(avatarId(request.userId(), large), small, large));
       case Outcome.InvalidImage() ->
-          throw ApiException.invalid("the body must be a PNG, JPEG, WebP or GIF that can be read");
+          throw ApiException.invalid("The request body must be a valid PNG, JPEG, WebP or GIF image.");
       case Outcome.TooLarge() ->
           throw ApiException.of(
               Code.TOO_LARGE,
-              "a picture has at most " + AvatarProcessor.MAX_PIXELS / 1_000_000 + " megapixels");
+              "The image exceeds the maximum of " + AvatarProcessor.MAX_PIXELS / 1_000_000 + " megapixels.");
       case Outcome.Busy() ->
-          throw ApiException.busy("too many pictures are being worked on", Duration.ofSeconds(5));
+          throw ApiException.busy("The server is processing too many images. Try again later.", Duration.ofSeconds(5));
     };
   }
 
@@ -111,7 +111,7 @@ public final class AvatarRoutes implements Routes {
     byte[] bytes =
         profiles
             .findAvatar(request.path().getOrDefault("picture_id", ""), large)
-            .orElseThrow(() -> ApiException.notFound("picture"));
+            .orElseThrow(() -> ApiException.notFound("avatar"));
     return new ApiResponse(200, new Bytes(Buffer.buffer(bytes), "image/jpeg"), IMAGE_HEADERS);
   }
 
@@ -124,7 +124,7 @@ public final class AvatarRoutes implements Routes {
           .withoutPadding()
           .encodeToString(Arrays.copyOf(sha.digest(), ID_BYTES));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 }

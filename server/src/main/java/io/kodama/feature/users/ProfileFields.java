@@ -53,7 +53,7 @@ final class ProfileFields {
         reading.isEmpty()
             || (isSingleLine(reading, MAX_READING_CODE_POINTS) && !VisibleText.isBlank(reading));
     if (!wellFormed || reading.codePoints().anyMatch(Character::isIdeographic)) {
-      throw ApiException.invalid("reading must be up to 64 kana or letters, and no kanji");
+      throw ApiException.invalid("reading must have at most 64 kana or letters and must not contain kanji");
     }
     return reading;
   }
@@ -105,7 +105,7 @@ final class ProfileFields {
     LocalTime from = parseTime(fields.from(), "working_hours.from");
     LocalTime to = parseTime(fields.to(), "working_hours.to");
     if (from.equals(to)) {
-      throw ApiException.invalid("working_hours must begin and end at different times");
+      throw ApiException.invalid("working_hours must start and end at different times");
     }
     return new WorkingHours(
         fields.days().stream().map(ProfileFields::parseDay).collect(Collectors.toSet()),
@@ -116,7 +116,7 @@ final class ProfileFields {
 
   private static DayOfWeek parseDay(@Nullable Integer number) {
     if (number == null || number < 1 || number > 7) {
-      throw ApiException.invalid("working_hours.days are numbers from 1, Monday, to 7, Sunday");
+      throw ApiException.invalid("working_hours.days must be numbers from 1 (Monday) to 7 (Sunday)");
     }
     return DayOfWeek.of(number);
   }

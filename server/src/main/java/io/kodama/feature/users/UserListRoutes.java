@@ -44,17 +44,17 @@ record UserListRoutes(UserAdminService users) implements Routes {
   private ApiResponse preview(ApiRequest request) {
     byte[] file = request.body().getBytes();
     if (file.length > MAX_BYTES) {
-      throw ApiException.invalid("a list has 1 MiB at most");
+      throw ApiException.invalid("The user list exceeds the maximum size of 1 MiB.");
     }
     return switch (UserList.parse(file, parseEncoding(request.queryText("encoding")))) {
       case Result.Users(CharsetDetector encoding, List<Entry> entries) ->
           ApiResponse.ok(new PreviewResponse(wireName(encoding), views(entries)));
       case Result.NotText() ->
-          throw ApiException.invalid("this is no text, or not in that encoding");
+          throw ApiException.invalid("The file is not text, or does not use the selected encoding.");
       case Result.NoHeading() ->
-          throw ApiException.invalid("no row has headings such as name and e-mail");
+          throw ApiException.invalid("The file has no header row with columns such as name and email.");
       case Result.TooMany() ->
-          throw ApiException.invalid("a list has %d people at most".formatted(UserList.MAX_USERS));
+          throw ApiException.invalid("A user list can have at most %d users.".formatted(UserList.MAX_USERS));
     };
   }
 
@@ -87,6 +87,6 @@ record UserListRoutes(UserAdminService users) implements Routes {
         return encoding;
       }
     }
-    throw ApiException.invalid("encoding has no such value");
+    throw ApiException.invalid("encoding is not a supported value");
   }
 }

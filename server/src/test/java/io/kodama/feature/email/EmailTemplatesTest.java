@@ -53,8 +53,8 @@ class EmailTemplatesTest {
 
     Email english = EmailTemplates.EN.invite(to, "Morino", URL);
 
-    assertThat(english.subject()).isEqualTo("Dr. Ann invites you to Morino");
-    assertThat(english.text()).contains("until 6 December 2026.");
-    assertThat(EmailTemplates.JA.invite(to, "Morino", URL).text()).contains("2026年12月6日まで");
+    assertThat(english.subject()).isEqualTo("Dr. Ann invited you to Morino");
+    assertThat(english.text()).contains("expires on 6 December 2026.");
+    assertThat(EmailTemplates.JA.invite(to, "Morino", URL).text()).contains("有効期限は2026年12月6日");
   }
 }

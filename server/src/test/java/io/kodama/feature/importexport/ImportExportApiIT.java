@@ -164,7 +164,7 @@ class ImportExportApiIT {
       assertThat(done.get("report")).isEqualTo(dryRun.get("report"));
       assertThat(runImport(admin, "", "Dear all").get("told").textValue())
           .isEqualTo(
-              "the file is neither an export of Slack or Mattermost nor a talk of LINE nor a table of people");
+              "the file is empty or not in a supported format: a Slack, Mattermost or Kodama export, a LINE chat history, or a CSV user list.");
       assertThat(call(other, "POST", "/admin/imports", LINE_CHAT).statusCode()).isEqualTo(403);
 
       String room =

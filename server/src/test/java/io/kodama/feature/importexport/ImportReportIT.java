@@ -122,7 +122,7 @@ class ImportReportIT {
             TestZips.write(folder, "import.jsonl", MATTERMOST + "\n".repeat(60) + huge))) {
       assertThatThrownBy(() -> team.importFrom(file))
           .isInstanceOf(StartupException.class)
-          .hasMessageNotContaining("run it again");
+          .hasMessageNotContaining("Run the import again");
     }
     assertThat(team.snapshot()).isEqualTo(empty);
   }

@@ -113,7 +113,7 @@ class KodamaRoundTripIT {
       assertThat(configured.importFrom(zip).notes())
           .contains(
               "Team settings from the export: retention_days: 7",
-              "Team settings not applied, because this server has chosen its own: name: There",
+              "Team settings not applied, because this server already has its own settings: name: There",
               "The new account mei is an administrator, as in the export.");
       assertThat(configured.stores.settings().read()).isEqualTo(settings("Here", Optional.of(7)));
 

@@ -10,7 +10,7 @@ class NotificationTextsTest {
   void shouldIncludeAvailableDetailsInBody() {
     assertThat(NotificationTexts.of("en").body(1, null, null)).isEqualTo("New message");
     assertThat(NotificationTexts.of("en").body(3, null, null)).isEqualTo("3 new messages");
-    assertThat(NotificationTexts.of("en").body(1, "Ann", null)).isEqualTo("Ann wrote a message");
+    assertThat(NotificationTexts.of("en").body(1, "Ann", null)).isEqualTo("Ann sent a message");
     assertThat(NotificationTexts.of("en").body(3, "Ann", "on my\n way"))
         .isEqualTo("3 new messages, Ann: on my way");
     assertThat(NotificationTexts.of("ja").body(1, "桜", null)).isEqualTo("桜さんからのメッセージ");

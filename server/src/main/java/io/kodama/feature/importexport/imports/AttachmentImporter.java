@@ -175,7 +175,7 @@ final class AttachmentImporter {
       }
       next = end;
     }
-    fail(available.subList(next, available.size()), "its message has as many as it takes");
+    fail(available.subList(next, available.size()), "its message already has the maximum number of attachments");
   }
 
   private void add(RoomId roomId, long seq, UserId author, List<PendingFile> pendingFiles) {
@@ -191,7 +191,7 @@ final class AttachmentImporter {
     }
     if (!files.isEmpty()
         && !ports.imports().addFiles(roomId, seq, files, ImportMessageWriter.MISSING_FILE_TEXT)) {
-      fail(stored, "its message was deleted here");
+      fail(stored, "its message was deleted on this server");
     }
   }
 
@@ -204,7 +204,7 @@ final class AttachmentImporter {
     SourceFile file = pendingFile.file();
     FileReceiver receiver = ports.receiver();
     if (receiver == null) {
-      fail(List.of(pendingFile), "there is no place for files here");
+      fail(List.of(pendingFile), "file storage is not configured (files.dir)");
       return Optional.empty();
     }
     try (InputStream bytes = ports.files().open(source, file)) {
@@ -218,9 +218,9 @@ final class AttachmentImporter {
       fail(
           List.of(pendingFile),
           switch (outcome) {
-            case Outcome.TooLarge() -> "it is larger than files may be here (files.max-size)";
-            case Outcome.OverQuota _ -> "there is no quota left for it";
-            default -> "there is no room for it";
+            case Outcome.TooLarge() -> "it exceeds the maximum file size (files.max-size)";
+            case Outcome.OverQuota _ -> "it exceeds the storage quota";
+            default -> "there is not enough disk space";
           });
     } catch (IOException e) {
       fail(List.of(pendingFile), Objects.requireNonNullElse(e.getMessage(), e.toString()));

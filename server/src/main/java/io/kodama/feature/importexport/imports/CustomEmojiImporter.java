@@ -70,13 +70,13 @@ final class CustomEmojiImporter {
       switch (outcome) {
         case Outcome.Added _ -> {}
         case Outcome.InvalidImage() ->
-            report.failed(Kind.EMOJI, label, "its picture is no PNG, JPEG, WebP or GIF");
-        case Outcome.TooLarge() -> report.failed(Kind.EMOJI, label, "its picture is too large");
+            report.failed(Kind.EMOJI, label, "its image is not a valid PNG, JPEG, WebP or GIF");
+        case Outcome.TooLarge() -> report.failed(Kind.EMOJI, label, "its image is too large");
         case Outcome.TooMany() ->
             report.failed(
                 Kind.EMOJI,
                 label,
-                "there are " + CustomEmojiStore.MAX_EMOJI + " emoji here already");
+                "the server has reached the limit of " + CustomEmojiStore.MAX_EMOJI + " custom emoji");
       }
     } catch (IOException e) {
       report.failed(Kind.EMOJI, label, Objects.requireNonNullElse(e.getMessage(), e.toString()));

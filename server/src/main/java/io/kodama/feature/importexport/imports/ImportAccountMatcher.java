@@ -109,7 +109,7 @@ final class ImportAccountMatcher {
         matched.put(sourceUser.id(), known);
       } else if (name != null) {
         throw new IOException(
-            "there is no account %s, which the list of people names".formatted(name));
+            "the account %s in the user mapping file does not exist".formatted(name));
       }
     }
   }
@@ -134,7 +134,7 @@ final class ImportAccountMatcher {
     Map<String, Long> ids = new LinkedHashMap<>();
     accounts.forEach(
         (id, user) -> {
-          found.put(id, Objects.requireNonNull(users.get(user), "users are never erased"));
+          found.put(id, Objects.requireNonNull(users.get(user), "matched user"));
           ids.put(id, user.value());
         });
     if (!ports.isDryRun()) {

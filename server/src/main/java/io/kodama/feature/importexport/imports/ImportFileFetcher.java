@@ -83,18 +83,18 @@ public final class ImportFileFetcher {
         address = redirect(address, next);
         connection.disconnect();
         if (!isTokenHost(address) && !"https".equals(address.getScheme())) {
-          throw new IOException(host + " sends us to " + address.getHost() + " without HTTPS");
+          throw new IOException(host + " redirects to " + address.getHost() + " without HTTPS");
         }
       } else if (status != HttpURLConnection.HTTP_OK) {
-        throw new IOException("%s answers %d".formatted(address.getHost(), status));
+        throw new IOException("%s returned HTTP %d".formatted(address.getHost(), status));
       } else if (isHtml(connection)
           && !file.name().toLowerCase(Locale.ROOT).matches(".*\\.html?")) {
-        throw new IOException(address.getHost() + " wants another token");
+        throw new IOException(address.getHost() + " returned a web page instead of the file; check the token");
       } else {
         return connection.getInputStream();
       }
     }
-    throw new IOException(host + " sends us around");
+    throw new IOException(host + " redirects too many times");
   }
 
   /** The error does not quote the URL, which can hold a token. */

@@ -212,7 +212,7 @@ final class ImportMessageWriter {
     }
     newest += drafts.size();
     if (isExclusive && !stored.containsValue(newest)) {
-      throw new IOException("somebody else wrote in a room that nobody is in: " + target);
+      throw new IOException("another writer added a message to room " + target + " during the import");
     }
     details.apply(target, newItems, changes, stored);
     ports.imports().saveImportedMessages(target, stored);
@@ -230,7 +230,7 @@ final class ImportMessageWriter {
             case AppendOutcome.Stored(var one, _) -> one;
             case AppendOutcome.Duplicate(var one) -> one;
             case AppendOutcome.NotMember _ ->
-                throw new IOException("the room was deleted meanwhile: " + target);
+                throw new IOException("room " + target + " was deleted during the import");
           };
       stored.put(message.clientId(), message.seq());
       List<Mention> expectedMentions = mentions.resolve(message, draft.getValue());

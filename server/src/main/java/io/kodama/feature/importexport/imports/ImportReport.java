@@ -149,7 +149,7 @@ public final class ImportReport {
     List<String> lines = new ArrayList<>();
     lines.add(
         "%-10s %10s %10s %14s %10s %8s"
-            .formatted("", "read", "imported", "there already", "left out", "failed"));
+            .formatted("", "read", "imported", "existing", "skipped", "failed"));
     for (Kind kind : Kind.values()) {
       lines.add(
           "%-10s %,10d %,10d %,14d %,10d %,8d"

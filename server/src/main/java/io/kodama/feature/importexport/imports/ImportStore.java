@@ -215,7 +215,7 @@ public record ImportStore(ChatDatabase database) {
     List<Long> pair =
         isDirect ? room.members().stream().map(UserId::value).sorted().toList() : List.of();
     return database.transact(
-        "make a room of an import",
+        "create an imported room",
         connection -> {
           RoomId roomId = room.roomId();
           boolean inserted =
@@ -276,7 +276,7 @@ public record ImportStore(ChatDatabase database) {
   /** Adds the users who have never been members, with all messages marked as read. */
   public void addNewMembers(RoomId room, Collection<UserId> members) {
     database.transact(
-        "have people join a room of an import",
+        "add members to an imported room",
         connection -> {
           INSERT_NEW_MEMBERS
               .on(connection)
@@ -301,7 +301,7 @@ public record ImportStore(ChatDatabase database) {
   public void completeRoom(
       RoomId room, Collection<ImportedMember> members, boolean archived, Instant now) {
     database.transact(
-        "open a room of an import",
+        "complete an imported room",
         connection -> {
           UPSERT_IMPORTED_MEMBERS
               .on(connection)
@@ -329,7 +329,7 @@ public record ImportStore(ChatDatabase database) {
   public void markEdited(RoomId room, Map<Long, Instant> times) {
     List<Entry<Long, Instant>> pairs = List.copyOf(times.entrySet());
     database.transact(
-        "mark edited messages of an import",
+        "mark imported messages as edited",
         connection -> {
           ensureLocal(connection, room, times.keySet());
           return MARK_EDITED
@@ -344,7 +344,7 @@ public record ImportStore(ChatDatabase database) {
   /** Replaces the mentions and quotes of imported messages. */
   public void setReferences(RoomId room, List<References> references) {
     database.transact(
-        "set mentions and quotes of an import",
+        "set mentions and quotes of imported messages",
         connection -> {
           ensureLocal(connection, room, references.stream().map(References::seq).toList());
           SET_REFERENCES

@@ -37,7 +37,7 @@ final class TeamSettingsImporter {
     if (!kept.isEmpty()) {
       report.note(
           "Team settings not applied, because this server %s: %s"
-              .formatted(mayApply ? "has chosen its own" : "already has messages", kept));
+              .formatted(mayApply ? "already has its own settings" : "already has messages", kept));
     }
   }
 

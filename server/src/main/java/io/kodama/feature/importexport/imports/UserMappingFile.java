@@ -57,7 +57,7 @@ final class UserMappingFile {
             account = heading.equals(ACCOUNT) ? column : account;
           }
           if (id < 0 || account < 0) {
-            throw new IOException(file + " has no row with the headings id and account");
+            throw new IOException(file + " must have a header row with the columns id and account");
           }
         } else if (row.size() > Math.max(id, account) && !unescape(row.get(account)).isEmpty()) {
           accounts.put(unescape(row.get(id)), unescape(row.get(account)));

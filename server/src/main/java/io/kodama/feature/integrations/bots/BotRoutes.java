@@ -132,7 +132,7 @@ public record BotRoutes(
     return bots.create(username, displayName, bot, request.actor())
         .map(added -> BotView.of(added.bot(), added.token(), secret(endpoint)))
         .map(ApiResponse::created)
-        .orElseThrow(() -> ApiException.of(Code.USERNAME_TAKEN, "somebody has this user name"));
+        .orElseThrow(() -> ApiException.of(Code.USERNAME_TAKEN, "This username is taken. Choose another username."));
   }
 
   private ApiResponse update(ApiRequest request) {
@@ -184,11 +184,11 @@ public record BotRoutes(
           switch (word) {
             case "read" -> Right.READ;
             case "write" -> Right.WRITE;
-            case null, default -> throw ApiException.invalid("rights are read and write");
+            case null, default -> throw ApiException.invalid("rights can only contain read and write");
           });
     }
     if (rights.isEmpty()) {
-      throw ApiException.invalid("rights are read, write or both");
+      throw ApiException.invalid("rights must contain read, write or both");
     }
     return rights;
   }
@@ -201,7 +201,7 @@ public record BotRoutes(
       String name = RequestFields.required(command.name(), "commands.name");
       if (!COMMAND.matcher(name).matches() || !names.add(name.toLowerCase(Locale.ROOT))) {
         throw ApiException.invalid(
-            "a command's name is 1 to 32 letters, digits or _ -, and no other one's");
+            "commands.name must be unique and have 1 to 32 letters, digits, _ or -");
       }
       commands.add(
           new Command(
@@ -210,7 +210,7 @@ public record BotRoutes(
               singleLine(command.description(), MAX_DESCRIPTION_LENGTH, "description")));
     }
     if (commands.size() > MAX_COMMANDS) {
-      throw ApiException.invalid("a bot has at most %d commands".formatted(MAX_COMMANDS));
+      throw ApiException.invalid("A bot can have at most %d commands.".formatted(MAX_COMMANDS));
     }
     return List.copyOf(commands);
   }
@@ -220,7 +220,7 @@ public record BotRoutes(
     if (line.codePointCount(0, line.length()) > maxLength
         || line.codePoints().anyMatch(Character::isISOControl)) {
       throw ApiException.invalid(
-          "%s is one line of at most %d characters".formatted(field, maxLength));
+          "%s must be a single line of at most %d characters".formatted(field, maxLength));
     }
     return line.isEmpty() ? null : line;
   }

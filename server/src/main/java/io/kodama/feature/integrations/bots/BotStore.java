@@ -144,7 +144,7 @@ public record BotStore(ChatDatabase database) {
   public boolean rotateToken(
       UserId user, NewToken token, @Nullable CallbackEndpoint endpoint, Actor by, Instant now) {
     return database.transact(
-        "renew the token of a bot",
+        "regenerate a bot token",
         connection -> {
           Query statement = UPDATE_BOT_ENDPOINT.on(connection).set("user_id", user);
           bind(statement, endpoint);

@@ -145,7 +145,7 @@ public final class IncomingWebhookRoutes implements Routes {
         .orElseThrow(
             () ->
                 ApiException.invalid(
-                    "a room has at most %d webhooks: end some first"
+                    "A room can have at most %d incoming webhooks. Delete one first."
                         .formatted(IncomingWebhookStore.MAX_WEBHOOKS_PER_ROOM)));
   }
 

@@ -145,7 +145,7 @@ public record OutgoingWebhookRoutes(
       case NOT_ADMIN -> throw notAdmin();
       case TOO_MANY ->
           throw ApiException.invalid(
-              "a room has at most %d outgoing webhooks: delete one first"
+              "A room can have at most %d outgoing webhooks. Delete one first."
                   .formatted(OutgoingWebhookStore.MAX_WEBHOOKS_PER_ROOM));
     };
   }
@@ -157,12 +157,12 @@ public record OutgoingWebhookRoutes(
         id, room, request.userId(), request.actor(), clock.instant())) {
       case DONE -> ApiResponse.noContent();
       case NOT_ADMIN -> throw notAdmin();
-      case NOT_FOUND -> throw ApiException.notFound("listener");
+      case NOT_FOUND -> throw ApiException.notFound("outgoing webhook");
     };
   }
 
   private static ApiException notAdmin() {
-    return ApiException.notAllowed("only an active room admin can own an outgoing webhook");
+    return ApiException.notAllowed("Only an active room admin can own an outgoing webhook.");
   }
 
   private ApiResponse listIntegrations(ApiRequest request) {
@@ -178,7 +178,7 @@ public record OutgoingWebhookRoutes(
         requireAdministeredRoom(request),
         request.actor(),
         clock.instant())) {
-      throw ApiException.notFound("listener");
+      throw ApiException.notFound("outgoing webhook");
     }
     return ApiResponse.noContent();
   }
@@ -197,7 +197,7 @@ public record OutgoingWebhookRoutes(
   private ApiResponse retryFailedDeliveries(ApiRequest request) {
     if (!listeners.markForRedelivery(
         request.idInPath("listener_id"), requireAdministeredRoom(request))) {
-      throw ApiException.notFound("anything untold");
+      throw ApiException.notFound("failed delivery");
     }
     return ApiResponse.noContent();
   }

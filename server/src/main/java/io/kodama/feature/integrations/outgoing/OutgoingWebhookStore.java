@@ -55,7 +55,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
   /** Stores a webhook. It receives all subsequent events. */
   public AddResult add(OutgoingWebhook webhook, String secret, Actor by) {
     return database.transact(
-        "add a listener",
+        "add an outgoing webhook",
         connection -> {
           if (!lockAdmin(connection, webhook.roomId(), webhook.madeBy())) {
             return AddResult.NOT_ADMIN;
@@ -108,7 +108,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
   /** Deletes a webhook; returns false when the room has none with this id. */
   public boolean delete(long id, RoomId room, Actor by, Instant now) {
     return database.transact(
-        "remove a listener",
+        "remove an outgoing webhook",
         connection -> {
           Optional<String> url =
               DELETE_WEBHOOK

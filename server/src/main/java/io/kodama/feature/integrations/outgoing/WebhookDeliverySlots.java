@@ -49,7 +49,7 @@ final class WebhookDeliverySlots {
             task.owner(),
             _ -> new FairShareLimiter<>(MAX_PER_OWNER, OutgoingWebhookStore.MAX_WEBHOOKS_PER_ROOM));
     if (!owners.tryAcquire(task.owner()) || !own.tryAcquire(task.roomId())) {
-      throw new IllegalStateException("no slot for outgoing webhook " + task.id());
+      throw new IllegalStateException("No delivery slot for outgoing webhook " + task.id());
     }
   }
 

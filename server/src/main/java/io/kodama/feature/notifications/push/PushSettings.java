@@ -28,78 +28,78 @@ public final class PushSettings {
           "push.wait",
           "5s",
           duration("0s", "5m"),
-          "How long a connected device has to say that it shows a message, before its user is notified elsewhere.");
+          "How long to wait for a connected device to confirm that it displayed a message before sending the user a push notification.");
   private static final Setting<Duration> PAUSE =
       GROUP.add(
           "push.pause",
           "10s",
           duration("0s", "1h"),
-          "Shortest time between two notifications of one room on one device; what comes meanwhile is told as one.");
+          "Minimum interval between two notifications for the same room on one device. Messages that arrive in between are combined into one notification.");
   private static final Setting<Duration> EXPIRY =
       GROUP.add(
           "push.expiry",
           "1d",
           duration("1m", "28d"),
-          "A message older than this is not worth a notification any more, whatever kept it.");
+          "Maximum age of a message for which a notification is still sent. Older pending notifications are dropped.");
   private static final Setting<PushConfig.Contents> CONTENTS =
       GROUP.add(
           "push.contents",
           "encrypted",
           oneOf(PushConfig.Contents.class),
-          "Which notifications say what was written, and not only who wrote: those that only the device can read (Web Push), all, or none.");
+          "Which notifications include the message text in addition to the sender: `encrypted` (only Web Push, which only the device can decrypt), `all` or `none`.");
   private static final Setting<String> CONTACT =
       GROUP.add(
           "push.contact",
           "mailto:admin@example.com",
           matching("(mailto:|https://)[^\\s\"\\\\]+", "a mailto: or https: URL"),
-          "Where the push services of browsers reach whoever runs this server; some want a real one.");
+          "Contact address of the server's administrator, sent to browser push services (the VAPID subject). Some services require a real address.");
   private static final Setting<Path> FCM_KEY_FILE =
       GROUP.add(
           "push.fcm-key-file",
           "",
           path(),
-          "Service account of Firebase Cloud Messaging (JSON), for Android apps; without it there is no `fcm`.");
+          "Path to the Firebase Cloud Messaging (FCM) service account key (JSON), for Android apps. Enables the `fcm` push service.");
   private static final Setting<String> FCM_URL =
       GROUP.add(
           "push.fcm-url",
           "https://fcm.googleapis.com",
-          matching("https?://[^\\s]+[^/\\s]", "a URL without a slash at its end"),
-          "Where that service is; another address for an emulator.");
+          matching("https?://[^\\s]+[^/\\s]", "a URL without a trailing slash"),
+          "Base URL of the FCM API. Change it to use an emulator.");
   private static final Setting<Path> APNS_KEY_FILE =
       GROUP.add(
           "push.apns-key-file",
           "",
           path(),
-          "Signing key of Apple's push service (.p8), for iOS apps; without it there is no `apns`.");
+          "Path to the Apple Push Notification service (APNs) signing key (.p8), for iOS apps. Enables the `apns` push service.");
   private static final Setting<String> APNS_KEY_ID =
-      GROUP.add("push.apns-key-id", "", text(), "The key's id, ten characters.");
+      GROUP.add("push.apns-key-id", "", text(), "Key ID of the APNs signing key (10 characters).");
   private static final Setting<String> APNS_TEAM_ID =
-      GROUP.add("push.apns-team-id", "", text(), "The team's id, ten characters.");
+      GROUP.add("push.apns-team-id", "", text(), "Apple Developer team ID (10 characters).");
   private static final Setting<String> APNS_TOPIC =
-      GROUP.add("push.apns-topic", "", text(), "The app's bundle id.");
+      GROUP.add("push.apns-topic", "", text(), "Bundle ID of the iOS app.");
   private static final Setting<String> APNS_URL =
       GROUP.add(
           "push.apns-url",
           "https://api.push.apple.com",
-          matching("https?://[^\\s]+[^/\\s]", "a URL without a slash at its end"),
-          "Where that service is; https://api.sandbox.push.apple.com for apps that are being developed.");
+          matching("https?://[^\\s]+[^/\\s]", "a URL without a trailing slash"),
+          "Base URL of APNs. Use https://api.sandbox.push.apple.com for development builds.");
   private static final Setting<String> WEBHOOK_URL =
       GROUP.add(
           "push.webhook-url",
           "",
           matching("|https?://[^\\s]+", "a URL"),
-          "A server of yours that passes notifications on to whatever else there is; without it there is no `webhook`.");
+          "URL of your own relay that forwards notifications to other services. Enables the `webhook` push service.");
   private static final Setting<String> WEBHOOK_SECRET =
       GROUP.secret(
           "push.webhook-secret",
           "",
-          "What calls to it are signed with, at least 16 characters; see docs/push.md.");
+          "Secret that signs requests to `push.webhook-url`, at least 16 characters. See docs/admin/notifications.md.");
   private static final Setting<Boolean> LOG =
       GROUP.add(
           "push.log",
           "false",
           flag(),
-          "Whether devices may have their notifications written to the server's log, for development.");
+          "Whether devices can subscribe to a push service that writes their notifications to the server log. For development.");
 
   private PushSettings() {}
 
@@ -135,10 +135,10 @@ public final class PushSettings {
         .filter(apns -> apns.keyId().isEmpty() || apns.teamId().isEmpty() || apns.topic().isEmpty())
         .isPresent()) {
       problems.add(
-          "push.apns-key-file: needs push.apns-key-id, push.apns-team-id and push.apns-topic too");
+          "push.apns-key-file: also requires push.apns-key-id, push.apns-team-id and push.apns-topic");
     }
     if (push.webhook().filter(webhook -> webhook.secret().length() < 16).isPresent()) {
-      problems.add("push.webhook-secret: push.webhook-url needs one of 16 characters");
+      problems.add("push.webhook-secret: must have at least 16 characters when push.webhook-url is set");
     }
   }
 }

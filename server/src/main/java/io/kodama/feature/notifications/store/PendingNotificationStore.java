@@ -132,7 +132,7 @@ public record PendingNotificationStore(ChatDatabase database) {
   /** Returns the followers of each thread and the last reply that each has read. */
   public Map<ThreadKey, Map<UserId, Long>> findThreadFollowers(Collection<ThreadKey> threads) {
     return database.autocommit(
-        "read who follows " + threads.size() + " threads",
+        "list the followers of " + threads.size() + " threads",
         connection -> {
           Map<ThreadKey, Map<UserId, Long>> followers = new HashMap<>();
           LIST_THREAD_FOLLOWERS
@@ -191,7 +191,7 @@ public record PendingNotificationStore(ChatDatabase database) {
   /** Leases due notifications, longest waiting first. */
   public List<Lease> leaseDue(Instant now, Instant until, int limit) {
     return database.transact(
-        "take due notices",
+        "lease due notifications",
         connection -> {
           DELETE_SENT_NOTIFICATIONS.on(connection).set("now", now).update();
           return LEASE_DUE_NOTIFICATIONS
@@ -266,7 +266,7 @@ public record PendingNotificationStore(ChatDatabase database) {
           .countUnread(users, now, notBefore);
     }
     return database.autocommit(
-        "count what " + users.size() + " users have not read",
+        "count the unread messages of " + users.size() + " users",
         connection -> {
           Map<UserId, Map<RoomId, Integer>> unread = new HashMap<>();
           COUNT_UNREAD

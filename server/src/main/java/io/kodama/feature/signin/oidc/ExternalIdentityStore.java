@@ -114,7 +114,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
    */
   public Optional<Link> claimPendingLink(NewIdentity identity, Actor by, Instant now) {
     return database.transact(
-        "meet who was expected",
+        "claim a pending identity link",
         connection -> {
           Optional<UserId> pendingUser =
               CLAIM_PENDING_LINK
@@ -139,7 +139,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
    */
   public LinkResult addPendingLink(UserId user, PendingLink pendingLink, Actor by, Instant now) {
     return database.transact(
-        "expect an identity",
+        "create a pending identity link",
         connection -> {
           SignInMethods.lockAndCount(connection, user);
           if (list(connection, user).size() + listPendingLinks(connection, user).size()
@@ -178,7 +178,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
   /** Returns a user's pending links, oldest first. */
   public List<PendingLink> listPendingLinks(UserId user) {
     return database.autocommit(
-        "list expected identities", connection -> listPendingLinks(connection, user));
+        "list pending identity links", connection -> listPendingLinks(connection, user));
   }
 
   private static List<PendingLink> listPendingLinks(Connection connection, UserId user)

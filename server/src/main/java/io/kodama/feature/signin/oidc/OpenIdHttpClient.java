@@ -47,7 +47,7 @@ final class OpenIdHttpClient implements HTTPRequestSender, ResourceRetriever {
     HttpResponse<String> response =
         exchange(HttpRequest.newBuilder(URI.create(url.toString())).build());
     if (response.statusCode() != 200) {
-      throw new IOException(url + " answered " + response.statusCode());
+      throw new IOException(url + " returned HTTP " + response.statusCode());
     }
     return new Resource(response.body(), "application/json");
   }
@@ -70,7 +70,7 @@ final class OpenIdHttpClient implements HTTPRequestSender, ResourceRetriever {
     try {
       converted.setContentType(response.headers().firstValue("Content-Type").orElse("text/plain"));
     } catch (ParseException e) {
-      throw new IOException("an answer with a malformed Content-Type", e);
+      throw new IOException("the response has a malformed Content-Type", e);
     }
     converted.setBody(response.body());
     return converted;
@@ -85,7 +85,7 @@ final class OpenIdHttpClient implements HTTPRequestSender, ResourceRetriever {
     } catch (ExecutionException e) {
       throw new IOException(request.uri().getHost() + " cannot be reached", e.getCause());
     } catch (TimeoutException e) {
-      throw new IOException(request.uri().getHost() + " took too long", e);
+      throw new IOException(request.uri().getHost() + " timed out", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

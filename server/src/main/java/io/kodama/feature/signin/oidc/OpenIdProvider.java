@@ -127,12 +127,12 @@ public final class OpenIdProvider {
     if (!config.id().equals(ticket.get(PROVIDER_CLAIM))
         || !SignInTickets.derive(callback.ticket(), "state").equals(callback.state())
         || !tickets.consume(callback.ticket())) {
-      return new CallbackResult.Rejected("it did not begin in this browser, or too long ago");
+      return new CallbackResult.Rejected("the sign-in was not started in this browser, or it has expired");
     }
     try {
       OpenIdDiscovery provider = discovery();
       if (callback.issuer() != null && !callback.issuer().equals(provider.issuers().stated())) {
-        return new CallbackResult.Rejected("another provider has answered"); // RFC 9207
+        return new CallbackResult.Rejected("the response came from a different issuer"); // RFC 9207
       }
       OIDCTokenResponse tokens =
           exchangeCode(
@@ -159,8 +159,7 @@ public final class OpenIdProvider {
     TokenResponse response = OIDCTokenResponseParser.parse(request.toHTTPRequest().send(http));
     if (!response.indicatesSuccess()) {
       throw new ParseException(
-          "the provider refused the code: "
-              + response.toErrorResponse().getErrorObject().toJSONObject());
+          "the provider rejected the authorization code: " + response.toErrorResponse().getErrorObject().toJSONObject());
     }
     return (OIDCTokenResponse) response.toSuccessResponse();
   }
@@ -210,7 +209,7 @@ public final class OpenIdProvider {
     if (!claims.isInDomains(config.domains(), provider.issuers().isGoogle())) {
       if (claims.verifiedEmail().isEmpty()) {
         LOG.info(
-            "sign-in refused: openid.{}.domains requires an email claim with email_verified",
+            "Single sign-on was rejected: openid.{}.domains requires an email claim with email_verified",
             config.id());
       }
       return new CallbackResult.DomainNotAllowed();
@@ -246,7 +245,7 @@ public final class OpenIdProvider {
       discovery = OpenIdDiscovery.fetch(config.issuer(), http);
       refreshAt = now.plus(DISCOVERY_TTL);
     } catch (IOException e) {
-      LOG.warn("sign-in with {} does not work now: {}", config.name(), e.toString());
+      LOG.warn("Single sign-on with {} is unavailable: {}", config.name(), e.toString());
       failure = e;
       refreshAt = clock.instant().plus(DISCOVERY_RETRY_DELAY);
     }

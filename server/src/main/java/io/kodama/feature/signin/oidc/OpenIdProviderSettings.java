@@ -48,56 +48,52 @@ public final class OpenIdProviderSettings {
             prefix + "name",
             "",
             matching("[^\\p{Cntrl}]{0,60}", "up to 60 characters"),
-            "What the button says people sign in with. For each company's sign-in (OpenID Connect)"
-                + " choose a word of small letters and digits in the place of `ID`; these settings"
-                + " stand in a file or the environment, not in flags.");
+            "Name of the identity provider on the sign-in button. For each OpenID Connect provider, replace `ID` with a name of lowercase letters and digits. These settings can be set in the configuration file or the environment, but not as flags.");
     issuer =
         section.add(
             prefix + "issuer",
             "",
             matching(
                 "|https://[^\\s?#]+|http://(localhost|127\\.0\\.0\\.1|\\[::1\\])[^\\s?#]*",
-                "such as https://login.example.com/realms/staff"),
-            "The provider's address, as it writes it itself. The address to enter there is"
-                + " `/sign-in/ID` on this server.");
+                "an https URL such as https://login.example.com/realms/staff"),
+            "Issuer URL of the identity provider, exactly as in its discovery document. The redirect URI to register at the provider is `/sign-in/ID` on this server.");
     clientId =
-        section.add(prefix + "client-id", "", text(), "What the provider calls this server.");
+        section.add(prefix + "client-id", "", text(), "OAuth client ID that the identity provider assigned to this server.");
     clientSecret =
         section.secret(
-            prefix + "client-secret", "", "What this server shows it with, if anything.");
+            prefix + "client-secret", "", "OAuth client secret. Leave it empty for a public client.");
     scopes =
         section.add(
             prefix + "scopes",
             "openid,profile,email",
             stringList(),
-            "What the provider is asked for; some tell groups only when asked.");
+            "Scopes to request. Some providers return groups only if an additional scope is requested.");
     domains =
         section.add(
             prefix + "domains",
             "",
             stringList(),
-            "Only people with a verified address there may come, such as example.com. Needed with"
-                + " providers where everybody can have an account, such as Google.");
+            "Email domains that are allowed to sign in, such as example.com. The provider must have verified the address. Set this for public providers such as Google, where anyone can create an account.");
     groupsClaim =
         section.add(
             prefix + "groups-claim",
             "groups",
             text(),
-            "Where the provider says who is in which group.");
+            "Name of the claim that lists the user's groups.");
     rooms =
         section.add(
             prefix + "rooms",
             "",
             groupsAndRooms(),
-            "Groups and the ids of the rooms that they lead into, at each sign-in.");
+            "Maps groups to room IDs, as `GROUP=ROOM_ID` pairs. Members of a group are added to its rooms at each sign-in.");
     adminGroup =
-        section.add(prefix + "admin-group", "", text(), "Whoever is in it administers the server.");
+        section.add(prefix + "admin-group", "", text(), "Group whose members become server administrators.");
   }
 
   private OpenIdProviderConfig read(SettingValues v) {
     for (Setting<String> needed : List.of(issuer, clientId)) {
       if (v.get(needed).isEmpty()) {
-        v.reject(needed.key() + ": it is missing, and nobody can sign in there without it");
+        v.reject(needed.key() + ": required for single sign-on with this provider");
       }
     }
     String displayName = v.get(name).strip();

@@ -56,7 +56,7 @@ final class UserInfoClaims {
       }
       // Entra ID never sends email_verified, and its sign-in must not depend on a second service.
       LOG.warn(
-          "UserInfo of {} failed, so the address counts as unverified: {}",
+          "UserInfo request to {} failed; treating the email address as unverified: {}",
           config.name(),
           e.toString());
       return claims;

@@ -251,7 +251,7 @@ public final class PasskeyService {
               authenticatorData.getSignCount(),
               authenticatorData.isFlagBE()));
     } catch (DataConversionException | VerificationException | NullPointerException e) {
-      LOG.info("a new passkey was refused: {}", e.toString());
+      LOG.info("Rejected a passkey registration: {}", e.toString());
       return Optional.empty();
     }
   }
@@ -281,7 +281,7 @@ public final class PasskeyService {
       store.recordUse(existing.get().id(), count, clock.instant());
       return Optional.of(existing.get().userId());
     } catch (DataConversionException | VerificationException | NullPointerException e) {
-      LOG.info("a passkey was refused: {}", e.toString());
+      LOG.info("Rejected a passkey sign-in: {}", e.toString());
       return Optional.empty();
     }
   }

@@ -56,7 +56,7 @@ final class CommonPasswords {
   private static Set<String> loadWords() {
     try (InputStream file = CommonPasswords.class.getResourceAsStream("/auth/common_words.txt")) {
       if (file == null) {
-        throw new IllegalStateException("no /auth/common_words.txt");
+        throw new IllegalStateException("Missing resource /auth/common_words.txt");
       }
       return new String(file.readAllBytes(), StandardCharsets.UTF_8)
           .lines()

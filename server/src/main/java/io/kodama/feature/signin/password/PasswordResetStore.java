@@ -26,7 +26,7 @@ public record PasswordResetStore(ChatDatabase database) {
   /** Stores a new code. Returns false if the user does not exist. */
   public boolean add(UserId user, TokenHash code, Instant expiresAt, Actor by, Instant now) {
     return database.transact(
-        "add a code for a new password",
+        "create a password reset code",
         connection -> {
           long epoch = TokenStore.getEpoch(connection, by.userId());
           boolean inserted =
@@ -49,7 +49,7 @@ public record PasswordResetStore(ChatDatabase database) {
   /** Returns the reset link for a code, if the code is valid. */
   public Optional<Link> find(TokenHash code, Instant now) {
     return database.autocommit(
-        "find a code for a new password",
+        "find a password reset code",
         connection -> queryLink(connection, FIND_RESET, code, now));
   }
 

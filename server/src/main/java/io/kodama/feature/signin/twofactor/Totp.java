@@ -84,7 +84,7 @@ final class Totp {
       return generator.generateOneTimePasswordString(
           new SecretKeySpec(bytes, generator.getAlgorithm()), time);
     } catch (InvalidKeyException e) {
-      throw new IllegalStateException("a stored secret is none", e);
+      throw new IllegalStateException("The stored TOTP secret is invalid", e);
     }
   }
 }

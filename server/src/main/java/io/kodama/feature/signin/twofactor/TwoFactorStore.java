@@ -44,7 +44,7 @@ public record TwoFactorStore(ChatDatabase database) {
       Actor by,
       Instant now) {
     database.transact(
-        "turn a second step on",
+        "enable two-factor authentication",
         connection -> {
           delete(connection, user);
           INSERT_ENROLLMENT
@@ -67,7 +67,7 @@ public record TwoFactorStore(ChatDatabase database) {
   /** Disables two-factor authentication. Returns false if it was not enabled. */
   public boolean disable(UserId user, Actor by, Instant now) {
     return database.transact(
-        "turn a second step off",
+        "disable two-factor authentication",
         connection -> {
           boolean wasEnabled = delete(connection, user);
           if (wasEnabled) {

@@ -50,7 +50,7 @@ public enum CharsetDetector {
     try {
       return detect(() -> new ByteArrayInputStream(bytes));
     } catch (IOException e) {
-      throw new UncheckedIOException("bytes in memory cannot fail to be read", e);
+      throw new UncheckedIOException("Failed to read from an in-memory buffer", e);
     }
   }
 

@@ -72,9 +72,9 @@ class ImportFileFetcherTest {
 
   @Test
   void shouldExplainFailedDownload() {
-    assertThatThrownBy(() -> fetch("/gone")).hasMessage("localhost answers 404");
-    assertThatThrownBy(() -> fetch("/sign-in")).hasMessage("localhost wants another token");
-    assertThatThrownBy(() -> fetch("/away")).hasMessageStartingWith("localhost sends us to");
+    assertThatThrownBy(() -> fetch("/gone")).hasMessage("localhost returned HTTP 404");
+    assertThatThrownBy(() -> fetch("/sign-in")).hasMessage("localhost returned a web page instead of the file; check the token");
+    assertThatThrownBy(() -> fetch("/away")).hasMessageStartingWith("localhost redirects to");
   }
 
   @Test

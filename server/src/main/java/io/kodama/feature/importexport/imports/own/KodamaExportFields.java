@@ -35,7 +35,7 @@ final class KodamaExportFields {
     if (text != null
         && (text.codePointCount(0, text.length()) > maxLength
             || text.codePoints().anyMatch(Character::isISOControl))) {
-      throw new IllegalArgumentException("not a short line");
+      throw new IllegalArgumentException("expected a short single line");
     }
     return text == null || VisibleText.isBlank(text) ? null : text;
   }

@@ -33,7 +33,7 @@ record FcmServiceAccount(
           PemPrivateKeys.read(text(fields, "private_key"), "RSA"),
           URI.create(text(fields, "token_uri")));
     } catch (IllegalArgumentException e) {
-      throw new IOException(file + " is not the JSON file of a service account", e);
+      throw new IOException(file + " is not a service account key in JSON format", e);
     }
   }
 

@@ -33,7 +33,7 @@ public final class NotificationJson {
       fields.write(json);
       json.writeEndObject();
     } catch (IOException e) {
-      throw new UncheckedIOException("written into memory", e);
+      throw new UncheckedIOException("Failed to write to an in-memory buffer", e);
     }
     return out.toByteArray();
   }

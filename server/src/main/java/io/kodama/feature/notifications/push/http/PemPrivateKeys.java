@@ -21,7 +21,7 @@ public final class PemPrivateKeys {
       return KeyFactory.getInstance(algorithm)
           .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(base64)));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new IllegalArgumentException("not a private key in PEM for " + algorithm, e);
+      throw new IllegalArgumentException("not a PEM-encoded private key for " + algorithm, e);
     }
   }
 }

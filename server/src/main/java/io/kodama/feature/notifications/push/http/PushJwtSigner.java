@@ -25,7 +25,7 @@ public final class PushJwtSigner {
               ? new ECDSASigner(ecKey)
               : new RSASSASigner(key, Set.of(AllowWeakRSAKey.getInstance())));
     } catch (JOSEException e) {
-      throw new IllegalArgumentException("this key cannot sign", e);
+      throw new IllegalArgumentException("the key cannot be used for signing", e);
     }
     return token.serialize();
   }

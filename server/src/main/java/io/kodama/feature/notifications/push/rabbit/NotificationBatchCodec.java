@@ -40,7 +40,7 @@ final class NotificationBatchCodec {
         out.writeUTF(notification.deviceId().value());
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("written into memory", e);
+      throw new UncheckedIOException("Failed to write to an in-memory buffer", e);
     }
     return bytes.toByteArray();
   }
@@ -51,7 +51,7 @@ final class NotificationBatchCodec {
   static List<Lease> decode(PushKind kind, byte[] bytes) throws IOException {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       if (in.readByte() != VERSION) {
-        throw new IOException("of another version");
+        throw new IOException("Unsupported batch format version");
       }
       Instant until = Instant.ofEpochMilli(in.readLong());
       int count = in.readUnsignedShort();

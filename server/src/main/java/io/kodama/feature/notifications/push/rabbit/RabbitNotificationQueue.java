@@ -93,7 +93,7 @@ public final class RabbitNotificationQueue implements NotificationQueue {
     opened.addBlockedListener(
         reason -> {
           blocked = true;
-          LOG.warn("RabbitMQ takes no notices for now, they wait in the store: {}", reason);
+          LOG.warn("RabbitMQ is blocking publishers; notifications stay in the database: {}", reason);
         },
         () -> blocked = false);
   }
@@ -118,7 +118,7 @@ public final class RabbitNotificationQueue implements NotificationQueue {
       return confirmed;
     } catch (IOException | TimeoutException | ShutdownSignalException e) {
       if (logThrottle.isDue()) {
-        LOG.warn("RabbitMQ does not take notices now: {}", e.toString());
+        LOG.warn("Failed to publish notifications to RabbitMQ: {}", e.toString());
       }
       return false;
     }
@@ -146,7 +146,7 @@ public final class RabbitNotificationQueue implements NotificationQueue {
         try {
           consume(connection, kind, handler);
         } catch (IOException | ShutdownSignalException e) {
-          LOG.debug("it will be consumed from when connected again", e);
+          LOG.debug("Failed to start the consumer; will retry after reconnecting", e);
         }
       }
     }
@@ -164,7 +164,7 @@ public final class RabbitNotificationQueue implements NotificationQueue {
   private void consume(Connection connection, PushKind kind, Handler handler) throws IOException {
     Channel channel = connection.createChannel();
     if (channel == null) {
-      throw new IOException("RabbitMQ allows no more channels");
+      throw new IOException("RabbitMQ channel limit reached");
     }
     channel.queueDeclare(queue(kind), true, false, false, QUEUE_ARGUMENTS);
     channel.basicQos(MAX_CONCURRENT_BATCHES);
@@ -179,7 +179,7 @@ public final class RabbitNotificationQueue implements NotificationQueue {
               sendExecutor.execute(
                   () -> send(channel, envelope.getDeliveryTag(), kind, body, handler));
             } catch (RejectedExecutionException e) {
-              LOG.debug("closing: somebody else is given this batch", e);
+              LOG.debug("Shutting down; the batch will be redelivered to another consumer", e);
             }
           }
         });
@@ -198,7 +198,7 @@ public final class RabbitNotificationQueue implements NotificationQueue {
       }
       channel.basicAck(delivery, false);
     } catch (IOException | ShutdownSignalException e) {
-      LOG.debug("the connection was lost while notices were sent", e);
+      LOG.debug("Lost the connection while sending notifications", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

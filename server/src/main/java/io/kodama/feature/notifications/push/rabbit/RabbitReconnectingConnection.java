@@ -60,7 +60,7 @@ final class RabbitReconnectingConnection implements AutoCloseable {
         node.enableHostnameVerification();
       }
     } catch (URISyntaxException | GeneralSecurityException e) {
-      throw new IllegalArgumentException("rabbit.urls holds something that cannot be used", null);
+      throw new IllegalArgumentException("rabbit.urls contains an invalid URL", null);
     }
     node.setAutomaticRecoveryEnabled(false);
     node.setConnectionTimeout(3_000);

@@ -69,7 +69,7 @@ final class P256 {
     BigInteger right =
         x.pow(3).add(spec.getCurve().getA().multiply(x)).add(spec.getCurve().getB()).mod(p);
     if (x.compareTo(p) >= 0 || y.compareTo(p) >= 0 || !y.pow(2).mod(p).equals(right)) {
-      throw new InvalidKeySpecException("not a point of the curve");
+      throw new InvalidKeySpecException("not a point on the curve");
     }
   }
 
@@ -132,6 +132,6 @@ final class P256 {
   }
 
   static IllegalStateException unavailable(GeneralSecurityException e) {
-    return new IllegalStateException("this Java lacks what Web Push needs", e);
+    return new IllegalStateException("This Java runtime lacks the algorithms required for Web Push", e);
   }
 }

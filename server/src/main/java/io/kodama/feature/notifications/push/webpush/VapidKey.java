@@ -49,7 +49,7 @@ public final class VapidKey {
   public static VapidKey parse(String text) {
     String[] parts = text.split("[.]", -1);
     if (parts.length != 2) {
-      throw new IllegalArgumentException("a VAPID key has two parts");
+      throw new IllegalArgumentException("a VAPID key must have two parts");
     }
     try {
       byte[] point = Base64.getUrlDecoder().decode(parts[1]);

@@ -50,7 +50,7 @@ final class WebPushEncryption {
       byte[] text, byte[] browserKey, byte[] secret, KeyPair ephemeralKeys, byte[] salt)
       throws InvalidKeySpecException {
     if (text.length > MAX_PLAINTEXT_BYTES) {
-      throw new IllegalArgumentException("too long for a push service: " + text.length);
+      throw new IllegalArgumentException("payload too long for a push service: " + text.length);
     }
     byte[] point = P256.point((ECPublicKey) ephemeralKeys.getPublic());
     byte[] sharedSecret =

@@ -25,12 +25,10 @@ public final class WebPushService implements PushService {
 
   /** A failing or filtering DNS server can return wrong addresses, so the device is kept. */
   private static final String EGRESS_REMEDY =
-      "a browser's push service is called at public addresses and with TLS only; if it is one of"
-          + " your own, add its address to outbound.allowed-networks";
+      "Web Push endpoints must be public addresses and use TLS; to use your own push service, add its address to outbound.allowed-networks";
 
   private static final String IDENTITY_REMEDY =
-      "push.contact must be an address where you can be reached; a browser that asked for"
-          + " notifications before the database was replaced has to ask again";
+      "push.contact must be a valid contact address; browsers that subscribed before the database was replaced must subscribe again";
 
   private final BoundedHttpClient http;
   private final VapidKey key;
@@ -74,7 +72,7 @@ public final class WebPushService implements PushService {
     try {
       if (!egressPolicy.allows(endpoint)) {
         return new PushOutcome.AddressMismatch(
-            "not called: " + endpoint.getRawAuthority(), EGRESS_REMEDY);
+            "blocked endpoint: " + endpoint.getRawAuthority(), EGRESS_REMEDY);
       }
       HttpRequest request =
           HttpRequest.newBuilder(endpoint)
@@ -91,7 +89,7 @@ public final class WebPushService implements PushService {
           ? new PushOutcome.AddressMismatch(BoundedHttpClient.describe(response), IDENTITY_REMEDY)
           : BoundedHttpClient.outcome(response, clock.instant());
     } catch (InvalidKeySpecException e) {
-      return new PushOutcome.Gone("its key is no key");
+      return new PushOutcome.Gone("invalid subscription key");
     } catch (IOException e) {
       return BoundedHttpClient.outcome(e);
     }

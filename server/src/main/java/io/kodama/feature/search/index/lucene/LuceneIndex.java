@@ -146,7 +146,7 @@ final class LuceneIndex implements SearchIndex {
       }
       return searchers.acquire();
     } catch (AlreadyClosedException e) {
-      throw new IOException("the index is closed", e);
+      throw new IOException("The search index is closed", e);
     }
   }
 
@@ -171,7 +171,7 @@ final class LuceneIndex implements SearchIndex {
 
   private static long readValue(@Nullable NumericDocValues values, int leafDoc) throws IOException {
     if (values == null || !values.advanceExact(leafDoc)) {
-      throw new IOException("the index lacks a value: build it anew");
+      throw new IOException("The search index is missing a value. Rebuild the index.");
     }
     return values.longValue();
   }

@@ -245,6 +245,6 @@ class FcmServiceIT {
 
     assertThatThrownBy(() -> FcmServiceAccount.read(file))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("not the JSON file of a service account");
+        .hasMessageContaining("not a service account key in JSON format");
   }
 }
