@@ -249,7 +249,7 @@ class AccountsIT {
 
   /** Returns the fail2ban filter that the documentation recommends. */
   private static Pattern fail2ban() {
-    try (Stream<String> lines = Files.lines(Path.of("../docs/security.md"))) {
+    try (Stream<String> lines = Files.lines(Path.of("../docs/admin/security.md"))) {
       String given = "failregex = ";
       String filter = lines.filter(line -> line.startsWith(given)).findFirst().orElseThrow();
       return Pattern.compile(filter.substring(given.length()).replace("<HOST>", "[0-9a-f.:]+"));
