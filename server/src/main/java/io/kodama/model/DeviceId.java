@@ -9,7 +9,7 @@ public record DeviceId(String value) {
 
   /** The error message for an invalid device id. */
   public static final String RULE =
-      "device_id must be 1 to 128 characters, none a control character";
+      "device_id must have 1 to 128 characters and no control characters";
 
   private static final int MAX_CODE_POINTS = 128;
 

@@ -7,7 +7,7 @@ public final class EventName {
 
   /** The error message for an invalid name. */
   public static final String RULE =
-      "name must be 1 to 64 of a-z 0-9 _ . - and begin with a letter or digit; watchers is the server's own";
+      "name must have 1 to 64 characters from a-z 0-9 _ . - and start with a letter or digit; watchers is reserved for the server";
 
   /** The reserved event with which the server reports the subscriber count. */
   public static final String WATCHERS = "watchers";

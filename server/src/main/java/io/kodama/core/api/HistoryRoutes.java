@@ -75,7 +75,7 @@ public final class HistoryRoutes implements Routes {
     MessageSelection selection = parseSelection(request);
     int limit = request.limit(200, 50);
     if (around != null && !(range instanceof PageRange.Newest)) {
-      throw ApiException.invalid("around_seq goes with no other place");
+      throw ApiException.invalid("around_seq cannot be combined with after_seq or before_seq");
     }
     long startNanos = System.nanoTime();
     RoomHead head = access.requireMember(room, request.userId()).head();
@@ -101,7 +101,7 @@ public final class HistoryRoutes implements Routes {
     Long thread = request.queryNumber("thread_seq");
     boolean inRoom = request.queryFlag("in_room");
     if (thread != null && inRoom) {
-      throw ApiException.invalid("thread_seq and in_room exclude each other");
+      throw ApiException.invalid("thread_seq cannot be combined with in_room");
     }
     if (thread != null) {
       return new MessageSelection.InThread(thread);

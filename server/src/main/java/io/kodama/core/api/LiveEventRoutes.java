@@ -60,7 +60,7 @@ public record LiveEventRoutes(
     List<@Nullable EventFields> requested =
         RequestFields.required(request.body(PublishEventsRequest.class).events(), "events");
     if (requested.size() > MAX_EVENTS) {
-      throw ApiException.of(ApiException.Code.TOO_LARGE, "events holds at most " + MAX_EVENTS);
+      throw ApiException.of(ApiException.Code.TOO_LARGE, "events must have at most " + MAX_EVENTS + " items");
     }
     Instant now = clock.instant();
     List<LiveEvent> events = new ArrayList<>(requested.size());
@@ -87,13 +87,13 @@ public record LiveEventRoutes(
                 .filter(one -> one == RetainMode.LAST)
                 .orElseThrow(
                     () ->
-                        ApiException.invalid("keep must be last: no connection stands behind it"));
+                        ApiException.invalid("keep must be last: other values require a WebSocket connection"));
     byte[] data = ApiJson.write(RequestFields.required(requested.data(), "data"));
     if (data.length > maxDataBytes) {
-      throw ApiException.invalid("data has at most " + maxDataBytes + " bytes");
+      throw ApiException.invalid("data must have at most " + maxDataBytes + " bytes");
     }
     if (keep == RetainMode.NO && LiveEventFrames.isNull(data)) {
-      throw ApiException.invalid("data is null only to take away what is kept");
+      throw ApiException.invalid("data can be null only together with keep, to delete the retained value");
     }
     return LiveEventFrames.event(room, name, data, keep, null, null, now);
   }
@@ -110,7 +110,7 @@ public record LiveEventRoutes(
   }
 
   private static ApiException unknownRoom(String id) {
-    return ApiException.invalid("there is no room " + id);
+    return ApiException.invalid("Room " + id + " does not exist.");
   }
 
   private void publish(List<LiveEvent> events) {
@@ -119,10 +119,10 @@ public record LiveEventRoutes(
           .toCompletableFuture()
           .get(PUBLISH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw ApiException.busy("events cannot be told now", RETRY_AFTER);
+      throw ApiException.busy("Live events are temporarily unavailable. Try again later.", RETRY_AFTER);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw ApiException.busy("the server is stopping", RETRY_AFTER);
+      throw ApiException.busy("The server is shutting down. Try again later.", RETRY_AFTER);
     }
   }
 }

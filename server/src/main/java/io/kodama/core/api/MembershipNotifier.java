@@ -71,7 +71,7 @@ public final class MembershipNotifier {
       pending.remove(room);
       LOG.atWarn()
           .addKeyValue("roomId", room)
-          .log("members were not told who came or went: {}", e.toString());
+          .log("Failed to notify members of a membership change: {}", e.toString());
     }
   }
 

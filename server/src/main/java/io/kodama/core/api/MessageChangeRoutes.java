@@ -73,7 +73,7 @@ public record MessageChangeRoutes(
     return switch (MessageText.check(null, text)) {
       case OK, TOO_LONG, EMPTY -> text;
       case NOT_TEXT ->
-          throw ApiException.invalid("content holds a NUL character or a lone surrogate");
+          throw ApiException.invalid("content must not contain a NUL character or a lone surrogate");
     };
   }
 
@@ -85,7 +85,7 @@ public record MessageChangeRoutes(
   private ApiResponse pin(ApiRequest request, boolean pinned) {
     Membership membership = requireMembership(request);
     if (membership.room().type() == RoomType.CHANNEL && membership.role() == Role.MEMBER) {
-      throw ApiException.notAllowed("in a channel this is for its owner and admins");
+      throw ApiException.notAllowed("Only the room owner and room admins can pin or unpin messages in a channel.");
     }
     changes.submit(membership, request.seqInPath(), new Change.Pin(pinned));
     return ApiResponse.noContent();
@@ -109,7 +109,7 @@ public record MessageChangeRoutes(
     RoomId room = requireMembership(request).room().roomId();
     ChangePage page = store.listChangesAfter(room, after, minSeq == null ? 0 : minSeq, limit);
     if (after > page.lastRev()) {
-      throw ApiException.of(Code.UNKNOWN_REV, "the room has no such change: read it anew");
+      throw ApiException.of(Code.UNKNOWN_REV, "The room has no such revision. Reload the room.");
     }
     List<Message> fitting = MessagePageLimit.first(page.messages(), MessagePageLimit.MAX_BYTES);
     boolean isTruncated = fitting.size() < page.messages().size();

@@ -99,7 +99,7 @@ public final class MessageChangeService {
       outcome = lanes.get(Math.floorMod(requested.roomId().hashCode(), LANES)).submit(requested);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw ApiException.busy("the server is stopping", RETRY_AFTER);
+      throw ApiException.busy("The server is shutting down. Try again later.", RETRY_AFTER);
     }
     return switch (outcome) {
       case Outcome.Done(Message message) -> message;
@@ -125,20 +125,18 @@ public final class MessageChangeService {
   private static ApiException toProblem(RejectionReason refusal) {
     return switch (refusal) {
       case NO_MESSAGE -> ApiException.notFound("message");
-      case NOT_ALLOWED -> ApiException.notAllowed("this is for its author");
-      case TOO_LATE -> ApiException.notAllowed("the time in which it could be edited is over");
+      case NOT_ALLOWED -> ApiException.notAllowed("Only the author can change this message.");
+      case TOO_LATE -> ApiException.notAllowed("The time limit for editing this message has passed.");
       case NAMES_TOO_MANY -> ApiException.notAllowed(Reason.NAMES_TOO_MANY.text());
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, Reason.TOO_LONG.text());
-      case BLANK -> ApiException.invalid("content shows nothing");
-      case DELETED -> ApiException.of(Code.DELETED, "the message was deleted");
+      case BLANK -> ApiException.invalid("content must contain visible characters");
+      case DELETED -> ApiException.of(Code.DELETED, "The message was deleted.");
       case TOO_MANY_REACTIONS ->
           ApiException.invalid(
-              "a message takes at most "
-                  + MessageChangeRules.MAX_REACTIONS
-                  + " different reactions");
+              "A message can have at most " + MessageChangeRules.MAX_REACTIONS + " different reactions.");
       case TOO_MANY_PINS ->
           ApiException.invalid(
-              "a room takes at most " + MessageChangeRules.MAX_PINS + " pinned messages");
+              "A room can have at most " + MessageChangeRules.MAX_PINS + " pinned messages.");
     };
   }
 }

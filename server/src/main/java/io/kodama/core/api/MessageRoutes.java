@@ -52,7 +52,7 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
   private List<Button> parseButtons(SendMessageRequest body, UserId sender) {
     List<Button> buttons = RequestFields.buttons(body.buttons());
     if (!buttons.isEmpty() && !profiles.getProfile(sender).bot()) {
-      throw ApiException.invalid("buttons are for bots: somebody has to hear who presses them");
+      throw ApiException.invalid("Only bots can send messages with buttons.");
     }
     return buttons;
   }

@@ -48,13 +48,13 @@ public final class MessageSubmitter {
         TimedWaits.await(
                 intake.submit(submission, new HttpAuthor(author)),
                 receiptDeadline,
-                "appending a message")
+                "Message submission")
             .orElseGet(() -> new SubmissionOutcome.Busy(RETRY_AFTER));
     return switch (outcome) {
       case SubmissionOutcome.Accepted(Instant timestamp) -> timestamp;
       case SubmissionOutcome.Busy(Duration retryAfter) ->
           throw ApiException.busy(
-              "not known to be kept; repeat with the same client_id", retryAfter);
+              "The server could not confirm that the message was accepted. Retry with the same client_id.", retryAfter);
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
           throw ApiException.rateLimited(retryAfter);
       case SubmissionOutcome.Rejected(Reason reason) -> throw toProblem(reason);

@@ -71,9 +71,7 @@ public final class ReactionRoutes implements Routes {
         .orElseThrow(
             () ->
                 ApiException.invalid(
-                    "a reaction is an emoji or a word of at most "
-                        + ReactionText.MAX_CODE_POINTS
-                        + " characters"));
+                    "A reaction must be an emoji or a word of at most " + ReactionText.MAX_CODE_POINTS + " characters."));
   }
 
   /** Returns the first page of users for each reaction, or one page for the requested reaction. */
@@ -85,7 +83,7 @@ public final class ReactionRoutes implements Routes {
     String cursor = request.queryText("cursor");
     int limit = request.limit(200, 100);
     if (filter == null && cursor != null) {
-      throw ApiException.invalid("cursor goes with a reaction");
+      throw ApiException.invalid("cursor requires the reaction parameter");
     }
     access.requireMember(room, request.userId());
     List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);

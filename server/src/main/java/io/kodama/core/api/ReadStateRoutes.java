@@ -79,7 +79,7 @@ public final class ReadStateRoutes implements Routes {
     List<@Nullable Long> given = body.seqs() == null ? List.of() : body.seqs();
     if (all == (body.seqs() != null) || given.size() > MAX_SEQS) {
       throw ApiException.invalid(
-          "send either seqs, a list of at most " + MAX_SEQS + ", or all: true");
+          "Send either seqs (a list of at most " + MAX_SEQS + " items) or all: true.");
     }
     List<Long> seqs = given.stream().map(seq -> RequestFields.seq(seq, "seqs")).toList();
     access.requireMember(room, request.userId());

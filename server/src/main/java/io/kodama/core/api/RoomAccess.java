@@ -24,7 +24,7 @@ public record RoomAccess(RoomStore rooms) {
   public Membership requireNonDirectMember(RoomId room, UserId user) {
     Membership membership = requireMember(room, user);
     if (membership.room().type() == RoomType.DIRECT) {
-      throw ApiException.notAllowed("a direct room stays as it is");
+      throw ApiException.notAllowed("Direct rooms cannot be changed.");
     }
     return membership;
   }
@@ -33,7 +33,7 @@ public record RoomAccess(RoomStore rooms) {
   public Membership requireAdmin(RoomId room, UserId user) {
     Membership membership = requireNonDirectMember(room, user);
     if (membership.role() == Role.MEMBER) {
-      throw ApiException.notAllowed("this is for the room's owner and admins");
+      throw ApiException.notAllowed("Only the room owner and room admins can do this.");
     }
     return membership;
   }

@@ -44,7 +44,7 @@ public record RoomChangePublisher(Delivery delivery) {
         changes.stream()
             .map(change -> delivery.publishChange(change).toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new);
-    TimedWaits.await(CompletableFuture.allOf(applied), TIMEOUT, "telling the gateways of a change");
+    TimedWaits.await(CompletableFuture.allOf(applied), TIMEOUT, "Room change notification");
   }
 
   /** Publishes the removal of a member and, if the owner left, the change of owner. */
@@ -84,7 +84,7 @@ public record RoomChangePublisher(Delivery delivery) {
   private static void logIfLost(CompletionStage<Void> published) {
     published.exceptionally(
         e -> {
-          LOG.atDebug().setCause(e).log("a signal was lost");
+          LOG.atDebug().setCause(e).log("Failed to publish a signal");
           return null;
         });
   }

@@ -54,7 +54,7 @@ public record SettingsUpdate(
 
   private static List<String> parseDomains(List<@Nullable String> domains) {
     if (domains.size() > MAX_DOMAINS) {
-      throw ApiException.invalid("email_domains holds at most " + MAX_DOMAINS);
+      throw ApiException.invalid("email_domains must have at most " + MAX_DOMAINS + " items");
     }
     return domains.stream()
         .map(
@@ -62,7 +62,7 @@ public record SettingsUpdate(
                 TeamConfig.parseEmailDomain(one == null ? "" : one)
                     .orElseThrow(
                         () ->
-                            ApiException.invalid("email_domains holds names such as example.com")))
+                            ApiException.invalid("email_domains must contain domain names such as example.com")))
         .distinct()
         .toList();
   }
@@ -77,13 +77,13 @@ public record SettingsUpdate(
         return Optional.of(value);
       }
     }
-    throw ApiException.invalid(field + " has no such value");
+    throw ApiException.invalid(field + " has an unsupported value");
   }
 
   private static Optional<Long> requireInRange(
       @Nullable Long value, String field, long min, long max) {
     if (value != null && (value < min || value > max)) {
-      throw ApiException.invalid("%s must be %d to %d".formatted(field, min, max));
+      throw ApiException.invalid("%s must be between %d and %d".formatted(field, min, max));
     }
     return Optional.ofNullable(value);
   }

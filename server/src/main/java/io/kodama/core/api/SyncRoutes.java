@@ -57,7 +57,7 @@ public record SyncRoutes(DeviceCursorStore cursors) implements Routes {
                     RoomId.parse(id)
                         .orElseThrow(
                             () ->
-                                ApiException.invalid("cursors holds something that is no room id")),
+                                ApiException.invalid("cursors contains an invalid room ID")),
                     RequestFields.seq(seq, "cursors")));
     cursors.advance(request.userId(), request.device(body.deviceId()), seqs);
     return ApiResponse.noContent();

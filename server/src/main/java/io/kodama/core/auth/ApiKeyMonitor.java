@@ -45,8 +45,8 @@ public final class ApiKeyMonitor implements AutoCloseable {
             .map(TokenStore.ApiKey::name)
             .collect(Collectors.toSet());
     if (previous != null) {
-      difference(current, previous).forEach(name -> LOG.info("new API key {}", name));
-      difference(previous, current).forEach(name -> LOG.info("revoked API key {}", name));
+      difference(current, previous).forEach(name -> LOG.info("New API key {}", name));
+      difference(previous, current).forEach(name -> LOG.info("Revoked API key {}", name));
     }
     previous = current;
   }

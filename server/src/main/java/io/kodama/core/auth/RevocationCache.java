@@ -132,7 +132,7 @@ public final class RevocationCache implements AutoCloseable {
         started.poll();
       }
     } catch (StoreUnavailableException e) {
-      LOG.warn("revocations could not be loaded and will be retried: {}", e.toString());
+      LOG.warn("Failed to load token revocations, will retry: {}", e.toString());
     }
   }
 

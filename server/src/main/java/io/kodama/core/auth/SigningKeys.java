@@ -76,7 +76,7 @@ public record SigningKeys(List<JWK> keys) {
         set.getKeys().stream().filter(key -> key.getKeyID() != null && isUsable(key)).toList();
     if (usable.isEmpty() || !usable.getFirst().isPrivate()) {
       throw new IOException(
-          file + " needs a key of 256 bits (\"kty\":\"oct\") with \"kid\" that may sign");
+          file + " must contain a 256-bit signing key (\"kty\":\"oct\") with a \"kid\"");
     }
     return new SigningKeys(usable);
   }
@@ -115,7 +115,7 @@ public record SigningKeys(List<JWK> keys) {
           .keyID(UUID.randomUUID().toString())
           .generate();
     } catch (JOSEException e) {
-      throw new IllegalStateException("this Java runtime cannot make secret keys", e);
+      throw new IllegalStateException("this Java runtime cannot generate secret keys", e);
     }
   }
 }

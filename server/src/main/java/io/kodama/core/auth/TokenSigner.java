@@ -42,7 +42,7 @@ final class TokenSigner {
         byId.put(key.getKeyID(), new KeyVerifier(algorithm(key), verifier(key)));
       }
     } catch (JOSEException e) {
-      throw new IllegalArgumentException("a signing key cannot be used", e);
+      throw new IllegalArgumentException("invalid signing key", e);
     }
     this.verifiers = Map.copyOf(byId);
   }
@@ -65,7 +65,7 @@ final class TokenSigner {
     try {
       token.sign(signer);
     } catch (JOSEException e) {
-      throw new IllegalStateException("signing a token failed", e);
+      throw new IllegalStateException("failed to sign a token", e);
     }
     return token.serialize();
   }
@@ -84,7 +84,7 @@ final class TokenSigner {
         || !keyVerifier.algorithm().equals(jwt.getHeader().getAlgorithm())
         || !header.getType().equals(jwt.getHeader().getType())
         || !jwt.verify(keyVerifier.verifier())) {
-      throw new JOSEException("not signed here");
+      throw new JOSEException("invalid token signature");
     }
     return jwt.getJWTClaimsSet();
   }

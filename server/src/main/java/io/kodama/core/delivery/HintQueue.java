@@ -220,7 +220,7 @@ public final class HintQueue implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      LOG.atWarn().log("delivery was interrupted and ends");
+      LOG.atWarn().log("Delivery was interrupted and is stopping");
     } finally {
       lock.unlock();
     }

@@ -30,9 +30,9 @@ public final class ExternalService {
   private static String withoutPassword(String url) {
     try {
       URI uri = URI.create(url);
-      return uri.getHost() == null ? "the address given" : uri.getHost() + ":" + uri.getPort();
+      return uri.getHost() == null ? "the configured address" : uri.getHost() + ":" + uri.getPort();
     } catch (IllegalArgumentException e) {
-      return "the address given";
+      return "the configured address";
     }
   }
 }

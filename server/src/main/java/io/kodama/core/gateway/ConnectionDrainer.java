@@ -52,7 +52,7 @@ final class ConnectionDrainer {
             TimeUnit.SECONDS.toNanos(count) / RECONNECTS_PER_SECOND,
             timeout.dividedBy(2).toNanos());
     LOG.info(
-        "{} connections are asked to reconnect within {} ms",
+        "Asking {} connections to reconnect within {} ms",
         count,
         TimeUnit.NANOSECONDS.toMillis(window));
     long start = System.nanoTime();

@@ -29,9 +29,9 @@ record FrameHandlers(
     switch (frame) {
       case ClientFrame.Send _ when connection.isFinishing() ->
           connection.reject(
-              frame, ErrorCode.BUSY, "the server is restarting", Duration.ofMillis(1));
+              frame, ErrorCode.BUSY, "The server is restarting. Reconnect and try again.", Duration.ofMillis(1));
       case ClientFrame.Send _ when !handshake.mayWrite(identity) ->
-          connection.reject(frame, ErrorCode.BAD_REQUEST, "this bot may only read", null);
+          connection.reject(frame, ErrorCode.BAD_REQUEST, "This bot has read-only access.", null);
       case ClientFrame.Send send -> sender.send(connection, identity, send);
       case ClientFrame.Question request -> connection.historyQueue().add(request);
       case ClientFrame.Read read -> signals.read(connection, identity, read);
@@ -40,7 +40,7 @@ record FrameHandlers(
       case ClientFrame.WatchPresence watched -> connection.watchPresence(watched);
       case ClientFrame.Watch watched -> connection.live().watch(watched);
       case ClientFrame.Event _ when !handshake.mayWrite(identity) ->
-          connection.reject(frame, ErrorCode.NOT_ALLOWED, "this bot may only read", null);
+          connection.reject(frame, ErrorCode.NOT_ALLOWED, "This bot has read-only access.", null);
       case ClientFrame.Event event -> connection.live().publish(event);
       case ClientFrame.Ping _ -> connection.send(ServerFrames.pong(clock.instant()));
       case ClientFrame.Hello hello -> handshake.renewToken(connection, identity, hello);

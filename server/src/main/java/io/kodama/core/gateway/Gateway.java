@@ -163,7 +163,7 @@ public final class Gateway implements AutoCloseable {
       WebSocketUpgrade.reject(request, fault);
     } else if (draining || !connections.tryReserveSlot()) {
       WebSocketUpgrade.reject(
-          request, new WebSocketUpgrade.HandshakeError(503, "No more connections here now."));
+          request, new WebSocketUpgrade.HandshakeError(503, "This server is not accepting new connections. Try again later."));
     } else {
       upgrade.upgrade(request, this::createConnection, connections::releaseSlot);
     }

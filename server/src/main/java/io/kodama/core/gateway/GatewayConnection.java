@@ -143,7 +143,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
           String reason =
               frame instanceof ClientFrame.Malformed malformed
                   ? malformed.reason()
-                  : "the first frame must be hello";
+                  : "The first frame must be hello.";
           reject(frame, ErrorCode.BAD_REQUEST, reason, null);
           close(CloseCode.NOT_AUTHENTICATED);
         }
@@ -159,7 +159,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
         if (wait == null) {
           handlers.dispatch(this, identity, frame);
         } else {
-          reject(frame, ErrorCode.RATE_LIMITED, "too many frames", wait);
+          reject(frame, ErrorCode.RATE_LIMITED, "Too many frames. Try again later.", wait);
         }
       }
       case Closing _ -> {}
@@ -187,7 +187,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   void watchPresence(ClientFrame.WatchPresence frame) {
     int maxWatched = handlers.config().maxWatched();
     if (frame.userIds().size() > maxWatched) {
-      reject(frame, ErrorCode.BAD_REQUEST, "at most " + maxWatched + " users can be watched", null);
+      reject(frame, ErrorCode.BAD_REQUEST, "A connection can watch at most " + maxWatched + " users.", null);
       return;
     }
     PresenceSubscription previous = watch;

@@ -86,7 +86,7 @@ public final class GatewayReconciler implements AutoCloseable {
         fullCheckPending = loss;
         compareRooms(loss);
         if (loss) {
-          LOG.info("hints may have been lost: the rooms of all users are compared with the store");
+          LOG.info("Delivery hints may have been lost; reconciling the rooms of all users with the database");
           compareMembers();
         }
         fullCheckPending = false;
@@ -127,7 +127,7 @@ public final class GatewayReconciler implements AutoCloseable {
     try {
       subscribed = subscribedRooms.get(LOOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("an event loop does not answer", e);
+      throw new IllegalStateException("an event loop is not responding", e);
     }
     Set<RoomId> stored =
         rooms.listPositions(user).stream().map(RoomPosition::roomId).collect(Collectors.toSet());

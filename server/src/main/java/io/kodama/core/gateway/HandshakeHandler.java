@@ -114,7 +114,7 @@ public final class HandshakeHandler {
             LOG.atWarn()
                 .addKeyValue("connectionId", connection.id())
                 .setCause(e)
-                .log("a connection could not join");
+                .log("Failed to complete the handshake of a connection");
             close(connection, CloseCode.TRY_AGAIN_LATER);
           }
         });
@@ -258,7 +258,7 @@ public final class HandshakeHandler {
     } catch (ExecutionException | TimeoutException e) {
       LOG.atWarn()
           .addKeyValue("connectionId", connection.id())
-          .log("presence does not answer, the connection goes on without: {}", e.toString());
+          .log("Presence is unavailable; continuing the connection without it: {}", e.toString());
       return true;
     }
     return switch (connected) {
@@ -279,7 +279,7 @@ public final class HandshakeHandler {
                 () -> {
                   connection.sendError(
                       ErrorCode.RATE_LIMITED,
-                      "at most " + tooMany.maximum() + " devices can be connected",
+                      "At most " + tooMany.maximum() + " devices can be connected at the same time.",
                       ErrorSubject.NONE,
                       null);
                   connection.close(CloseCode.TRY_AGAIN_LATER);
@@ -322,7 +322,7 @@ public final class HandshakeHandler {
     try {
       CompletableFuture.allOf(subscriptions).get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a subscription never fails", e);
+      throw new IllegalStateException("unexpected subscription failure", e);
     }
   }
 

@@ -109,7 +109,7 @@ final class HistoryReader {
       Thread.currentThread().interrupt();
       return new Result.Unavailable();
     } catch (RuntimeException e) {
-      LOG.atWarn().addKeyValue("roomId", room).setCause(e).log("a page could not be read");
+      LOG.atWarn().addKeyValue("roomId", room).setCause(e).log("Failed to read a page of message history");
       return new Result.Unavailable();
     }
   }

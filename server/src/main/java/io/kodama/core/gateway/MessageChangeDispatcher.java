@@ -105,14 +105,14 @@ final class MessageChangeDispatcher {
       backoff.reset();
       return feed.revs().markDelivered(rev, rev >= page.lastRev());
     } catch (StoreUnavailableException e) {
-      LOG.atDebug().log("changes of room {} wait for the store: {}", feed.roomId(), e.toString());
+      LOG.atDebug().log("Changes of room {} are waiting for the database: {}", feed.roomId(), e.toString());
       Thread.sleep(backoff.next());
       return false;
     } catch (RuntimeException e) {
       LOG.atError()
           .addKeyValue("roomId", feed.roomId())
           .setCause(e)
-          .log("changes could not be told, trying again");
+          .log("Failed to send message changes, retrying");
       Thread.sleep(backoff.next());
       return false;
     }

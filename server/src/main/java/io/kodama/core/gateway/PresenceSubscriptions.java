@@ -67,7 +67,7 @@ final class PresenceSubscriptions {
                           } else {
                             connection.sendError(
                                 ErrorCode.BUSY,
-                                "presence cannot be told now",
+                                "Presence is temporarily unavailable. Try again later.",
                                 ErrorSubject.NONE,
                                 RETRY_AFTER);
                           }

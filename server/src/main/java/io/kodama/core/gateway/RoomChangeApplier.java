@@ -109,7 +109,7 @@ public final class RoomChangeApplier {
             LOG.atError()
                 .addKeyValue("roomId", room.roomId())
                 .setCause(e)
-                .log("members could not be added here; they are when they connect again");
+                .log("Failed to subscribe new members on this gateway; they will be subscribed when they reconnect");
             applied.complete(null);
           }
         });
@@ -129,7 +129,7 @@ public final class RoomChangeApplier {
       } catch (StoreUnavailableException e) {
         LOG.atWarn()
             .addKeyValue("roomId", room)
-            .log("members wait for the store: {}", e.toString());
+            .log("Membership check is waiting for the database: {}", e.toString());
         Thread.sleep(backoff.next());
       }
     }
@@ -158,7 +158,7 @@ public final class RoomChangeApplier {
             }
           });
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a subscription never fails", e);
+      throw new IllegalStateException("unexpected subscription failure", e);
     } finally {
       feeds.release(List.of(roomFeed));
     }
@@ -203,7 +203,7 @@ public final class RoomChangeApplier {
       LOG.atError()
           .addKeyValue("roomId", roomId)
           .setCause(e)
-          .log("who was removed could not be looked up again");
+          .log("Failed to recheck the membership of removed users");
     }
   }
 

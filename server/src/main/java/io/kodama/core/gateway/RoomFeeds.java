@@ -104,7 +104,7 @@ public final class RoomFeeds {
                 if (failure != null) {
                   // The inbox subscribes as soon as it can and then reports a possible loss.
                   LOG.warn(
-                      "{} rooms wait for their subscription: {}",
+                      "Subscriptions to {} rooms are still pending: {}",
                       created.size(),
                       failure.toString());
                 }
@@ -278,7 +278,7 @@ public final class RoomFeeds {
         LOG.atWarn()
             .setCause(e instanceof StoreUnavailableException || !stackTraces.isDue() ? null : e)
             .log(
-                "room {} has a gap that the store cannot fill now: {}",
+                "Cannot fill a message gap in room {} from the database yet: {}",
                 feed.roomId(),
                 e.toString());
         if (!pause(backoff.next())) {

@@ -62,7 +62,7 @@ final class SignalHandler {
   void typing(GatewayConnection connection, Identity identity, ClientFrame.Typing typing) {
     RoomId room = typing.roomId().orElse(null);
     if (room == null || !connection.isSubscribed(room)) {
-      connection.reject(typing, ErrorCode.NOT_MEMBER, "not a member of this room", null);
+      connection.reject(typing, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
       return;
     }
     publish(new RoomSignal.Typing(room, identity.userId(), typing.isTyping()));
@@ -72,9 +72,9 @@ final class SignalHandler {
   void read(GatewayConnection connection, Identity identity, ClientFrame.Read read) {
     RoomId room = read.roomId().orElse(null);
     if (room == null || !connection.isSubscribed(room)) {
-      connection.reject(read, ErrorCode.NOT_MEMBER, "not a member of this room", null);
+      connection.reject(read, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
     } else if (pending.size() >= MAX_PENDING) {
-      connection.reject(read, ErrorCode.BUSY, "cannot store read markers now", RETRY_AFTER);
+      connection.reject(read, ErrorCode.BUSY, "Read markers cannot be stored right now. Try again later.", RETRY_AFTER);
     } else {
       pending.merge(new Marker(room, identity.userId()), read.seq(), Math::max);
       scheduleStore();
@@ -85,7 +85,7 @@ final class SignalHandler {
   void delivered(GatewayConnection connection, Identity identity, ClientFrame.Delivered delivered) {
     RoomId room = delivered.roomId().orElse(null);
     if (room == null || !connection.isSubscribed(room)) {
-      connection.reject(delivered, ErrorCode.NOT_MEMBER, "not a member of this room", null);
+      connection.reject(delivered, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
       return;
     }
     receipts.delivered(room, identity.userId(), delivered.seq());
@@ -115,7 +115,7 @@ final class SignalHandler {
         } catch (StoreUnavailableException e) {
           marks.forEach(m -> pending.merge(new Marker(m.roomId(), m.userId()), m.seq(), Math::max));
           if (logThrottle.isDue()) {
-            LOG.warn("{} read markers wait for the store: {}", pending.size(), e.toString());
+            LOG.warn("{} read markers are waiting for the database: {}", pending.size(), e.toString());
           }
           Thread.sleep(backoff.next());
         }
@@ -147,7 +147,7 @@ final class SignalHandler {
         .publishSignal(signal)
         .exceptionally(
             failure -> {
-              LOG.atDebug().setCause(failure).log("a signal was lost");
+              LOG.atDebug().setCause(failure).log("Failed to publish a signal");
               return null;
             });
   }

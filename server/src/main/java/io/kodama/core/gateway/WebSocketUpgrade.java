@@ -62,20 +62,20 @@ public final class WebSocketUpgrade {
   /** Returns the handshake error, or null if the request can be upgraded. */
   @Nullable HandshakeError validate(HttpServerRequest request) {
     if (!HttpMethod.GET.equals(request.method()) || request.version() != HttpVersion.HTTP_1_1) {
-      return new HandshakeError(400, "A WebSocket begins with GET and HTTP/1.1.");
+      return new HandshakeError(400, "A WebSocket handshake requires GET and HTTP/1.1.");
     }
     if (!containsToken(request.getHeader("Upgrade"), "websocket")
         || !containsToken(request.getHeader("Connection"), "upgrade")) {
-      return new HandshakeError(426, "This is a WebSocket: ask for an upgrade.");
+      return new HandshakeError(426, "This endpoint requires a WebSocket upgrade.");
     }
     if (!"13".equals(request.getHeader("Sec-WebSocket-Version"))) {
-      return new HandshakeError(426, "WebSocket version 13 only.");
+      return new HandshakeError(426, "Only WebSocket version 13 is supported.");
     }
     if (!isKey(request.getHeader("Sec-WebSocket-Key"))) {
       return new HandshakeError(400, "Sec-WebSocket-Key must be 16 bytes in base64.");
     }
     if (!origins.allows(request.getHeader("Origin"), request.getHeader("Host"))) {
-      return new HandshakeError(403, "This origin may not connect.");
+      return new HandshakeError(403, "This Origin is not allowed. Add it to http.allowed-origins.");
     }
     return null;
   }
@@ -110,7 +110,7 @@ public final class WebSocketUpgrade {
         .onSuccess(socket -> replaceHandlers(((NetSocketInternal) socket), connection))
         .onFailure(
             failure -> {
-              LOG.atDebug().setCause(failure).log("a client left during its handshake");
+              LOG.atDebug().setCause(failure).log("A client disconnected during the handshake");
               failed.run();
             });
   }
@@ -160,7 +160,7 @@ public final class WebSocketUpgrade {
       byte[] text = (key.strip() + GUID).getBytes(StandardCharsets.US_ASCII);
       return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1").digest(text));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-1 is part of every Java", e);
+      throw new IllegalStateException("SHA-1 is not available in this Java runtime", e);
     }
   }
 }

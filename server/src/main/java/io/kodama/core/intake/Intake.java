@@ -166,7 +166,7 @@ public final class Intake {
         .handle(
             (receipt, failure) -> {
               if (failure != null) {
-                LOG.atError().setCause(failure).log("the ingest log failed to answer");
+                LOG.atError().setCause(failure).log("Failed to append to the ingest log");
                 return new Busy(RETRY_AFTER);
               }
               return switch (receipt) {

@@ -84,7 +84,7 @@ public final class PollingAdmissionControl implements AdmissionControl {
       isStoreUnavailable = false;
     } catch (ExecutionException e) {
       if (!(e.getCause() instanceof StoreUnavailableException)) {
-        throw new IllegalStateException("nobody can say which messages are stored", e);
+        throw new IllegalStateException("failed to check which messages are stored", e);
       }
       isStoreUnavailable = true; // accepted drafts stay queued until the store is back
     } catch (TimeoutException e) {

@@ -32,23 +32,19 @@ public sealed interface SubmissionOutcome {
 
   /** The reason for a rejection. */
   enum Reason {
-    NOT_MEMBER("not a member of this room"),
-    ARCHIVED("the room is archived: it can be read, but nobody writes in it"),
-    EMPTY("content is empty or shows nothing"),
+    NOT_MEMBER("You are not a member of this room."),
+    ARCHIVED("The room is archived and read-only."),
+    EMPTY("content must contain visible characters"),
     TOO_LONG(
-        "content has at most "
-            + MessageText.MAX_CODE_POINTS
-            + " characters, of other types than text "
-            + MessageText.MAX_OTHER_BYTES
-            + " bytes"),
-    NOT_TEXT("content holds a NUL character or a lone surrogate"),
-    BAD_TYPE("message_type must be 1 to 32 of a-z 0-9 _ . -"),
-    RESERVED_TYPE("message_type deleted and file are the server's own"),
-    NO_SUCH_MESSAGE("quote_seq and thread_seq must be messages of this room"),
-    NO_SUCH_FILE("file_ids must be files that you sent to this room, for no other message"),
-    TOO_MANY_FILES("a message has at most " + Attachment.MAX_PER_MESSAGE + " files"),
-    NAMES_TOO_MANY("only the admins of a room with so many people may name @all"),
-    UNSTORABLE("the message cannot be stored");
+        "content must have at most " + MessageText.MAX_CODE_POINTS + " characters, or " + MessageText.MAX_OTHER_BYTES + " bytes for message types other than text"),
+    NOT_TEXT("content must not contain a NUL character or a lone surrogate"),
+    BAD_TYPE("message_type must have 1 to 32 characters from a-z 0-9 _ . -"),
+    RESERVED_TYPE("message_type must not be deleted or file, which are reserved for the server"),
+    NO_SUCH_MESSAGE("quote_seq and thread_seq must refer to messages in this room"),
+    NO_SUCH_FILE("file_ids must refer to files that you uploaded to this room and have not attached to another message"),
+    TOO_MANY_FILES("A message can have at most " + Attachment.MAX_PER_MESSAGE + " files."),
+    NAMES_TOO_MANY("Only room admins can mention @all in a room this large."),
+    UNSTORABLE("The message cannot be stored.");
 
     private final String text;
 

@@ -113,7 +113,7 @@ final class SubmissionValidator {
           ? Reason.NAMES_TOO_MANY
           : null;
     } catch (StoreUnavailableException e) {
-      LOG.atDebug().log("a message is taken unseen: {}", e.toString());
+      LOG.atDebug().log("Accepting a message without validating it against the database: {}", e.toString());
       return null;
     }
   }
@@ -124,7 +124,7 @@ final class SubmissionValidator {
           ? new Rejected(reason)
           : new Accepted(clock.instant().truncatedTo(ChronoUnit.MILLIS));
     } catch (RuntimeException e) {
-      LOG.warn("it is not known whether a message was stored: {}", e.toString());
+      LOG.warn("Cannot determine whether a message was already stored: {}", e.toString());
       return new Busy(RETRY_AFTER);
     }
   }
@@ -143,7 +143,7 @@ final class SubmissionValidator {
     try {
       return query.get();
     } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("a message could not be judged");
+      LOG.atError().setCause(e).log("Failed to validate a message");
       return busy;
     } finally {
       queryPermits.release();

@@ -18,45 +18,42 @@ public final class LiveSettings {
           "live.watched-rooms",
           "100",
           integer(1, 10_000),
-          "Rooms whose events one connection may watch.");
+          "Maximum number of rooms whose live events one connection can watch.");
   private static final Setting<Integer> EVENTS =
       GROUP.add(
           "live.events-per-second",
           "50",
           integer(1, 1_000_000),
-          "Events of one connection, and how many of them at once.");
+          "Maximum number of live events per second from one connection. It is also the burst size.");
   private static final Setting<Integer> ROOM_EVENTS =
       GROUP.add(
           "live.room-events-per-second",
           "200",
           integer(1, 1_000_000),
-          "Events into one room from the clients of one gateway; an application's backend is not held"
-              + " to it.");
+          "Maximum number of live events per second that the clients of one gateway can publish to one room. It does not apply to an application's backend.");
   private static final Setting<Integer> DATA_BYTES =
-      GROUP.add("live.data-bytes", "4KiB", bytes("1KiB", "64KiB"), "Longest `data` of an event.");
+      GROUP.add("live.data-bytes", "4KiB", bytes("1KiB", "64KiB"), "Maximum size of the `data` of a live event.");
   private static final Setting<Integer> KEPT_NAMES =
       GROUP.add(
           "live.kept-names",
           "1000",
           integer(1, 100_000),
-          "Values that a room keeps for those who come later; past it the oldest goes.");
+          "Maximum number of retained values per room, which clients receive when they start watching. Above it, the oldest value is removed.");
   private static final Setting<Integer> KEPT_BYTES =
       GROUP.add(
-          "live.kept-bytes", "256KiB", bytes("64KiB", "16MiB"), "The same in bytes of `data`.");
+          "live.kept-bytes", "256KiB", bytes("64KiB", "16MiB"), "Maximum total size of the `data` of a room's retained values. Above it, the oldest value is removed.");
   private static final Setting<Integer> WAITING_BYTES =
       GROUP.add(
           "live.waiting-bytes",
           "256KiB",
           bytes("64KiB", "16MiB"),
-          "Events that pass by and wait for one slow client; past it the oldest go, and the next one"
-              + " says how many it `missed`.");
+          "Maximum size of the non-retained events queued for one slow client. Above it, the oldest are dropped, and the next event reports their number in `missed`.");
   private static final Setting<Integer> COPIES =
       GROUP.add(
           "live.copies-per-second",
           "2000000",
           integer(1_000, 100_000_000),
-          "Copies of one room's events to the clients of one gateway; past it everybody gets the newest"
-              + " values and some of what passes.");
+          "Maximum number of event deliveries per second from one room to the clients of one gateway. Above it, clients receive the latest retained values but only some of the other events.");
 
   private LiveSettings() {}
 

@@ -57,7 +57,7 @@ public final class ClientFrameParser {
     try {
       fields = fields(frame);
     } catch (IOException e) {
-      return new ClientFrame.Malformed("the frame is not one JSON object", null);
+      return new ClientFrame.Malformed("The frame must be a single JSON object.", null);
     }
     try {
       return parseByType(fields);
@@ -89,7 +89,7 @@ public final class ClientFrameParser {
       case "ping" -> new ClientFrame.Ping();
       case "watch" -> watch(fields);
       case "event" -> event(fields);
-      default -> throw new InvalidFieldException("unknown type");
+      default -> throw new InvalidFieldException("Unknown frame type.");
     };
   }
 
@@ -119,7 +119,7 @@ public final class ClientFrameParser {
     UUID uuid =
         uuid(clientId)
             .orElseThrow(
-                () -> new InvalidFieldException("client_id must be a UUID in its canonical form"));
+                () -> new InvalidFieldException("client_id must be a UUID in canonical form"));
     String type = fields.get("message_type") == null ? null : text(fields, "message_type");
     List<FileId> files = fields.get("file_ids") == null ? List.of() : files(fields);
     String content =
@@ -137,7 +137,7 @@ public final class ClientFrameParser {
       files.add(
           FileId.parse((String) text)
               .orElseThrow(
-                  () -> new InvalidFieldException("file_ids holds what is no id of a file")));
+                  () -> new InvalidFieldException("file_ids contains an invalid file ID")));
     }
     return List.copyOf(files);
   }
@@ -171,7 +171,7 @@ public final class ClientFrameParser {
               .orElseThrow(() -> new InvalidFieldException("keep must be last or here"));
     }
     if (!(fields.get("data") instanceof RawJson data)) {
-      throw new InvalidFieldException("an event needs data");
+      throw new InvalidFieldException("data is required");
     }
     return new ClientFrame.Event(
         room(fields), roomText(fields), requireEchoable(text(fields, "name"), "name"), data, keep);
@@ -180,7 +180,7 @@ public final class ClientFrameParser {
   private static int limit(Map<String, Object> fields) throws InvalidFieldException {
     long limit = fields.get("limit") == null ? DEFAULT_PAGE_SIZE : seq(fields, "limit");
     if (limit < 1 || limit > MAX_PAGE_SIZE) {
-      throw new InvalidFieldException("limit must be 1 to " + MAX_PAGE_SIZE);
+      throw new InvalidFieldException("limit must be between 1 and " + MAX_PAGE_SIZE);
     }
     return (int) limit;
   }
@@ -192,7 +192,7 @@ public final class ClientFrameParser {
   /** Checks that a text can be echoed in a response. */
   private static String requireEchoable(String text, String name) throws InvalidFieldException {
     if (MessageText.check(null, text) == MessageText.Check.NOT_TEXT) {
-      throw new InvalidFieldException(name + " holds a NUL or a lone surrogate");
+      throw new InvalidFieldException(name + " must not contain a NUL character or a lone surrogate");
     }
     return text;
   }
@@ -223,7 +223,7 @@ public final class ClientFrameParser {
     if (fields.get(name) instanceof Long number && number >= 0) {
       return number;
     }
-    throw new InvalidFieldException(name + " must be a whole number from 0 up");
+    throw new InvalidFieldException(name + " must be a non-negative integer");
   }
 
   private static boolean flag(Map<String, Object> fields, String name)
@@ -289,7 +289,7 @@ public final class ClientFrameParser {
   private static RawJson raw(JsonParser parser, byte[] frame) throws IOException {
     JsonToken token = parser.nextToken();
     if (token == null) {
-      throw new IOException("cut short");
+      throw new IOException("unexpected end of input");
     }
     int from = (int) parser.currentTokenLocation().getByteOffset();
     parser.skipChildren();
@@ -312,7 +312,7 @@ public final class ClientFrameParser {
         parser.skipChildren();
         yield null;
       }
-      case null -> throw new IOException("cut short");
+      case null -> throw new IOException("unexpected end of input");
       default -> null;
     };
   }
@@ -324,7 +324,7 @@ public final class ClientFrameParser {
         token != JsonToken.END_ARRAY;
         token = parser.nextToken()) {
       if (token == null) {
-        throw new IOException("cut short");
+        throw new IOException("unexpected end of input");
       }
       if (token == JsonToken.VALUE_STRING) {
         texts.add(parser.getText());

@@ -310,7 +310,7 @@ public final class ServerFrames {
       }
       return bytes.toByteArray();
     } catch (IOException e) {
-      throw new UncheckedIOException("a frame in memory cannot fail to be written", e);
+      throw new UncheckedIOException("failed to encode a frame", e);
     }
   }
 }

@@ -111,7 +111,7 @@ public final class Api {
         .route("/" + DESCRIPTION)
         .handler(routing -> answerOtherMethod(routing, String.join(", ", READING)));
     router.errorHandler(
-        400, routing -> fail(routing, ApiException.invalid("the request is malformed")));
+        400, routing -> fail(routing, ApiException.invalid("The request is malformed.")));
     router.errorHandler(404, routing -> fail(routing, ApiException.notFound("call")));
     router.errorHandler(500, Api::failInternally);
     return router;
@@ -136,13 +136,13 @@ public final class Api {
     ApiResponse answer =
         HttpMethod.OPTIONS.equals(routing.request().method())
             ? ApiResponse.noContent()
-            : ApiException.of(Code.METHOD_NOT_ALLOWED, "this path takes " + methods).toResponse();
+            : ApiException.of(Code.METHOD_NOT_ALLOWED, "This path supports only " + methods + ".").toResponse();
     EncodedResponse.write(routing.request(), answer.withHeader("Allow", methods));
   }
 
   private static void failInternally(RoutingContext routing) {
-    LOG.atError().setCause(routing.failure()).log("a request failed on the event loop");
-    fail(routing, ApiException.of(Code.INTERNAL, "the server's log says more"));
+    LOG.atError().setCause(routing.failure()).log("Request failed on the event loop");
+    fail(routing, ApiException.of(Code.INTERNAL, "An internal error occurred. See the server log for details."));
   }
 
   private static byte[] description() {

@@ -17,45 +17,45 @@ public final class ApiException extends RuntimeException {
 
   /** The values of {@code code}. The wire form is the lowercase name. */
   public enum Code {
-    UNAUTHENTICATED(401, "No valid token"),
+    UNAUTHENTICATED(401, "Authentication required"),
     TOKEN_EXPIRED(401, "Token expired"),
-    WRONG_CREDENTIALS(401, "Wrong user name or password"),
-    SECOND_STEP_REQUIRED(401, "A code is needed too"),
-    INVALID_REFRESH_TOKEN(401, "Refresh token not valid"),
+    WRONG_CREDENTIALS(401, "Incorrect username or password"),
+    SECOND_STEP_REQUIRED(401, "Two-factor code required"),
+    INVALID_REFRESH_TOKEN(401, "Invalid refresh token"),
     NOT_ALLOWED(403, "Not allowed"),
-    WRONG_PASSWORD(403, "Wrong password"),
-    WRONG_CODE(403, "Wrong code"),
-    PASSKEY_REFUSED(403, "Passkey not good"),
-    INVITE_INVALID(403, "Invitation not valid"),
+    WRONG_PASSWORD(403, "Incorrect password"),
+    WRONG_CODE(403, "Incorrect code"),
+    PASSKEY_REFUSED(403, "Passkey rejected"),
+    INVITE_INVALID(403, "Invalid invitation"),
     REGISTRATION_CLOSED(403, "Registration is closed"),
-    RESET_INVALID(403, "Link not valid"),
-    IDENTITY_INVALID(403, "Sign-in not confirmed"),
-    IDENTITY_REFUSED(403, "Account not admitted"),
+    RESET_INVALID(403, "Invalid reset link"),
+    IDENTITY_INVALID(403, "Single sign-on failed"),
+    IDENTITY_REFUSED(403, "External identity not allowed"),
     DEACTIVATED(403, "Account deactivated"),
     NOT_FOUND(404, "Not found"),
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
-    REQUEST_TIMEOUT(408, "The request did not arrive in time"),
-    USERNAME_TAKEN(409, "User name taken"),
-    ALREADY_SET_UP(409, "Set up already"),
-    IDENTITY_TAKEN(409, "Opens another account"),
-    ONLY_WAY_IN(409, "The only way to sign in"),
-    LAST_ADMIN(409, "The last administrator"),
-    CHANGED(409, "Changed meanwhile"),
+    REQUEST_TIMEOUT(408, "Request timeout"),
+    USERNAME_TAKEN(409, "Username taken"),
+    ALREADY_SET_UP(409, "Already set up"),
+    IDENTITY_TAKEN(409, "Identity linked to another account"),
+    ONLY_WAY_IN(409, "Last sign-in method"),
+    LAST_ADMIN(409, "Last administrator"),
+    CHANGED(409, "Edit conflict"),
     DELETED(409, "Deleted"),
     TAKEN(409, "Taken"),
-    OTHER_OFFSET(409, "Other bytes are next"),
-    OTHER_VERSION(412, "Another version of tus"),
+    OTHER_OFFSET(409, "Upload offset mismatch"),
+    OTHER_VERSION(412, "Unsupported tus version"),
     TOO_LARGE(413, "Too large"),
-    OVER_QUOTA(413, "No room for it"),
-    OTHER_TYPE(415, "Another type of content"),
-    RANGE_NOT_SATISFIABLE(416, "No such range"),
+    OVER_QUOTA(413, "Storage quota exceeded"),
+    OTHER_TYPE(415, "Unsupported media type"),
+    RANGE_NOT_SATISFIABLE(416, "Range not satisfiable"),
     INVALID(422, "Invalid request"),
-    UNKNOWN_REV(422, "No such change"),
+    UNKNOWN_REV(422, "Unknown revision"),
     COMMON_PASSWORD(422, "Password too common"),
-    RATE_LIMITED(429, "Too fast"),
-    INTERNAL(500, "The server failed"),
-    BOT_FAILED(502, "The program did not answer well"),
-    BUSY(503, "Cannot accept now");
+    RATE_LIMITED(429, "Rate limit exceeded"),
+    INTERNAL(500, "Internal server error"),
+    BOT_FAILED(502, "Bot request failed"),
+    BUSY(503, "Service unavailable");
 
     private final int status;
     private final String title;
@@ -123,7 +123,7 @@ public final class ApiException extends RuntimeException {
    * indistinguishable by design.
    */
   public static ApiException notFound(String resource) {
-    return new ApiException(Code.NOT_FOUND, "there is no such " + resource, null);
+    return new ApiException(Code.NOT_FOUND, "No such " + resource + ".", null);
   }
 
   /**
@@ -133,7 +133,7 @@ public final class ApiException extends RuntimeException {
    */
   public static ApiException editConflict(Message message) {
     return new ApiException(
-        Code.CHANGED, "the message was changed since", null, message, null, null);
+        Code.CHANGED, "The message has changed since the revision that you sent.", null, message, null, null);
   }
 
   /**
@@ -144,7 +144,7 @@ public final class ApiException extends RuntimeException {
   public static ApiException twoFactorRequired(String ticket) {
     return new ApiException(
         Code.SECOND_STEP_REQUIRED,
-        "send a code of the authenticator app too",
+        "Two-factor authentication is required. Send a code from your authenticator app.",
         null,
         null,
         ticket,
@@ -158,12 +158,12 @@ public final class ApiException extends RuntimeException {
 
   /** The blob store cannot be read at the moment. */
   public static ApiException filesUnavailable() {
-    return busy("files cannot be read now", Duration.ofSeconds(10));
+    return busy("File storage is temporarily unavailable. Try again later.", Duration.ofSeconds(10));
   }
 
   /** The caller's account was deleted after the token was issued. */
   public static ApiException userDeleted() {
-    return of(Code.UNAUTHENTICATED, "the user of this token is no more");
+    return of(Code.UNAUTHENTICATED, "The account for this token no longer exists.");
   }
 
   public static ApiException busy(String detail, Duration retryAfter) {
@@ -171,7 +171,7 @@ public final class ApiException extends RuntimeException {
   }
 
   public static ApiException rateLimited(Duration retryAfter) {
-    return rateLimited("too many requests of this kind", retryAfter);
+    return rateLimited("Too many requests. Try again later.", retryAfter);
   }
 
   public static ApiException rateLimited(String detail, Duration retryAfter) {

@@ -64,15 +64,15 @@ public final class ApiJson {
     try {
       T value = MAPPER.readValue(body, type);
       if (value == null) {
-        throw ApiException.invalid("the body must be a JSON object");
+        throw ApiException.invalid("The request body must be a JSON object.");
       }
       return value;
     } catch (JsonMappingException e) {
       throw ApiException.invalid(describe(e));
     } catch (JacksonException e) {
-      throw ApiException.invalid("the body is not JSON");
+      throw ApiException.invalid("The request body is not valid JSON.");
     } catch (IOException e) {
-      throw ApiException.invalid("the body is not UTF-8");
+      throw ApiException.invalid("The request body is not valid UTF-8.");
     }
   }
 
@@ -80,7 +80,7 @@ public final class ApiJson {
     try {
       return MAPPER.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("an answer cannot be written as JSON", e);
+      throw new IllegalStateException("failed to serialize a response as JSON", e);
     }
   }
 
@@ -92,10 +92,10 @@ public final class ApiJson {
                     step.getFieldName() == null ? "[" + step.getIndex() + "]" : step.getFieldName())
             .collect(Collectors.joining("."));
     if (path.isEmpty()) {
-      return "the body must be a JSON object";
+      return "The request body must be a JSON object.";
     }
     return e instanceof BadTextException
-        ? path + " holds a NUL character or a lone surrogate"
+        ? path + " must not contain a NUL character or a lone surrogate"
         : path + " has the wrong type";
   }
 
@@ -135,7 +135,7 @@ public final class ApiJson {
     private static final long serialVersionUID = 1L;
 
     BadTextException(JsonParser parser) {
-      super(parser, "not text");
+      super(parser, "invalid text");
     }
   }
 

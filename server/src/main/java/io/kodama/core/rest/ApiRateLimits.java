@@ -59,7 +59,7 @@ public record ApiRateLimits(RateLimiter limiter, Rate login, Rate rooms, Rate me
 
   /** Tries to acquire one permit. */
   public Decision tryAcquire(String key, Rate rate) {
-    return TimedWaits.await(limiter.acquire(key, rate, 1), TIMEOUT, "the rate limiter")
+    return TimedWaits.await(limiter.acquire(key, rate, 1), TIMEOUT, "Rate limit check")
         .orElseGet(Decision.Allowed::new);
   }
 }

@@ -45,8 +45,8 @@ public record ApiRequest(
   public Caller.Person requireUser() {
     return switch (caller) {
       case Caller.Person person -> person;
-      case Caller.Application application -> throw ApiException.notAllowed("this needs a user");
-      case Caller.Anonymous anonymous -> throw ApiException.notAllowed("this needs a user");
+      case Caller.Application application -> throw ApiException.notAllowed("This operation requires a user.");
+      case Caller.Anonymous anonymous -> throw ApiException.notAllowed("This operation requires a user.");
     };
   }
 
@@ -125,7 +125,7 @@ public record ApiRequest(
       return defaultValue;
     }
     if (value < 1 || value > maximum) {
-      throw ApiException.invalid("limit must be 1 to " + maximum);
+      throw ApiException.invalid("limit must be between 1 and " + maximum);
     }
     return value.intValue();
   }
@@ -153,14 +153,14 @@ public record ApiRequest(
     } catch (NumberFormatException e) {
       throw ApiException.invalid(name + " is too large");
     }
-    throw ApiException.invalid(name + " must be a whole number that is not negative");
+    throw ApiException.invalid(name + " must be a non-negative integer");
   }
 
   /** Returns the given device, or the token's device if none is given. */
   public DeviceId device(@Nullable String deviceId) {
     DeviceId device = deviceId == null ? requireUser().deviceId() : RequestFields.device(deviceId);
     if (device == null) {
-      throw ApiException.invalid("device_id is missing, and the token is not bound to a device");
+      throw ApiException.invalid("device_id is required because the token is not bound to a device");
     }
     return device;
   }

@@ -63,12 +63,12 @@ final class BodyReader {
   }
 
   private static ApiException incomplete() {
-    return ApiException.of(Code.REQUEST_TIMEOUT, "the body did not arrive in time");
+    return ApiException.of(Code.REQUEST_TIMEOUT, "Timed out waiting for the request body.");
   }
 
   private static ApiException tooLarge(int maxBytes) {
     return ApiException.of(
-        Code.TOO_LARGE, "a body of this call has at most " + maxBytes + " bytes");
+        Code.TOO_LARGE, "The request body must have at most " + maxBytes + " bytes.");
   }
 
   private static long parseContentLength(@Nullable String contentLength) {

@@ -225,7 +225,7 @@ public final class BodyStream extends InputStream {
     try {
       String found = name.get(IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       if (found == null) {
-        throw ApiException.invalid("the form has no part that is a file");
+        throw ApiException.invalid("The multipart form has no file part.");
       }
       return found;
     } catch (TimeoutException | ExecutionException e) {
@@ -250,7 +250,7 @@ public final class BodyStream extends InputStream {
     State state = await();
     if (pipe.available() == 0) {
       if (state == State.CUT) {
-        throw ApiException.of(Code.REQUEST_TIMEOUT, "the file did not arrive whole");
+        throw ApiException.of(Code.REQUEST_TIMEOUT, "The upload is incomplete. Send the file again.");
       }
       return -1;
     }
@@ -307,6 +307,6 @@ public final class BodyStream extends InputStream {
   }
 
   private static ApiException idleTimeout() {
-    return ApiException.of(Code.REQUEST_TIMEOUT, "nothing more of the file arrived for 30 seconds");
+    return ApiException.of(Code.REQUEST_TIMEOUT, "The upload timed out: no data arrived for 30 seconds.");
   }
 }

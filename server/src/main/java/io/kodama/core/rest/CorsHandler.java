@@ -40,7 +40,7 @@ final class CorsHandler {
       routing.next();
     } else {
       ApiException problem =
-          ApiException.notAllowed("this Origin is not allowed: add it to http.allowed-origins");
+          ApiException.notAllowed("This Origin is not allowed. Add it to http.allowed-origins.");
       EncodedResponse.write(request, problem.toResponse());
     }
   }

@@ -109,7 +109,7 @@ public record EncodedResponse(ApiResponse answer, @Nullable Buffer body, boolean
           .sendFile(file.path().toString(), part.from(), part.length())
           .onFailure(
               failure -> {
-                LOG.debug("a download ended early: {}", failure.toString());
+                LOG.debug("A download ended early: {}", failure.toString());
                 request.connection().close();
               });
     }

@@ -33,7 +33,7 @@ final class RemoteFileForwarder {
    */
   void forward(FileRange part, Supplier<ResponseStream> begin) throws IOException {
     if (!permits.tryAcquire()) {
-      throw ApiException.busy("too many files are being read", RETRY_AFTER);
+      throw ApiException.busy("Too many downloads are in progress. Try again later.", RETRY_AFTER);
     }
     try (InputStream in = open(part)) {
       byte[] buffer = new byte[BUFFER_BYTES];
@@ -78,7 +78,7 @@ final class RemoteFileForwarder {
   }
 
   private static ApiException unavailable(IOException cause) {
-    LOG.atWarn().setCause(cause).log("a file cannot be read");
+    LOG.atWarn().setCause(cause).log("Failed to read a file");
     return ApiException.filesUnavailable();
   }
 }

@@ -34,7 +34,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
   public Caller authenticate(ApiRequest.Headers headers, Permission permission) {
     String authorization = headers.get("Authorization");
     Optional<Caller.Application> key = findApplication(authorization);
-    key.ifPresent(found -> require(permission, found.rights(), "the API key " + found.keyName()));
+    key.ifPresent(found -> require(permission, found.rights(), "The API key " + found.keyName()));
     return switch (permission.callers()) {
       case ANYONE -> key.isPresent() ? key.get() : new Caller.Anonymous();
       case USERS, USERS_AND_BOTS ->
@@ -64,7 +64,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
     for (Right right : Right.values()) {
       if (permission.rights().contains(right) && !rights.contains(right)) {
         throw ApiException.notAllowed(
-            "%s does not have the %s right"
+            "%s does not have the %s right."
                 .formatted(holder, right.name().toLowerCase(Locale.ROOT)));
       }
     }
@@ -72,28 +72,27 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
 
   private static void requireOfBot(Permission permission, Set<Right> rights) {
     if (permission.callers() != Permission.Callers.USERS_AND_BOTS) {
-      throw ApiException.notAllowed("bots cannot call this operation");
+      throw ApiException.notAllowed("Bots cannot call this operation.");
     }
-    require(permission, rights, "this bot");
+    require(permission, rights, "This bot");
   }
 
   /** The user that an API key acts for, without administrator rights. */
   private Caller onBehalfOf(Caller.Application key, @Nullable String id, Permission permission) {
     if (id == null) {
       throw ApiException.notAllowed(
-          "this operation needs a user; with an API key, send the user's id in "
-              + ON_BEHALF_OF_HEADER);
+          "This operation requires a user. With an API key, send the user's ID in " + ON_BEHALF_OF_HEADER + ".");
     }
     UserId userId =
         UserId.parse(id)
-            .orElseThrow(() -> ApiException.invalid(ON_BEHALF_OF_HEADER + " is no user"));
+            .orElseThrow(() -> ApiException.invalid(ON_BEHALF_OF_HEADER + " is not a valid user ID"));
     AccountStatus user =
         users.findStatuses(List.of(userId)).stream()
             .filter(found -> !found.deactivated())
             .findAny()
             .orElseThrow(
                 () ->
-                    ApiException.invalid(ON_BEHALF_OF_HEADER + " is not the id of an active user"));
+                    ApiException.invalid(ON_BEHALF_OF_HEADER + " is not the ID of an active user"));
     if (user.bot()) {
       requireOfBot(permission, user.rights());
     }
@@ -111,7 +110,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
   private Caller authenticateAdministrator(@Nullable String authorization, Permission permission) {
     Caller.Person person = authenticateUser(authorization, permission);
     if (!person.admin()) {
-      throw ApiException.notAllowed("this is for administrators");
+      throw ApiException.notAllowed("This operation requires an administrator.");
     }
     return person;
   }
@@ -139,7 +138,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
       }
       case Verified.Invalid(AccessTokens.Reason reason) ->
           throw switch (reason) {
-            case EXPIRED -> ApiException.of(Code.TOKEN_EXPIRED, "the access token has expired");
+            case EXPIRED -> ApiException.of(Code.TOKEN_EXPIRED, "The access token has expired.");
             case MALFORMED, BAD_SIGNATURE, REVOKED -> unauthenticated();
           };
     };
@@ -169,6 +168,6 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
 
   static ApiException unauthenticated() {
     return ApiException.of(
-        Code.UNAUTHENTICATED, "send Authorization: Bearer with a valid access token");
+        Code.UNAUTHENTICATED, "Send a valid access token in the Authorization: Bearer header.");
   }
 }

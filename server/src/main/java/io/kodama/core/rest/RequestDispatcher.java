@@ -84,7 +84,7 @@ final class RequestDispatcher {
       query = parseQuery(routing);
     } catch (IllegalArgumentException e) {
       EncodedResponse.write(
-          request, ApiException.invalid("the query string is malformed").toResponse());
+          request, ApiException.invalid("The query string is malformed.").toResponse());
       return;
     }
     RequestExchange exchange =
@@ -173,7 +173,7 @@ final class RequestDispatcher {
   private static void rejectBusy(RequestExchange exchange) {
     exchange.send(
         EncodedResponse.of(
-            ApiException.busy("too many requests are being worked on", RETRY_AFTER).toResponse(),
+            ApiException.busy("The server is handling too many requests. Try again later.", RETRY_AFTER).toResponse(),
             exchange.request()));
   }
 
@@ -217,7 +217,7 @@ final class RequestDispatcher {
     }
     try (var _ = uploadsPerUser.acquire(user)) {
       if (!bufferedUploads.tryAcquire()) {
-        throw ApiException.busy("too many files are being sent", RETRY_AFTER);
+        throw ApiException.busy("Too many uploads are in progress. Try again later.", RETRY_AFTER);
       }
       try {
         return exchange.readBody();
@@ -232,23 +232,23 @@ final class RequestDispatcher {
     return switch (failure) {
       case ApiException problem -> problem.toResponse();
       case StoreUnavailableException unavailable -> {
-        LOG.atWarn().setCause(unavailable).log("the store is away");
-        yield ApiException.busy("the database does not answer", RETRY_AFTER).toResponse();
+        LOG.atWarn().setCause(unavailable).log("The database is unavailable");
+        yield ApiException.busy("The database is unavailable. Try again later.", RETRY_AFTER).toResponse();
       }
       case UnstorableException unstorable -> {
-        LOG.atInfo().setCause(unstorable).log("the store refused what was sent");
-        yield ApiException.invalid("this cannot be stored").toResponse();
+        LOG.atInfo().setCause(unstorable).log("The database rejected the data of a request");
+        yield ApiException.invalid("The request contains data that cannot be stored.").toResponse();
       }
       case RevokedCredentialException _ -> RequestAuthenticator.unauthenticated().toResponse();
       case UnknownCursorException unknown ->
-          ApiException.invalid("cursor must be the next_cursor of an earlier page").toResponse();
+          ApiException.invalid("cursor must be the next_cursor of a previous page").toResponse();
       default -> {
         LOG.atError()
             .addKeyValue("method", endpoint.method())
             .addKeyValue("path", Api.BASE + endpoint.path())
             .setCause(failure)
-            .log("a request failed");
-        yield ApiException.of(Code.INTERNAL, "the server's log says more").toResponse();
+            .log("Request failed");
+        yield ApiException.of(Code.INTERNAL, "An internal error occurred. See the server log for details.").toResponse();
       }
     };
   }

@@ -54,7 +54,7 @@ record RequestExchange(
     } catch (CompletionException e) {
       throw e.getCause() instanceof ApiException problem
           ? problem
-          : ApiException.of(Code.REQUEST_TIMEOUT, "the body did not arrive");
+          : ApiException.of(Code.REQUEST_TIMEOUT, "The request body was not received.");
     }
   }
 

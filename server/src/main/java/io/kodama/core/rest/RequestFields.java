@@ -39,7 +39,7 @@ public final class RequestFields {
 
   public static <T> T required(@Nullable T value, String name) {
     if (value == null) {
-      throw ApiException.invalid(name + " is missing");
+      throw ApiException.invalid(name + " is required");
     }
     return value;
   }
@@ -57,7 +57,7 @@ public final class RequestFields {
 
   private static ApiException invalidUsername() {
     return ApiException.invalid(
-        "username must be 1 to 64 letters, digits or . _ - and begin with a letter or digit");
+        "username must have 1 to 64 letters, digits or . _ - and start with a letter or digit");
   }
 
   public static String displayName(String text) {
@@ -65,8 +65,7 @@ public final class RequestFields {
         .orElseThrow(
             () ->
                 ApiException.invalid(
-                    "display_name must be 1 to 64 characters, none a control character, and not"
-                        + " only invisible ones"));
+                    "display_name must have 1 to 64 characters, at least one of them visible, and no control characters"));
   }
 
   /** Validates an email address. An empty string means no address. */
@@ -75,7 +74,7 @@ public final class RequestFields {
         ? text
         : AccountRules.email(text)
             .orElseThrow(
-                () -> ApiException.invalid("email must be an address such as a@b.example"));
+                () -> ApiException.invalid("email must be a valid address such as name@example.com"));
   }
 
   /** Validates the URL of a bot or an outgoing webhook. */
@@ -90,9 +89,9 @@ public final class RequestFields {
         return url.toString();
       }
     } catch (IllegalArgumentException e) {
-      throw ApiException.invalid("url is no address");
+      throw ApiException.invalid("url is not a valid URL");
     }
-    throw ApiException.invalid("url must begin with https:// and a host");
+    throw ApiException.invalid("url must start with https:// and include a host");
   }
 
   /** Validates the buttons of a message. */
@@ -103,7 +102,7 @@ public final class RequestFields {
     }
     if (!Button.areValid(buttons)) {
       throw ApiException.invalid(
-          "buttons are at most %d, each with an id of its own and a label of 1 to %d characters"
+          "buttons must have at most %d items, each with a unique id and a label of 1 to %d characters"
               .formatted(Button.MAX_PER_MESSAGE, Button.MAX_LENGTH));
     }
     return List.copyOf(buttons);
@@ -138,7 +137,7 @@ public final class RequestFields {
   public static String newPassword(@Nullable String text, String name) {
     String password = required(text, name);
     if (!AccountRules.isValidPassword(password)) {
-      throw ApiException.invalid(name + " must be 8 to 256 characters");
+      throw ApiException.invalid(name + " must have 8 to 256 characters");
     }
     return password;
   }
@@ -156,7 +155,7 @@ public final class RequestFields {
 
   public static UUID clientId(String text) {
     if (!UUID_PATTERN.matcher(text).matches()) {
-      throw ApiException.invalid("client_id must be a UUID in its canonical form");
+      throw ApiException.invalid("client_id must be a UUID in canonical form");
     }
     return UUID.fromString(text);
   }
@@ -199,9 +198,7 @@ public final class RequestFields {
             && name.codePoints().noneMatch(Character::isISOControl);
     if (!wellFormed) {
       throw ApiException.invalid(
-          "name must be 1 to "
-              + MAX_ROOM_NAME_LENGTH
-              + " characters, none a control character, and not only invisible ones");
+          "name must have 1 to " + MAX_ROOM_NAME_LENGTH + " characters, at least one of them visible, and no control characters");
     }
     return name;
   }
@@ -217,12 +214,12 @@ public final class RequestFields {
 
   public static RoomId room(String id, String name) {
     return RoomId.parse(id)
-        .orElseThrow(() -> ApiException.invalid(name + " must be the id of a room"));
+        .orElseThrow(() -> ApiException.invalid(name + " must be a room ID"));
   }
 
   public static UserId user(@Nullable String id, String name) {
     return UserId.parse(id == null ? "" : id)
-        .orElseThrow(() -> ApiException.invalid(name + " holds something that is no user id"));
+        .orElseThrow(() -> ApiException.invalid(name + " contains an invalid user ID"));
   }
 
   /** Parses file ids, removing duplicates and preserving order. */
@@ -232,7 +229,7 @@ public final class RequestFields {
       files.add(
           FileId.parse(id == null ? "" : id)
               .orElseThrow(
-                  () -> ApiException.invalid("file_ids holds something that is no file id")));
+                  () -> ApiException.invalid("file_ids contains an invalid file ID")));
     }
     return List.copyOf(files);
   }

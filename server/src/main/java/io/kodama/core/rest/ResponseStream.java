@@ -70,9 +70,9 @@ final class ResponseStream extends OutputStream {
       written.get(WRITE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while a client was sent something");
+      throw new InterruptedIOException("interrupted while sending a response");
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the client takes no more", e);
+      throw new IOException("the client stopped reading the response", e);
     }
   }
 

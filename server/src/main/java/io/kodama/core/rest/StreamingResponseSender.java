@@ -45,7 +45,7 @@ final class StreamingResponseSender {
     Semaphore pool = user == null ? adminArchives : userArchives;
     try (var _ = archivesPerUser.acquire(user)) {
       if (!pool.tryAcquire()) {
-        throw ApiException.busy("too many archives are being sent", RETRY_AFTER);
+        throw ApiException.busy("Too many exports are being downloaded. Try again later.", RETRY_AFTER);
       }
       try {
         if (!exchange.request().method().equals(HttpMethod.HEAD)) {
@@ -92,7 +92,7 @@ final class StreamingResponseSender {
     (cause instanceof IOException ? LOG.atInfo() : LOG.atError())
         .addKeyValue("route", exchange.endpoint().path())
         .setCause(cause)
-        .log("a download was aborted");
+        .log("A download was aborted");
     exchange.context().runOnContext(run -> exchange.request().connection().close());
   }
 }

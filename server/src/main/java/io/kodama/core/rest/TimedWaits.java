@@ -26,11 +26,11 @@ public final class TimedWaits {
       LOG.atWarn().setCause(e.getCause()).log("{} failed", operation);
       return Optional.empty();
     } catch (TimeoutException e) {
-      LOG.atWarn().log("{} did not end within {}", operation, timeout);
+      LOG.atWarn().log("{} timed out after {}", operation, timeout);
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw ApiException.busy("the server is stopping", Duration.ofSeconds(1));
+      throw ApiException.busy("The server is shutting down. Try again later.", Duration.ofSeconds(1));
     }
   }
 }

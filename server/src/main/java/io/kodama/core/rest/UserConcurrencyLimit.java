@@ -45,7 +45,7 @@ final class UserConcurrencyLimit {
     if (inUse.merge(user, 1, Integer::sum) > max) {
       permit.close();
       throw ApiException.rateLimited(
-          "you already have %d %s in progress; wait for one to finish".formatted(max, resourceName),
+          "You already have %d %s in progress. Wait for one to finish.".formatted(max, resourceName),
           RETRY_AFTER);
     }
     return permit;

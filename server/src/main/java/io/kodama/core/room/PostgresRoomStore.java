@@ -239,7 +239,7 @@ public final class PostgresRoomStore implements RoomStore {
   @Override
   public PutMemberResult putMember(RoomId room, UserId user, Role role, UserId by, Instant now) {
     return database.transact(
-        "put member into room " + room,
+        "add member to room " + room,
         connection -> new MembershipChange(connection, room, user).put(role, by, now));
   }
 

@@ -36,66 +36,59 @@ public final class CassandraSettings {
               "cassandra.nodes",
               "",
               nodes(),
-              "Some nodes of a Cassandra 4.1 or newer, or a ScyllaDB, that keeps the"
-                  + " messages: host:port, separated by commas. Without one PostgreSQL keeps everything."));
+              "Contact points of the Cassandra (4.1 or newer) or ScyllaDB cluster that stores messages: host:port, separated by commas. If empty, PostgreSQL stores everything."));
   private static final Setting<Optional<String>> DATACENTER =
       GROUP.add(
           "cassandra.datacenter",
           "",
-          optional(matching(DATACENTER_NAME, "the name of a data centre")),
-          "The data centre that this process uses; without it, that of the nodes named.");
+          optional(matching(DATACENTER_NAME, "a data center name")),
+          "The local Cassandra data center of this process. Defaults to the data center of the contact points.");
   private static final Setting<String> KEYSPACE =
       GROUP.add(
           "cassandra.keyspace",
           "kodama",
-          matching("[a-z][a-z0-9_]{0,47}", "1 to 48 of a-z 0-9 _"),
-          "Where the messages lie there. It is made if it is not there and the user may.");
+          matching("[a-z][a-z0-9_]{0,47}", "1 to 48 characters from a-z 0-9 _"),
+          "The keyspace that stores messages. It is created if it does not exist and the user has permission.");
   private static final Setting<String> USER =
-      GROUP.add("cassandra.user", "kodama", text(), "Its user, when there is a password.");
+      GROUP.add("cassandra.user", "kodama", text(), "The Cassandra user. It is used only if cassandra.password is set.");
   private static final Setting<String> PASSWORD =
-      GROUP.secret("cassandra.password", "", "Its password.");
+      GROUP.secret("cassandra.password", "", "The password of cassandra.user.");
   private static final Setting<Boolean> TLS =
       GROUP.add(
           "cassandra.tls",
           "false",
           flag(),
-          "Whether connections are encrypted. Each node's certificate must contain its name from"
-              + " cassandra.nodes or, for a node known by IP address, that address or its reverse DNS name.");
+          "Whether connections to Cassandra use TLS. Each node's certificate must contain its name from cassandra.nodes or, for a node known by IP address, that address or its reverse DNS name.");
   private static final Setting<String> TLS_AUTHORITY =
       GROUP.add(
           CassandraConfig.TLS_AUTHORITY_KEY,
           "",
           authority(),
-          "Who vouches for the nodes' certificates, in PEM, or the path of such a file; without it,"
-              + " those whom Java knows.");
+          "The CA certificates that verify the nodes, as PEM text or the path of a PEM file. Defaults to the Java trust store.");
   private static final Setting<Map<String, Integer>> REPLICATION =
       GROUP.add(
           "cassandra.replication",
           "",
           replicationFactors(),
-          "How many copies each data centre keeps, for a keyspace that is made; without it, 3 in the"
-              + " one that is used, or 1 where there is one node.");
+          "The replication factor per data center, used when the keyspace is created. Defaults to 3 in the local data center, or 1 for a single node.");
   private static final Setting<Boolean> TAKES_NEW =
       GROUP.add(
           "cassandra.takes-new",
           "true",
           flag(),
-          "With false new messages stay in PostgreSQL and those in Cassandra are only read, so that"
-              + " `kodama history move` can bring them back.");
+          "Whether new messages are written to Cassandra. If false, they stay in PostgreSQL and Cassandra is only read, so that `kodama history move` can move its messages back.");
   private static final Setting<Duration> MOVE_AFTER =
       GROUP.add(
           "cassandra.move-after",
           "1m",
           duration("1s", "30d"),
-          "How long a message stays in PostgreSQL that was changed or answered, or is more than its"
-              + " text. Then it moves to Cassandra, until something happens to it again.");
+          "How long a message stays in PostgreSQL if it was changed, has replies or contains more than text. It then moves to Cassandra until it changes again.");
   private static final Setting<Duration> TIMEOUT =
       GROUP.add(
           "cassandra.timeout",
           "10s",
           duration("1s", "5m"),
-          "Longest wait for an answer, with all that is tried again, after which the caller hears 503"
-              + " or the worker tries again.");
+          "Timeout of a Cassandra request, including retries. After it, API calls return 503 and the worker retries.");
 
   private CassandraSettings() {}
 
@@ -115,7 +108,7 @@ public final class CassandraSettings {
 
   private static SettingType<String> authority() {
     return new SettingType<>(
-        "a path, or PEM",
+        "a path or PEM text",
         text -> text.contains("-----BEGIN ") ? text : path().parser().apply(text).toString());
   }
 
@@ -141,7 +134,7 @@ public final class CassandraSettings {
       return Optional.empty();
     }
     if (!v.get(TLS) && !v.get(TLS_AUTHORITY).isEmpty()) {
-      v.reject("cassandra.tls-authority: it is of no use without cassandra.tls: true");
+      v.reject("cassandra.tls-authority: requires cassandra.tls: true");
     }
     return v.get(NODES).isEmpty()
         ? Optional.empty()

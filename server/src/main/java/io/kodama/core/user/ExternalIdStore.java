@@ -24,7 +24,7 @@ public record ExternalIdStore(ChatDatabase database) {
     return externalIds.isEmpty()
         ? Map.of()
         : database.autocommit(
-            "find what an application made", connection -> find(connection, kind, externalIds));
+            "find external IDs", connection -> find(connection, kind, externalIds));
   }
 
   static Map<String, Long> find(Connection connection, Kind kind, Collection<String> externalIds)
@@ -46,7 +46,7 @@ public record ExternalIdStore(ChatDatabase database) {
       return Map.of();
     }
     return database.transact(
-        "note what an application makes",
+        "claim external IDs",
         connection -> {
           insert(connection, kind, ids);
           return find(connection, kind, ids.keySet());

@@ -83,7 +83,7 @@ public record ProfileStore(ChatDatabase database) {
   /** Returns users with their public profiles. Omits users that do not exist. */
   public List<UserProfile> findUserProfiles(Collection<UserId> users) {
     return database.transact(
-        "read how users look",
+        "read users with profiles",
         connection -> {
           Map<UserId, Profile> known = findProfiles(connection, users);
           return UserStore.findAll(connection, users).stream()
@@ -134,7 +134,7 @@ public record ProfileStore(ChatDatabase database) {
   /** Replaces a user's avatar, or removes it if the argument is null. */
   public Optional<UserProfile> setAvatar(UserId user, @Nullable Avatar avatar) {
     return database.transact(
-        "change picture of user " + user,
+        "change avatar of user " + user,
         connection -> {
           if (!lock(connection, user)) {
             return Optional.empty();

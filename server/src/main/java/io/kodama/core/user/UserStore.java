@@ -256,7 +256,7 @@ public record UserStore(ChatDatabase database) {
    */
   public void disable(UserId id, Instant now) {
     database.transact(
-        "switch off user",
+        "deactivate user",
         connection -> {
           CredentialRevocation.revokeAll(connection, id, Credential.NONE, now);
           DISABLE_USER.on(connection).set("user_id", id).run();
@@ -281,7 +281,7 @@ public record UserStore(ChatDatabase database) {
     }
     List<PromotedUser> found =
         database.transact(
-            "make admins",
+            "promote administrators",
             connection -> {
               List<PromotedUser> promoted = promoteToAdmin(connection, usernames);
               AuditLogWriter log = new AuditLogWriter(connection, by, now);

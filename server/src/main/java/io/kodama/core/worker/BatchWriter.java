@@ -101,7 +101,7 @@ final class BatchWriter {
           throw e;
         }
         if (logThrottle.isDue()) {
-          LOG.warn("{} drafts wait for the store: {}", drafts.size(), e.getMessage());
+          LOG.warn("{} messages are waiting for the database: {}", drafts.size(), e.getMessage());
         }
         Thread.sleep(backoff.next());
       }

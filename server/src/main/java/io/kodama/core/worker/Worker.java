@@ -149,7 +149,7 @@ public final class Worker implements AutoCloseable {
     balancer.shutdownNow();
     try {
       if (!balancer.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("the balancer did not stop in time");
+        LOG.warn("The partition balancer did not stop in time");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -178,7 +178,7 @@ public final class Worker implements AutoCloseable {
       LOG.atInfo()
           .addKeyValue("gained", gained)
           .addKeyValue("lost", lost)
-          .log("partitions of this worker: {}", assigned);
+          .log("Partitions assigned to this worker: {}", assigned);
     }
   }
 

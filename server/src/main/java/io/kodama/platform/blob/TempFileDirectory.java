@@ -43,11 +43,11 @@ public final class TempFileDirectory {
       for (Path tempFile : old) {
         if (Files.getLastModifiedTime(tempFile).toInstant().isBefore(cutoff)) {
           Files.deleteIfExists(tempFile);
-          LOG.info("a file was removed that was never sent to its end");
+          LOG.info("Removed the temporary file of an abandoned upload");
         }
       }
     } catch (NoSuchFileException e) {
-      LOG.debug("another process removed it first: {}", e.toString());
+      LOG.debug("Another process already removed the file: {}", e.toString());
     }
   }
 
@@ -66,7 +66,7 @@ public final class TempFileDirectory {
     try {
       return Files.getFileStore(folder).getUsableSpace();
     } catch (IOException e) {
-      LOG.debug("nobody can say how much room {} has", folder, e);
+      LOG.debug("Failed to read the free disk space of {}", folder, e);
       return Long.MAX_VALUE;
     }
   }

@@ -19,31 +19,30 @@ public final class AuthSettings {
           "auth.key-file",
           "",
           path(),
-          "Signing keys (JWK set); made on first start. Default: keys.json in data.dir. All"
-              + " processes of a cluster need the same.");
+          "The file with the token signing keys (a JWK set), created on first start. Defaults to keys.json in data.dir. All processes of a cluster need the same keys.");
   static final Setting<Duration> ACCESS_TTL =
       SECTION.add(
           "auth.access-ttl",
           "1h",
           duration("10s", "1d"),
-          "How long an access token is good; open connections end with it unless renewed.");
+          "Lifetime of an access token. An open connection is closed when its token expires, unless the client renews it.");
   static final Setting<Duration> REFRESH_TTL =
       SECTION.add(
           "auth.refresh-ttl",
           "30d",
           duration("1m", "400d"),
-          "How long a sign-in lasts without use.");
+          "Lifetime of a refresh token: how long a session lasts without being used.");
   static final Setting<String> API_KEY =
       SECTION.secret(
           "api-key",
           "",
-          "An API key for an application's backend, besides those made with `kodama apikey`.");
+          "An API key for an application's backend, in addition to those created with `kodama apikey`.");
   static final Setting<List<String>> ADMINS =
       SECTION.add(
           "auth.admins",
           "",
           stringList(),
-          "User names that are administrators, besides the first user to register.");
+          "Usernames that are made administrators, in addition to the first user who registers.");
 
   private AuthSettings() {}
 

@@ -52,22 +52,21 @@ public record Config(
   private void validate() {
     List<String> problems = new ArrayList<>();
     if (roles.isEmpty()) {
-      problems.add("roles: at least one of gateway, api, worker, push is needed");
+      problems.add("roles: at least one of gateway, api, worker, push is required");
     }
     if (composition == Composition.EMBEDDED && roles.size() < ServerRole.values().length) {
       problems.add(
-          "roles: one process with everything inside runs all roles; set composition to cluster to"
-              + " divide them");
+          "roles: an embedded server runs all roles; set composition to cluster to split them across processes");
     }
     if (composition == Composition.CLUSTER) {
       if (db.isEmpty()) {
-        problems.add("db.url: a cluster needs a PostgreSQL");
+        problems.add("db.url: a cluster requires PostgreSQL");
       }
       if (redisUrl.isEmpty()) {
-        problems.add("redis.url: a cluster needs a Redis");
+        problems.add("redis.url: a cluster requires Redis");
       }
       if (rabbitUrls.isEmpty()) {
-        problems.add("rabbit.urls: a cluster needs a RabbitMQ");
+        problems.add("rabbit.urls: a cluster requires RabbitMQ");
       }
     }
     groups.keySet().forEach(group -> group.validate(this, problems));

@@ -51,7 +51,7 @@ record ConfigFile(List<Line> lines, List<String> problems) {
    * @throws ConfigException if it cannot be read at all
    */
   static ConfigFile read(Path file) {
-    byte[] bytes = SettingFile.read("the configuration", file);
+    byte[] bytes = SettingFile.read("configuration file", file);
     try {
       return new YamlConfigParser(file).read(TextDecoder.decode(bytes));
     } catch (IllegalArgumentException e) {

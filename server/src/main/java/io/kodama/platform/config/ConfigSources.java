@@ -81,13 +81,13 @@ public final class ConfigSources {
       ConfigFile.Line earlier = line.set() ? before.put(line.key(), line) : null;
       if (earlier != null && !earlier.text().equals(line.text())) {
         warnings.add(
-            "%s is written twice in %s, in lines %d and %d; the last one counts"
+            "%s is set twice in %s, on lines %d and %d; the last value is used"
                 .formatted(line.key(), file, earlier.location().line(), line.location().line()));
       }
       add(line);
     }
     if (read.problems().isEmpty() && before.isEmpty()) {
-      warnings.add(file + " sets nothing: everything has its default");
+      warnings.add(file + " contains no settings; the defaults are used");
     }
     return this;
   }
@@ -109,7 +109,7 @@ public final class ConfigSources {
       put(line.key(), line.text(), source);
     } else if (setting != null && !line.text().isEmpty() && setting.accepts(line.text())) {
       warnings.add(
-          "%s: %s means 'not set' in YAML; put it in quotes if it is the value (%s)"
+          "%s: %s means 'not set' in YAML; put it in quotes to use it as the value (%s)"
               .formatted(line.key(), line.text(), source));
     } else if (setting == null && known.keySet().stream().noneMatch(isUnder(line.key()))) {
       warnings.add(unknownSetting(line.key(), source));
@@ -136,7 +136,7 @@ public final class ConfigSources {
                 put(setting.key(), value, name);
               } else if (secret != null
                   && !environment.getOrDefault(secret.variable(), "").isEmpty()) {
-                warnings.add(name + " is not used, because " + secret.variable() + " is set too");
+                warnings.add(name + " is ignored because " + secret.variable() + " is also set");
               } else if (secret != null) {
                 readSecretFile(value, name).ifPresent(text -> put(secret.key(), text, name));
               } else if (name.startsWith("KODAMA_") && !OTHER_VARIABLES.contains(name)) {
@@ -165,7 +165,7 @@ public final class ConfigSources {
     } catch (ConfigException e) {
       problems.addAll(e.problems());
     } catch (InvalidPathException e) {
-      problems.add("%s: '%s' is no path".formatted(variable, file));
+      problems.add("%s: '%s' is not a valid path".formatted(variable, file));
     } catch (IllegalArgumentException e) {
       problems.add("%s: %s: %s".formatted(variable, file, e.getMessage()));
     }
@@ -182,7 +182,7 @@ public final class ConfigSources {
           Setting<?> setting = known.get(key);
           if (setting != null && setting.secret() && revealsSecret(value)) {
             problems.add(
-                "%s: a secret on a command line can be read by every user of the machine; set %s, or %s_FILE to a file that holds it"
+                "%s: a secret on the command line is visible to every user of the machine; set %s, or set %s_FILE to a file that contains it"
                     .formatted(key, setting.variable(), setting.variable()));
           } else {
             put(key, value, "--" + key);
@@ -271,7 +271,7 @@ public final class ConfigSources {
     RawValue address = rawValues.get(key);
     if (address != null && !address.text().isEmpty()) {
       warnings.add(
-          "%s is not used (%s): this server keeps everything in a database of its own, in data.dir; only composition: cluster uses other services"
+          "%s is ignored (%s): an embedded server uses its own database in data.dir; external services require composition: cluster"
               .formatted(key, address.source()));
     }
   }
@@ -285,7 +285,7 @@ public final class ConfigSources {
   }
 
   private String unknownSetting(String key, String source) {
-    return "%s: there is no such setting (%s)%s"
+    return "%s: unknown setting (%s)%s"
         .formatted(key, source, NameSuggester.didYouMean(key, known.keySet()));
   }
 }

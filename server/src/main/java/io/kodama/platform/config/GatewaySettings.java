@@ -14,33 +14,31 @@ public final class GatewaySettings {
           "presence.lease",
           "45s",
           duration("3s", "10m"),
-          "How long a device counts as connected after its gateway died without a word.");
+          "How long a device still counts as connected after its gateway crashes.");
   static final Setting<Duration> PRESENCE_GRACE =
       SECTION.add(
           "presence.grace",
           "10s",
           duration("0s", "10m"),
-          "How long a user stays online after the last device left, so that a flapping phone does"
-              + " not blink.");
+          "How long a user stays online after their last device disconnects, so that brief reconnects do not change their presence.");
   static final Setting<Duration> GATEWAY_HELLO_TIMEOUT =
       SECTION.add(
           "gateway.hello-timeout",
           "10s",
           duration("1s", "1m"),
-          "How long a new socket may take to authenticate.");
+          "How long a new WebSocket connection has to authenticate.");
   static final Setting<Duration> GATEWAY_HEARTBEAT =
       SECTION.add(
           "gateway.heartbeat",
           "25s",
           duration("1s", "5m"),
-          "How often the server pings; below the 30 to 60 s after which proxies and phone networks"
-              + " drop silent connections.");
+          "Interval between WebSocket pings from the server. Keep it below the 30 to 60 seconds after which proxies and mobile networks drop idle connections.");
   static final Setting<Duration> GATEWAY_DRAIN =
       SECTION.add(
           "gateway.drain",
           "30s",
           duration("0s", "10m"),
-          "How long an orderly shutdown may take to send clients elsewhere.");
+          "How long a graceful shutdown can take to move clients to other gateways.");
 
   private GatewaySettings() {}
 

@@ -20,7 +20,7 @@ final class HomeFolder {
     }
     Path home = Path.of(System.getProperty("user.home", ""));
     if (!written.startsWith("~") || !home.isAbsolute()) {
-      throw new AmbiguousValueException("write the whole path, which begins with /");
+      throw new AmbiguousValueException("use an absolute path that starts with /");
     }
     return home.resolve(Path.of("~").relativize(written));
   }

@@ -25,29 +25,27 @@ public final class HttpSettings {
           "http.host",
           "0.0.0.0",
           text(),
-          "Address to listen on; 127.0.0.1 to serve this machine or a proxy on it only.");
+          "The address to listen on. Use 127.0.0.1 to accept connections only from this machine, such as from a local reverse proxy.");
   static final Setting<Integer> PORT =
       SECTION.add(
           "http.port",
           "8080",
           integer(0, 65535),
-          "One port for UI, API, WebSocket, health and metrics; 0 takes a free one.");
+          "The port for the web app, API, WebSocket, health checks and metrics. 0 selects a free port.");
   static final Setting<Path> TLS_CERTIFICATE =
       SECTION.add(
           "http.tls-certificate",
           "",
           path(),
-          "A certificate and those that vouch for it, in PEM: the port then speaks TLS 1.2 and 1.3 only. Without it, have a proxy do so. A renewed one is used within seconds.");
+          "The TLS certificate chain file, in PEM format. If set, the port accepts only TLS 1.2 and 1.3. Otherwise use http.acme-domain or a reverse proxy for HTTPS. A renewed certificate is loaded within seconds.");
   static final Setting<Path> TLS_KEY =
-      SECTION.add("http.tls-key", "", path(), "Its private key, in PEM, not encrypted.");
+      SECTION.add("http.tls-key", "", path(), "The unencrypted private key file for http.tls-certificate, in PEM format.");
   static final Setting<String> ACME_DOMAIN =
       SECTION.add(
           "http.acme-domain",
           "",
-          matching("|[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?", "such as chat.example.com"),
-          "The name under which people reach the server: it then gets its certificate by itself, from"
-              + " Let's Encrypt unless told otherwise, whose terms you agree to by this, and renews"
-              + " it. Port 80 of the name has to lead here.");
+          matching("|[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?", "a domain name such as chat.example.com"),
+          "The server's public domain name. If set, the server obtains and renews its TLS certificate with ACME, from Let's Encrypt by default, and you accept that certificate authority's terms. Port 80 of the domain must reach this server.");
   static final Setting<String> ACME_EMAIL =
       SECTION.add(
           "http.acme-email",
@@ -59,71 +57,60 @@ public final class HttpSettings {
           "http.acme-directory",
           "https://acme-v02.api.letsencrypt.org/directory",
           address(),
-          "Another authority that speaks ACME, such as your company's.");
+          "The directory URL of the ACME certificate authority. Change it to use another one, such as your company's.");
   static final Setting<Integer> ACME_PORT =
       SECTION.add(
           "http.acme-port",
           "80",
           integer(1, 65535),
-          "Where the authority is answered, and everybody else led to `http.port`, when something else"
-              + " passes port 80 on to this one.");
+          "The port that serves ACME HTTP-01 challenges and redirects all other requests to HTTPS on `http.port`. Change it if port 80 is forwarded to another port.");
   static final Setting<List<IpNetwork>> TRUSTED_PROXIES =
       SECTION.add(
           "http.trusted-proxies",
           "",
           networks(),
-          "Addresses whose X-Forwarded-For is believed; anybody else could forge it to escape"
-              + " per-address limits.");
+          "Addresses of the reverse proxies whose X-Forwarded-For header is trusted. Other clients could forge the header to evade per-address rate limits.");
   static final Setting<List<IpNetwork>> METRICS_ALLOW =
       SECTION.add(
           "metrics.allow",
           "127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,169.254.0.0/16,100.64.0.0/10,fc00::/7,fe80::/10",
           networks(),
-          "Addresses that may read `/metrics`: this machine and private networks, where Prometheus"
-              + " usually is. Behind a trusted proxy the client's address counts; 0.0.0.0/0,::/0"
-              + " for everybody.");
+          "Addresses that can read `/metrics`. The default is this machine and private networks, where Prometheus usually runs. Behind a trusted proxy, the client's address is checked. Use 0.0.0.0/0,::/0 to allow all addresses.");
   static final Setting<List<String>> ALLOWED_ORIGINS =
       SECTION.add(
           "http.allowed-origins",
           "*",
           stringList(),
-          "Origins of web pages that may call the API and open a WebSocket, besides the server's own."
-              + " Tokens travel in headers and frames, not cookies, so a foreign page gains nothing;"
-              + " narrow it all the same if you can.");
+          "Origins that can call the API (CORS) and open a WebSocket, in addition to the server's own. Tokens are sent in headers and frames, not cookies, so another site cannot use a user's session. Restrict the list anyway if you can.");
   public static final Setting<Optional<String>> PUBLIC_URL =
       SECTION.add(
           "http.public-url",
           "",
-          optional(matching("https?://[^\\s/?#]+", "such as https://chat.example.com")),
-          "Where people reach the server, for links in invitations; without it, links lead to where"
-              + " the person who makes them has reached it.");
+          optional(matching("https?://[^\\s/?#]+", "a URL such as https://chat.example.com")),
+          "The public URL of the server, used in links such as invitations. If empty, a link uses the address at which its creator reached the server.");
   static final Setting<String> BASE_PATH =
       SECTION.add(
           "http.base-path",
           "",
-          matching("|(/[A-Za-z0-9._~-]{1,60}){1,4}", "such as /chat"),
-          "Under which path people reach the server, where their address has others as well, such as"
-              + " https://example.com/chat. A proxy before it may take the path off or leave it.");
+          matching("|(/[A-Za-z0-9._~-]{1,60}){1,4}", "a path such as /chat"),
+          "The path prefix for serving Kodama under a subpath, such as /chat for https://example.com/chat. A reverse proxy can either strip the prefix or keep it.");
   static final Setting<Integer> MAX_REQUESTS =
       SECTION.add(
           "http.max-requests",
           "256",
           integer(1, 100_000),
-          "API requests worked on at once; past it the answer is 503 with Retry-After, before"
-              + " memory and database connections run out.");
+          "Maximum number of concurrent API requests. Above it, the server returns 503 with Retry-After, so that it does not run out of memory or database connections.");
   static final Setting<Duration> IDLE_TIMEOUT =
       SECTION.add(
           "http.idle-timeout",
           "60s",
           duration("1s", "1h"),
-          "A connection that neither sends nor gets anything is closed, and one whose next request"
-              + " is not there by then: bounds slow-loris clients. WebSockets have their heartbeat"
-              + " instead.");
+          "How long an HTTP connection can be idle, or take to send its next request, before it is closed. This limits Slowloris attacks. WebSocket connections use their heartbeat instead.");
 
   private HttpSettings() {}
 
   private static SettingType<URI> address() {
-    SettingType<String> text = matching("https?://[^\\s?#]+", "an address");
+    SettingType<String> text = matching("https?://[^\\s?#]+", "a URL");
     return new SettingType<>(text.allowed(), value -> URI.create(text.parser().apply(value)));
   }
 
@@ -155,7 +142,7 @@ public final class HttpSettings {
     Path key = v.get(TLS_KEY);
     if (!v.get(ACME_DOMAIN).isEmpty()) {
       if (!certificate.toString().isEmpty()) {
-        v.reject("http.acme-domain: http.tls-certificate is set too; one of them has to go");
+        v.reject("http.acme-domain: cannot be combined with http.tls-certificate; remove one");
       }
       Path folder = v.dataDir().resolve("acme");
       return Optional.of(
@@ -165,7 +152,7 @@ public final class HttpSettings {
     boolean withKey = !key.toString().isEmpty();
     if (withCertificate != withKey) {
       v.reject(
-          "%s: it is missing, and %s is of no use without it"
+          "%s: required when %s is set"
               .formatted(
                   (withKey ? TLS_CERTIFICATE : TLS_KEY).key(),
                   (withKey ? TLS_KEY : TLS_CERTIFICATE).key()));

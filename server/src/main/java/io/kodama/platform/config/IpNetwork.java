@@ -12,7 +12,7 @@ public record IpNetwork(InetAddress address, int prefixBits) {
 
   public IpNetwork {
     if (prefixBits < 0 || prefixBits > address.getAddress().length * Byte.SIZE) {
-      throw new IllegalArgumentException("no such prefix: /" + prefixBits);
+      throw new IllegalArgumentException("invalid prefix length: /" + prefixBits);
     }
   }
 

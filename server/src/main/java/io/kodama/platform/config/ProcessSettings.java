@@ -19,35 +19,31 @@ public final class ProcessSettings {
           "composition",
           "embedded",
           oneOf(Composition.class),
-          "One process with everything inside, or a cluster.");
+          "The deployment mode: embedded runs all roles and PostgreSQL as one server, and cluster uses external PostgreSQL, Redis and RabbitMQ.");
   static final Setting<List<ServerRole>> ROLES =
       SECTION.add(
           "roles",
           "gateway,api,worker,push",
           someOf(ServerRole.class),
-          "The steps this process runs; a cluster's processes differ in this.");
+          "The roles that this process runs. Processes of a cluster can have different roles.");
   public static final Setting<String> SERVER_NAME =
       SECTION.add(
           "server.name",
           "kodama-1",
-          matching("[a-z0-9][a-z0-9-]{0,40}", "1 to 41 of a-z 0-9 -"),
-          "Names this process in logs, in `welcome` and in Redis; give each process of a cluster"
-              + " its own.");
+          matching("[a-z0-9][a-z0-9-]{0,40}", "1 to 41 characters from a-z 0-9 -"),
+          "The name of this process in logs, in the `welcome` frame and in Redis. It must be unique in a cluster.");
   static final Setting<Path> DATA_DIR =
       SECTION.add(
           "data.dir",
           "data",
           path(),
-          "Where this process keeps files: the embedded database, the signing key. A cluster's"
-              + " processes keep only the key there.");
+          "The data directory, which contains the embedded database and the signing keys. A cluster process stores only the keys there.");
   static final Setting<Path> FILES_DIR =
       SECTION.add(
           "files.dir",
           "",
           path(),
-          "Folder for the files that people send; without it, `files` in `data.dir`. In a cluster"
-              + " all API servers need the same one, on a disk that they share, and without it"
-              + " nobody can send files.");
+          "The directory for uploaded files. Defaults to `files` in `data.dir`. In a cluster, all API processes need the same directory on a shared disk; without it or files.s3.bucket, uploads are disabled.");
 
   public static final SettingsSection TELEMETRY = new SettingsSection();
 
@@ -56,19 +52,19 @@ public final class ProcessSettings {
           "log.format",
           "text",
           oneOf(LogFormat.class),
-          "Text for people, JSON for log collectors.");
+          "The log format: text for reading, or json for log collectors.");
   static final Setting<String> TRACING_ENDPOINT =
       TELEMETRY.add(
           "tracing.endpoint",
           "",
           matching("|https?://.+", "http://host:4318"),
-          "A collector of traces that speaks OTLP over HTTP; without one no message is followed.");
+          "The URL of an OpenTelemetry collector that accepts OTLP over HTTP. If empty, tracing is disabled.");
   static final Setting<Integer> TRACING_ONE_IN =
       TELEMETRY.add(
           "tracing.one-in",
           "100",
           integer(1, 1_000_000),
-          "One message in so many is followed through all processes.");
+          "The trace sampling rate: one in this many messages is traced across all processes.");
 
   private ProcessSettings() {}
 }

@@ -32,7 +32,7 @@ final class QuantityParser {
   static Duration duration(String text) {
     String normalized = normalize(text);
     if (BARE.matcher(normalized).matches()) {
-      throw new AmbiguousValueException("write %ss for seconds".formatted(normalized));
+      throw new AmbiguousValueException("add a unit, such as %ss for seconds".formatted(normalized));
     }
     Matcher part = PART.matcher(normalized);
     Duration sum = Duration.ZERO;
@@ -43,7 +43,7 @@ final class QuantityParser {
       end = part.end();
     }
     if (end == 0 || end < normalized.length()) {
-      throw new IllegalArgumentException("no duration: " + text);
+      throw new IllegalArgumentException("invalid duration: " + text);
     }
     return sum;
   }
@@ -57,7 +57,7 @@ final class QuantityParser {
           case "h", "hr", "hrs", "hour", "hours" -> 3_600_000;
           case "d", "day", "days" -> 86_400_000;
           case "w", "week", "weeks" -> 604_800_000;
-          default -> throw new IllegalArgumentException("no unit of time: " + unit);
+          default -> throw new IllegalArgumentException("unknown time unit: " + unit);
         });
   }
 
@@ -68,7 +68,7 @@ final class QuantityParser {
   static long bytes(String text) {
     Matcher size = SIZE.matcher(normalize(text));
     if (!size.matches()) {
-      throw new IllegalArgumentException("no size: " + text);
+      throw new IllegalArgumentException("invalid size: " + text);
     }
     int shift =
         switch (size.group(2)) {
@@ -77,7 +77,7 @@ final class QuantityParser {
           case "m", "mb", "mib" -> 20;
           case "g", "gb", "gib" -> 30;
           case "t", "tb", "tib" -> 40;
-          default -> throw new IllegalArgumentException("no unit of size: " + size.group(2));
+          default -> throw new IllegalArgumentException("unknown size unit: " + size.group(2));
         };
     return new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(1L << shift)).longValue();
   }

@@ -28,11 +28,11 @@ public final class SettingFile {
   /** Describes why the file could not be read and how to fix it. */
   public static String describeFailure(Path file, IOException failure) {
     return switch (failure) {
-      case NoSuchFileException _ -> "there is no file " + file.toAbsolutePath();
+      case NoSuchFileException _ -> "file not found: " + file.toAbsolutePath();
       case AccessDeniedException _ -> describeAccessDenied(file.toAbsolutePath());
       default ->
           Files.isDirectory(file)
-              ? file.toAbsolutePath() + " is a folder, not a file"
+              ? file.toAbsolutePath() + " is a directory, not a file"
               : "%s cannot be read (%s)".formatted(file.toAbsolutePath(), failure.getMessage());
     };
   }
@@ -45,7 +45,7 @@ public final class SettingFile {
         inaccessible = folder;
       }
     }
-    return "%s cannot be read: the user %s has no permission for %s%s; use sudo, or for a service give its user read access"
+    return "%s cannot be read: the user %s has no permission for %s%s; run the command with sudo or, for a service, give its user read access"
         .formatted(
             file,
             System.getProperty("user.name"),
@@ -55,7 +55,7 @@ public final class SettingFile {
 
   private static String ownerSuffix(Path path) {
     try {
-      return ", which belongs to " + Files.getOwner(path).getName();
+      return ", which is owned by " + Files.getOwner(path).getName();
     } catch (IOException | UnsupportedOperationException e) {
       return "";
     }

@@ -30,73 +30,67 @@ public final class TeamSettings {
           "team.name",
           "",
           optional(matching("[^\\p{Cntrl}]{1,100}", "1 to 100 characters")),
-          "What the server is called in invitations. This and the next ones, up to"
-              + " team.email-domains, are chosen by administrators while the server runs, unless"
-              + " they are set here.");
+          "The team name, shown in invitations. Administrators can change this and the following settings, up to team.email-domains, at runtime unless they are set in the configuration.");
   static final Setting<Optional<RegistrationPolicy>> REGISTRATION =
       SECTION.add(
           "team.registration",
           "",
           optional(oneOf(RegistrationPolicy.class)),
-          "Who may make an account: anybody (unless an administrator chose otherwise), who is"
-              + " invited, or nobody.");
+          "Who can create an account: anyone (open), invited users (invite) or no one (closed). It is open unless an administrator has changed it.");
   static final Setting<Optional<PermittedUsers>> INVITES =
       SECTION.add(
-          "team.invites", "", optional(oneOf(PermittedUsers.class)), "Who may invite others.");
+          "team.invites", "", optional(oneOf(PermittedUsers.class)), "Who can invite new users.");
   static final Setting<Optional<PermittedUsers>> EMOJI =
       SECTION.add(
           "team.emoji",
           "",
           optional(oneOf(PermittedUsers.class)),
-          "Who may add emoji of the server's own.");
+          "Who can add custom emoji.");
   static final Setting<Optional<Duration>> EDIT_WINDOW =
       SECTION.add(
           "team.edit-window",
           "",
           optional(duration("0s", "3650d")),
-          "How long messages can be edited; 0s, as when nobody chose: always.");
+          "How long a message can be edited after it was sent. 0s, the initial value, means no limit.");
   static final Setting<Optional<Long>> MAX_FILE_SIZE =
       SECTION.add(
           "files.max-size",
           "",
           optional(size("1", "1024GiB")),
-          "Largest file that people can send; 100MiB when nobody chose.");
+          "Maximum size of an uploaded file. The initial value is 100MiB.");
 
   static final Setting<Optional<Long>> FILE_QUOTA =
       SECTION.add(
           "files.quota",
           "",
           optional(size("0", MAX_QUOTA)),
-          "How much room the files of everybody may take together; 0, as when nobody chose: as much"
-              + " as there is.");
+          "Storage quota for all uploaded files together. 0, the initial value, means no limit.");
   static final Setting<Optional<Long>> FILE_QUOTA_PER_PERSON =
       SECTION.add(
           "files.quota-per-person",
           "",
           optional(size("0", MAX_QUOTA)),
-          "How much room the files that one person sent may take; 0, as when nobody chose: any.");
+          "Storage quota for the files uploaded by one user. 0, the initial value, means no limit.");
 
   static final Setting<Optional<Integer>> RETENTION_DAYS =
       SECTION.add(
           "team.retention-days",
           "",
           optional(integer(0, 36_500)),
-          "For how many days messages are kept; 0, as when nobody chose: for good. A room may have"
-              + " a rule of its own.");
+          "Message retention period in days. 0, the initial value, keeps messages forever. A room can override it.");
   static final Setting<Optional<RoomOverridePolicy>> ROOM_RETENTION =
       SECTION.add(
           "team.room-retention",
           "",
           optional(oneOf(RoomOverridePolicy.class)),
-          "Who may give a room a rule of its own: administrators only, or its owner too.");
+          "Who can set a room's own retention period: only administrators, or also the room owner.");
 
   static final Setting<Optional<List<String>>> EMAIL_DOMAINS =
       SECTION.add(
           "team.email-domains",
           "",
           optional(emailDomains()),
-          "Where anybody may register: whose e-mail addresses they have to prove, by a link that is"
-              + " sent there; *, as when nobody chose: none. It needs mail.host.");
+          "Email domains allowed for open registration. New users must verify an address in one of them with an emailed link. *, the initial value, requires no verification. A list of domains requires mail.host.");
 
   private TeamSettings() {}
 

@@ -36,7 +36,7 @@ final class TextDecoder {
       long line = 1 + text.chars().filter(c -> c == '\n').count();
       boolean japanese = SHIFT_JIS.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).find();
       throw new IllegalArgumentException(
-          "line %d is not in %s but in another encoding, such as %s; save the file as UTF-8"
+          "line %d is not valid %s and may be encoded in %s; save the file as UTF-8"
               .formatted(line, charset, japanese ? "Shift_JIS (CP932)" : "Windows-1252"));
     }
     return text.startsWith("\uFEFF") ? text.substring(1) : text;

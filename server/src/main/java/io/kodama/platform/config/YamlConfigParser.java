@@ -60,7 +60,7 @@ final class YamlConfigParser {
     Matcher wide = LOOKALIKE_SYNTAX.matcher(text);
     if (wide.find()) {
       throw new IllegalArgumentException(
-          "line %d has a wide or a no-break sign where YAML needs an ordinary colon or blank"
+          "line %d has a full-width or non-breaking character where YAML requires an ASCII colon or space"
               .formatted(lineAt(text, wide.end())));
     }
     Node document = compose(text);
@@ -79,7 +79,7 @@ final class YamlConfigParser {
       return new Yaml(options).compose(new StringReader(text));
     } catch (MarkedYAMLException e) {
       throw new IllegalArgumentException(
-          "line %d, column %d is not YAML: %s; a value with ': ', ' #' or a sign at its beginning needs quotes"
+          "invalid YAML at line %d, column %d: %s; put a value in quotes if it contains ': ' or ' #' or starts with a special character"
               .formatted(
                   e.getProblemMark().getLine() + 1,
                   e.getProblemMark().getColumn() + 1,
@@ -88,11 +88,11 @@ final class YamlConfigParser {
     } catch (ReaderException e) {
       int position = text.offsetByCodePoints(0, e.getPosition());
       throw new IllegalArgumentException(
-          "line %d has a character that no text has (U+%04X)"
+          "line %d contains an invalid character (U+%04X)"
               .formatted(lineAt(text, position), e.getCodePoint()),
           e);
     } catch (YAMLException e) {
-      throw new IllegalArgumentException("this is not YAML: " + e.getMessage(), e);
+      throw new IllegalArgumentException("invalid YAML: " + e.getMessage(), e);
     }
   }
 
@@ -102,7 +102,7 @@ final class YamlConfigParser {
 
   private void addAll(String prefix, MappingNode settings) {
     if (ancestors.contains(settings)) {
-      reject(settings, "this section holds itself");
+      reject(settings, "this section contains itself through an alias");
       return;
     }
     ancestors.push(settings);
@@ -118,21 +118,21 @@ final class YamlConfigParser {
 
   private void add(String key, Node value) {
     if (!value.getTag().startsWith(Tag.PREFIX)) {
-      reject(value, key + ": a value that begins with ! needs quotes");
+      reject(value, key + ": a value that starts with ! must be in quotes");
       return;
     }
     switch (value) {
       case MappingNode section -> addAll(key + ".", section);
       case SequenceNode list -> addList(key, list);
       case ScalarNode scalar -> addScalar(key, scalar);
-      default -> throw new IllegalStateException("no such kind of node: " + value.getNodeId());
+      default -> throw new IllegalStateException("unknown YAML node type: " + value.getNodeId());
     }
   }
 
   private void addScalar(String key, ScalarNode scalar) {
     boolean set = !Tag.NULL.equals(scalar.getTag());
     if (!set && scalar.getAnchor() != null) {
-      reject(scalar, key + ": a value that begins with & needs quotes");
+      reject(scalar, key + ": a value that starts with & must be in quotes");
     } else {
       lines.add(new Line(key, scalar.getValue(), set, Location.of(file, scalar.getStartMark())));
     }
@@ -146,7 +146,7 @@ final class YamlConfigParser {
               .collect(Collectors.joining(","));
       lines.add(new Line(key, items, true, Location.of(file, list.getStartMark())));
     } else {
-      reject(list, key + ": a list of plain values is needed");
+      reject(list, key + ": expected a list of plain values");
     }
   }
 

@@ -126,7 +126,7 @@ public class Database implements AutoCloseable {
       }
     } catch (FlywayException | SQLException e) {
       throw new StoreUnavailableException(
-          "the schema cannot be brought up to date: " + e.getMessage(), e);
+          "the schema migration failed: " + e.getMessage(), e);
     }
   }
 
@@ -233,7 +233,7 @@ public class Database implements AutoCloseable {
         if (attempt == MAX_ATTEMPTS || !isRace(e)) {
           throw translate(operation, e);
         }
-        LOG.debug("{} lost a race, running it again: {}", operation, e.getMessage());
+        LOG.debug("Retrying \"{}\" after a transaction conflict: {}", operation, e.getMessage());
       }
     }
   }
@@ -332,7 +332,7 @@ public class Database implements AutoCloseable {
       connection.setAutoCommit(true);
       return connection.isValid(2) && keepsItsSession(connection);
     } catch (SQLException e) {
-      LOG.debug("the database does not answer: {}", e.getMessage());
+      LOG.debug("The database is not responding: {}", e.getMessage());
       return false;
     }
   }

@@ -7,8 +7,6 @@ public final class NewerSchemaException extends RuntimeException {
 
   public NewerSchemaException(String version) {
     super(
-        "the database has schema version "
-            + version
-            + ", which is newer than this server knows; run a newer Kodama");
+        "The database has schema version " + version + ", which is newer than this release supports. Run a newer version of Kodama.");
   }
 }

@@ -7,8 +7,6 @@ public final class OutdatedSchemaException extends RuntimeException {
 
   public OutdatedSchemaException(String user) {
     super(
-        "the database's schema is not up to date, and the user "
-            + user
-            + " may not change it: run `kodama migrate` as the user that owns it");
+        "The database schema is out of date, and the user " + user + " has no permission to change it. Run `kodama migrate` as the schema owner.");
   }
 }

@@ -99,11 +99,11 @@ final class RetryingDataSource extends PGSimpleDataSource {
         return connect();
       } catch (ConfigException e) {
         // Not a brief outage, so the pool's slower retries are enough.
-        LOG.error("no connection to PostgreSQL: {}", e.getMessage());
+        LOG.error("Failed to connect to PostgreSQL: {}", e.getMessage());
         throw new SQLException(e.getMessage(), PSQLState.CONNECTION_REJECTED.getState(), e);
       } catch (SQLException e) {
         if (!logged) {
-          LOG.warn("no connection to PostgreSQL, trying on: {}", e.getMessage());
+          LOG.warn("Failed to connect to PostgreSQL, retrying: {}", e.getMessage());
           logged = true;
         }
         LockSupport.parkNanos(backoff.next().toNanos());

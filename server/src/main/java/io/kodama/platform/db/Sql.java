@@ -60,7 +60,7 @@ public record Sql(String name, String text, Map<String, List<Integer>> indexes) 
   public static Sql of(Class<?> owner, String name) {
     String text = FILES.get(owner).get(name);
     if (text == null) {
-      throw new IllegalStateException("no statement " + name + " in " + fileName(owner));
+      throw new IllegalStateException("statement " + name + " not found in " + fileName(owner));
     }
     return parse(owner.getSimpleName() + "." + name, expand(text));
   }
@@ -94,7 +94,7 @@ public record Sql(String name, String text, Map<String, List<Integer>> indexes) 
       if (line.startsWith(NAME_PREFIX)) {
         name = line.substring(NAME_PREFIX.length());
         if (statements.put(name, "") != null) {
-          throw new IllegalStateException("two statements " + name + " in " + fileName(owner));
+          throw new IllegalStateException("duplicate statement " + name + " in " + fileName(owner));
         }
       } else if (!line.isBlank() && !line.startsWith("--")) {
         statements.merge(name, line, (above, next) -> above.isEmpty() ? next : above + "\n" + next);
@@ -133,7 +133,7 @@ public record Sql(String name, String text, Map<String, List<Integer>> indexes) 
     String path = fileName(owner);
     try (InputStream in = owner.getResourceAsStream(path)) {
       if (in == null) {
-        throw new IllegalStateException("no file " + path);
+        throw new IllegalStateException("missing resource " + path);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

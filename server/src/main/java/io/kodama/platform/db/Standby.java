@@ -36,11 +36,11 @@ final class Standby implements AutoCloseable {
   private static final Meter.Counters READS =
       new Meter.Counters(
           "kodama.standby.reads",
-          "Questions to a standby; those that were not answered went to the primary",
+          "Reads attempted on the PostgreSQL standby, by outcome; the primary serves those that the standby cannot",
           "outcome",
           StandbyOutcome.class);
   private static final Meter.Gauge LAG =
-      new Meter.Gauge("kodama.standby.lag.seconds", "How far a standby is behind");
+      new Meter.Gauge("kodama.standby.lag.seconds", "Replication lag of the PostgreSQL standby, in seconds");
 
   private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
   private static final Sql GET_REPLAYED_POSITION = Sql.of("get_replayed_position");
@@ -72,7 +72,7 @@ final class Standby implements AutoCloseable {
     try {
       dataSource.requireSessionPooling();
     } catch (SQLException e) {
-      LOG.debug("the standby is unreachable; it is checked when it connects: {}", e.getMessage());
+      LOG.debug("The standby is unreachable and will be checked when it connects: {}", e.getMessage());
     }
     HikariConfig poolConfig = Database.poolConfig(standbyConfig, dataSource, "kodama-standby");
     poolConfig.setReadOnly(true);
@@ -130,7 +130,7 @@ final class Standby implements AutoCloseable {
     } catch (SQLException e) {
       available = false;
       LOG.atWarn()
-          .log("{}: the standby does not answer, the primary does: {}", operation, e.toString());
+          .log("The standby is unavailable for \"{}\"; using the primary: {}", operation, e.toString());
       return unavailable();
     }
   }
@@ -155,7 +155,7 @@ final class Standby implements AutoCloseable {
     try {
       lag.recordPrimaryPosition(primaryPosition.getAsLong());
     } catch (RuntimeException e) {
-      LOG.atDebug().setCause(e).log("the primary does not say how much it has written");
+      LOG.atDebug().setCause(e).log("Failed to read the WAL position of the primary");
     }
     try (Connection connection = pool.getConnection()) {
       Optional<Long> replayed = replayedPosition(connection);
@@ -169,7 +169,7 @@ final class Standby implements AutoCloseable {
       available = replayed.isPresent();
       return available;
     } catch (SQLException e) {
-      LOG.atDebug().setCause(e).log("the standby does not answer");
+      LOG.atDebug().setCause(e).log("The standby is not responding");
       available = false;
       return false;
     }

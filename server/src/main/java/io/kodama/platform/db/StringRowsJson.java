@@ -36,7 +36,7 @@ public final class StringRowsJson {
       }
       json.writeEndArray();
     } catch (IOException e) {
-      throw new UncheckedIOException("a text in memory cannot fail to be written", e);
+      throw new UncheckedIOException("failed to serialize rows", e);
     }
     return text.toString();
   }
@@ -59,7 +59,7 @@ public final class StringRowsJson {
       }
       return List.copyOf(values);
     } catch (IOException e) {
-      throw new IllegalStateException("rows that this server did not write", e);
+      throw new IllegalStateException("stored rows are malformed", e);
     }
   }
 }

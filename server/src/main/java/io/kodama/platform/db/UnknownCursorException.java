@@ -8,6 +8,6 @@ public final class UnknownCursorException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public UnknownCursorException() {
-    super("a cursor that no page gave out");
+    super("invalid pagination cursor");
   }
 }

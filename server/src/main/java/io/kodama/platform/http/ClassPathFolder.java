@@ -36,7 +36,7 @@ final class ClassPathFolder {
     URL url = ClassPathFolder.class.getResource("/" + folder + "/" + markerFile);
     if (url == null) {
       throw new IllegalStateException(
-          "/" + folder + "/" + markerFile + " is missing from the program");
+          "/" + folder + "/" + markerFile + " is missing from the class path");
     }
     try {
       return url.openConnection() instanceof JarURLConnection jar
@@ -45,7 +45,7 @@ final class ClassPathFolder {
     } catch (IOException e) {
       throw new UncheckedIOException("/" + folder + " cannot be read", e);
     } catch (URISyntaxException e) {
-      throw new IllegalStateException(url + " is no place of a file", e);
+      throw new IllegalStateException(url + " is not a valid file URL", e);
     }
   }
 

@@ -47,7 +47,7 @@ public enum Compression {
     try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {
       gzip.write(text);
     } catch (IOException e) {
-      throw new UncheckedIOException("memory cannot be written to", e);
+      throw new UncheckedIOException("failed to compress in memory", e);
     }
     return compressed.toByteArray();
   }

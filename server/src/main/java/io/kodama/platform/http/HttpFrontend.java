@@ -157,7 +157,7 @@ public final class HttpFrontend {
       throw cannotListen(config, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StartupException("interrupted while the port was opened", e);
+      throw new StartupException("Interrupted while opening the HTTP port.", e);
     }
   }
 
@@ -165,9 +165,9 @@ public final class HttpFrontend {
     String reason = StartupException.rootMessage(cause);
     return new StartupException(
         reason.contains("in use")
-            ? "port %d is in use by another program; choose another with --port"
+            ? "Port %d is in use by another program. Choose another port with --port."
                 .formatted(config.port())
-            : "cannot listen on port %d of %s (%s); choose others with --port and --host"
+            : "Cannot listen on port %d of %s (%s). Choose another port or address with --port or --host."
                 .formatted(config.port(), config.host(), reason),
         cause);
   }
@@ -259,7 +259,7 @@ public final class HttpFrontend {
   private static void delegate(
       @Nullable Handler<HttpServerRequest> handler, HttpServerRequest request) {
     if (handler == null) {
-      text(request, 404, "This process does not have the role that answers here.\n");
+      text(request, 404, "This process does not run the role that serves this path.\n");
     } else {
       handler.handle(request);
     }
@@ -282,7 +282,7 @@ public final class HttpFrontend {
 
   private void scrape(HttpServerRequest request) {
     if (!metricsAccess.allows(request)) {
-      text(request, 403, "The setting metrics.allow does not let this address read the metrics.\n");
+      text(request, 403, "This address is not allowed to read metrics. Add it to metrics.allow.\n");
       return;
     }
     request

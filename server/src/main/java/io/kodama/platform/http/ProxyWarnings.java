@@ -33,8 +33,7 @@ final class ProxyWarnings {
         && !config.isTrustedProxy(peer)
         && isNew(withoutTrust, peer)) {
       LOG.warn(
-          "requests from {} carry X-Forwarded-For, which is not believed: if that is your proxy, name"
-              + " it in http.trusted-proxies, or everybody behind it counts as one address",
+          "Ignoring X-Forwarded-For from {}, which is not a trusted proxy. If it is your reverse proxy, add it to http.trusted-proxies; otherwise all clients behind it share one address for rate limits. See docs/install/reverse-proxy.md",
           peer);
     }
   }
@@ -45,8 +44,7 @@ final class ProxyWarnings {
         && !request.headers().contains("Upgrade")
         && isNew(withoutUpgrade, request.remoteAddress().hostAddress())) {
       LOG.warn(
-          "a WebSocket from {} came without its Upgrade header, and cannot be opened: have the proxy"
-              + " there pass on the headers Upgrade and Connection, with HTTP/1.1",
+          "A WebSocket request from {} has no Upgrade header. Configure the reverse proxy to use HTTP/1.1 and to forward the Upgrade and Connection headers. See docs/install/reverse-proxy.md",
           request.remoteAddress().hostAddress());
     }
   }

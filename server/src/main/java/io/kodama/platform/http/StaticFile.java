@@ -69,7 +69,7 @@ record StaticFile(
       byte[] sha = MessageDigest.getInstance("SHA-256").digest(bytes);
       return HexFormat.of().formatHex(sha, 0, TAG_BYTES);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
     }
   }
 }

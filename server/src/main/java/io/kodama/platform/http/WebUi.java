@@ -120,7 +120,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
           .setStatusCode(404)
           .putHeader("Content-Type", "text/plain; charset=utf-8")
           .putHeader("Cache-Control", "no-store")
-          .end("There is nothing here.\n");
+          .end("Not found.\n");
     } else {
       send(request, file, path.startsWith(ASSETS));
     }

@@ -88,7 +88,7 @@ record AnimatedImage(ByteBuffer bytes, int width, int height) {
       return Optional.empty();
     }
     if (width == 0) {
-      throw new IOException("a WebP that moves begins with its size");
+      throw new IOException("an animated WebP must start with its canvas size");
     }
     AnimatedImage animated = out.toImage(width, height);
     ByteBuffer whole =
@@ -121,7 +121,7 @@ record AnimatedImage(ByteBuffer bytes, int width, int height) {
       } else if (kind == GIF_EXTENSION) {
         keep = affectsDisplay(in, Byte.toUnsignedInt(in.get()));
       } else {
-        throw new IOException("a GIF has no part " + kind);
+        throw new IOException("unknown GIF block type " + kind);
       }
       skipBlocks(in);
       int length = in.position() - from;
@@ -181,7 +181,7 @@ record AnimatedImage(ByteBuffer bytes, int width, int height) {
     /** Advances past the chunk, whether or not it is copied. */
     void copyIf(boolean isKept, int from, int length) throws IOException {
       if (length <= 0 || length > in.limit() - from) {
-        throw new IOException("a part is longer than its file");
+        throw new IOException("a chunk extends past the end of the file");
       }
       byte[] part = new byte[length];
       in.position(from).get(part);

@@ -87,7 +87,7 @@ public final class AvatarProcessor {
               try {
                 result.complete(createSquares(bytes, format.get()));
               } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
-                LOG.debug("a picture cannot be read: {}", e.toString());
+                LOG.debug("Failed to read an image: {}", e.toString());
                 result.complete(new Outcome.InvalidImage());
               } finally {
                 permit.release();
@@ -98,7 +98,7 @@ public final class AvatarProcessor {
     } catch (TimeoutException e) {
       return new Outcome.Busy();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a picture is never completed with a failure", e);
+      throw new IllegalStateException("unexpected image processing failure", e);
     }
   }
 

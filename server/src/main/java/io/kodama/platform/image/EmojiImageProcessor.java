@@ -66,7 +66,7 @@ public final class EmojiImageProcessor {
       }
       return processStill(bytes, format.get());
     } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
-      LOG.debug("a picture cannot be read: {}", e.toString());
+      LOG.debug("Failed to read an image: {}", e.toString());
       return new Outcome.InvalidImage();
     } finally {
       permit.release();
@@ -162,7 +162,7 @@ public final class EmojiImageProcessor {
   private static ByteBuffer png(BufferedImage image) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     if (!ImageIO.write(image, "png", bytes)) {
-      throw new IOException("every Java runtime writes PNG");
+      throw new IOException("no PNG writer is available in this Java runtime");
     }
     return ByteBuffer.wrap(bytes.toByteArray()).asReadOnlyBuffer();
   }

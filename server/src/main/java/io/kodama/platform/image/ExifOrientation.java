@@ -45,7 +45,7 @@ final class ExifOrientation {
         }
       }
     } catch (IOException | RuntimeException e) {
-      LOG.debug("a picture does not say how it was taken: {}", e.toString());
+      LOG.debug("Failed to read the EXIF orientation of an image: {}", e.toString());
     }
     return UPRIGHT;
   }

@@ -28,7 +28,7 @@ public record ImageSize(int width, int height) {
       Optional<ImageFormat> format = format(file);
       return format.isEmpty() ? Optional.empty() : Optional.of(read(file, format.get()));
     } catch (IOException | RuntimeException | StackOverflowError e) {
-      LOG.debug("a picture does not say how large it is: {}", e.toString());
+      LOG.debug("Failed to read the dimensions of an image: {}", e.toString());
       return Optional.empty();
     }
   }

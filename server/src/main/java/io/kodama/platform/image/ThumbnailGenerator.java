@@ -79,7 +79,7 @@ public final class ThumbnailGenerator implements AutoCloseable {
         watchdog.interrupt();
       }
     } catch (IOException e) {
-      LOG.info("there is no preview of a picture: {}", e.toString());
+      LOG.info("Failed to generate a thumbnail: {}", e.toString());
       stop();
       return Optional.empty();
     } finally {
@@ -96,7 +96,7 @@ public final class ThumbnailGenerator implements AutoCloseable {
       try {
         ensureRunning();
       } catch (IOException e) {
-        LOG.debug("the process for previews does not start: {}", e.toString());
+        LOG.debug("Failed to start the thumbnail process: {}", e.toString());
       } finally {
         release();
       }

@@ -69,7 +69,7 @@ record ThumbnailWorker(Process process, Path folder) {
               ThumbnailWorker.class.getProtectionDomain().getCodeSource().getLocation().toURI());
       return own + File.pathSeparator + System.getProperty("java.class.path");
     } catch (URISyntaxException e) {
-      throw new IOException("nobody knows where the program is", e);
+      throw new IOException("cannot locate the server's class path", e);
     }
   }
 
@@ -90,7 +90,7 @@ record ThumbnailWorker(Process process, Path folder) {
     DataInputStream in = new DataInputStream(process.getInputStream());
     String warning = in.readUTF();
     if (!warning.isEmpty()) {
-      LOG.warn("a HEIC or AVIF image gets no thumbnail: {}", warning);
+      LOG.warn("Failed to generate a thumbnail for a HEIC or AVIF image: {}", warning);
     }
     ImageSize size = new ImageSize(in.readInt(), in.readInt());
     boolean allWritten = true;
@@ -112,7 +112,7 @@ record ThumbnailWorker(Process process, Path folder) {
         Files.deleteIfExists(path);
       }
     } catch (IOException e) {
-      LOG.debug("something is left of a preview: {}", e.toString());
+      LOG.debug("Failed to delete temporary thumbnail files: {}", e.toString());
     }
   }
 }

@@ -30,28 +30,26 @@ public final class MailSettings {
       GROUP.add(
           "mail.host",
           "",
-          matching("|[^\\s:/]+", "a name or an address"),
-          "The mail server (SMTP) that takes links for new passwords and invitations; without it"
-              + " there is no e-mail. It needs http.public-url.");
+          matching("|[^\\s:/]+", "a host name or IP address"),
+          "The SMTP server for outgoing email, such as password resets and invitations. If empty, email is disabled. Requires http.public-url.");
   private static final Setting<Integer> PORT =
-      GROUP.add("mail.port", "587", integer(1, 65535), "Its port: usually 587, or 465 with tls.");
+      GROUP.add("mail.port", "587", integer(1, 65535), "The SMTP port: usually 587, or 465 when mail.security is tls.");
   private static final Setting<MailConfig.Security> SECURITY =
       GROUP.add(
           "mail.security",
           "starttls",
           oneOf(MailConfig.Security.class),
-          "How the connection is encrypted: starttls after a plain beginning, and never without;"
-              + " tls from its first byte; none is for a mail server on this machine.");
+          "Encryption of the SMTP connection: starttls requires an upgrade with STARTTLS, tls uses implicit TLS, and none is for an SMTP server on this machine.");
   private static final Setting<String> USERNAME =
-      GROUP.add("mail.username", "", text(), "Who signs in there; nobody unless set.");
+      GROUP.add("mail.username", "", text(), "The SMTP username. If empty, the server does not authenticate with a password.");
   private static final Setting<String> PASSWORD =
-      GROUP.secret("mail.password", "", "Their password.");
+      GROUP.secret("mail.password", "", "The SMTP password.");
   private static final Setting<String> FROM =
       GROUP.add(
           "mail.from",
           "",
-          matching("|[^\\s@<>,;\"]+@[^\\s@<>,;\"]+", "an e-mail address"),
-          "The address that letters come from; the team's name stands before it.");
+          matching("|[^\\s@<>,;\"]+@[^\\s@<>,;\"]+", "an email address"),
+          "The sender address of outgoing email. The team name is used as the display name.");
 
   private static final Setting<String> EHLO_NAME =
       GROUP.add(
@@ -59,7 +57,7 @@ public final class MailSettings {
           "",
           matching(
               "|[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?|\\[(IPv6:)?[0-9A-Fa-f:.]{2,45}\\]",
-              "such as chat.example.com"),
+              "a host name such as chat.example.com"),
           "The host name sent in the SMTP EHLO command. Defaults to the host of http.public-url.");
   private static final Setting<Optional<URI>> TOKEN_URL =
       GROUP.add(
@@ -163,14 +161,14 @@ public final class MailSettings {
   private static void validate(Config config, List<String> problems) {
     Optional<MailConfig> mail = config.get(GROUP);
     if (mail.isPresent() && mail.get().from().isEmpty()) {
-      problems.add("mail.from: mail.host needs an address that letters come from");
+      problems.add("mail.from: a sender address is required when mail.host is set");
     }
     if (mail.isPresent() && config.http().publicUrl().isEmpty()) {
-      problems.add("http.public-url: mail.host needs it, for the links in letters");
+      problems.add("http.public-url: required when mail.host is set, for the links in emails");
     }
     if (mail.isEmpty()
         && config.team().emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
-      problems.add("team.email-domains: needs mail.host, as addresses are proved by a letter");
+      problems.add("team.email-domains: requires mail.host, because addresses are verified by email");
     }
   }
 }

@@ -68,7 +68,7 @@ public final class ContentType {
           .toString()
           .toLowerCase(Locale.ROOT);
     } catch (IOException e) {
-      throw new UncheckedIOException("bytes in memory cannot fail to be read", e);
+      throw new UncheckedIOException("failed to read from an in-memory buffer", e);
     }
   }
 

@@ -134,7 +134,7 @@ public final class SystemSampler implements AutoCloseable {
         .publish(sample)
         .exceptionally(
             failure -> {
-              LOG.atDebug().setCause(failure).log("a sample could not be posted");
+              LOG.atDebug().setCause(failure).log("Failed to publish a process sample");
               return null;
             });
   }

@@ -135,7 +135,7 @@ public final class BoundedHttpClient implements AutoCloseable {
         return answer;
       } catch (TimeoutException e) {
         limiter.onAbandoned();
-        throw new IOException("no answer within " + timeout.toMillis() + " ms", e);
+        throw new IOException("no response within " + timeout.toMillis() + " ms", e);
       } catch (IOException e) {
         if (TOO_MANY_STREAMS.equals(e.getMessage())) {
           limiter.onStreamLimitExceeded();

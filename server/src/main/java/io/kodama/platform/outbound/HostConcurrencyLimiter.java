@@ -50,7 +50,7 @@ final class HostConcurrencyLimiter {
       while (inFlight >= limit) {
         long left = deadlineNanos - nanoClock.getAsLong();
         if (left <= 0) {
-          throw new IOException("too many requests are under way");
+          throw new IOException("too many requests are in progress");
         }
         available.await(left, TimeUnit.NANOSECONDS);
       }

@@ -20,7 +20,7 @@ public final class OutboundSettings {
           "outbound.allowed-networks",
           "",
           networks(),
-          "Private addresses that the server may call for push services, outgoing webhooks and bots, also without TLS. Users choose these URLs: without this rule, any user could make the server call machines behind your firewall.");
+          "Private networks that the server can call for push services, outgoing webhooks and bots, with or without TLS. Other private addresses are blocked to prevent server-side request forgery (SSRF), because users choose these URLs.");
   private static final Setting<List<IpNetwork>> DEPRECATED_ALIAS =
       ALLOWED_NETWORKS.add(
           "push.private-networks",

@@ -61,7 +61,7 @@ public final class StandardWebhook {
       mac.update((id + "." + time + ".").getBytes(StandardCharsets.UTF_8));
       return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(body));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no HMAC", e);
+      throw new IllegalStateException("HMAC is not available in this Java runtime", e);
     }
   }
 }

@@ -62,7 +62,7 @@ public final class WebhookClient implements AutoCloseable {
     try {
       if (!isAllowed(target, deadline)) {
         return new Result.Failed(
-            "this server may not call %s: see outbound.allowed-networks"
+            "requests to %s are not allowed: see outbound.allowed-networks"
                 .formatted(target.getHost()));
       }
       HttpRequest request =

@@ -25,7 +25,7 @@ public interface RateLimiter {
   static void check(Rate rate, int permits) {
     if (permits < 1 || permits > rate.burst()) {
       throw new IllegalArgumentException(
-          "permits must be 1 to the burst of " + rate.burst() + ": " + permits);
+          "permits must be between 1 and the burst size " + rate.burst() + ": " + permits);
     }
   }
 

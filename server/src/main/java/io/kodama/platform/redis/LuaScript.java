@@ -20,7 +20,7 @@ public record LuaScript(String name, String text, String sha1) {
   public static LuaScript load(String name) {
     try (InputStream file = LuaScript.class.getResourceAsStream("/lua/" + name + ".lua")) {
       if (file == null) {
-        throw new IllegalStateException("no script /lua/" + name + ".lua");
+        throw new IllegalStateException("missing script /lua/" + name + ".lua");
       }
       byte[] bytes = file.readAllBytes();
       String sha1 = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(bytes));
@@ -28,7 +28,7 @@ public record LuaScript(String name, String text, String sha1) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-1 is part of every Java", e);
+      throw new IllegalStateException("SHA-1 is not available in this Java runtime", e);
     }
   }
 }

@@ -223,7 +223,7 @@ public final class RedisClients implements AutoCloseable {
     } catch (RedisException e) {
       return CompletableFuture.failedFuture(e);
     } catch (IllegalStateException e) {
-      return CompletableFuture.failedFuture(new RedisException("closed meanwhile", e));
+      return CompletableFuture.failedFuture(new RedisException("the Redis client was closed", e));
     }
   }
 
@@ -349,7 +349,7 @@ public final class RedisClients implements AutoCloseable {
     void reconnectAll(long nowNanos) {
       if (!open.isEmpty() && nowNanos - lastReconnectNanos > FAILOVER_TIMEOUT.toNanos()) {
         lastReconnectNanos = nowNanos;
-        LOG.atWarn().log("Redis is silent: asking the Sentinels which one to use");
+        LOG.atWarn().log("Redis is not responding; asking the Sentinels for the current primary");
         open.close();
       }
     }
@@ -375,7 +375,7 @@ public final class RedisClients implements AutoCloseable {
           throw e;
         }
         if (!logged) {
-          LOG.atInfo().log("waiting for Redis");
+          LOG.atInfo().log("Waiting for Redis");
           logged = true;
         }
         LockSupport.parkNanos(250_000_000);

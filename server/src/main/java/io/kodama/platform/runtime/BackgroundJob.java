@@ -74,7 +74,7 @@ public final class BackgroundJob {
     unlogged.incrementAndGet();
     if (logThrottle.isDue()) {
       LOG.warn(
-          "background job {} failed; failures since its last warning: {}",
+          "Background job {} failed; failures since its last warning: {}",
           name,
           unlogged.getAndSet(0),
           failure);

@@ -42,7 +42,7 @@ public record DiskSpace(long freeBytes, long totalBytes) {
       FileStore store = Files.getFileStore(existing);
       return new DiskSpace(store.getUsableSpace(), store.getTotalSpace());
     } catch (IOException e) {
-      LOG.debug("nobody can say how much room {} has", existing, e);
+      LOG.debug("Failed to read the free disk space of {}", existing, e);
       return new DiskSpace(Long.MAX_VALUE, Long.MAX_VALUE);
     }
   }
@@ -88,7 +88,7 @@ public record DiskSpace(long freeBytes, long totalBytes) {
 
   private StartupException fullFailure(Path folder, Exception cause) {
     return new StartupException(
-        "the disk of %s is full (%s): make room and start again"
+        "The disk that contains %s is full (%s). Free up disk space and start the server again."
             .formatted(folder.toAbsolutePath().normalize(), describeFree()),
         cause);
   }

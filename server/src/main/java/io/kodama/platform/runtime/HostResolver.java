@@ -68,7 +68,7 @@ public final class HostResolver {
     try {
       return lookup.result().get(Math.max(left, 0), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      throw new UnknownHostException(host + ": no name server answers for it");
+      throw new UnknownHostException(host + ": no response from the DNS server");
     } catch (ExecutionException e) {
       throw unknown(host, e);
     } catch (InterruptedException e) {

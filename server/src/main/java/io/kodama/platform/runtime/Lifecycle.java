@@ -47,13 +47,13 @@ public final class Lifecycle implements AutoCloseable {
       component.stop().run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      LOG.warn("interrupted while {} was stopped", component.name());
+      LOG.warn("Interrupted while stopping {}", component.name());
     } catch (Exception e) {
-      LOG.atWarn().setCause(e).log("{} did not stop cleanly", component.name());
+      LOG.atWarn().setCause(e).log("Failed to stop {} cleanly", component.name());
     }
     Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
     if (elapsed.compareTo(SLOW_STOP_THRESHOLD) > 0) {
-      LOG.info("{} took {} ms to stop", component.name(), elapsed.toMillis());
+      LOG.info("Stopping {} took {} ms", component.name(), elapsed.toMillis());
     }
   }
 }

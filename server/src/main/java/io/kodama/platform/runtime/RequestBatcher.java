@@ -70,7 +70,7 @@ public final class RequestBatcher<Q, A> {
       if (entry.failure != null) {
         throw entry.failure;
       }
-      return Objects.requireNonNull(entry.result, "the answering ended with an error");
+      return Objects.requireNonNull(entry.result, "the batch failed without a result");
     } finally {
       lock.unlock();
     }

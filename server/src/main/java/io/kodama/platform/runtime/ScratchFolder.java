@@ -54,7 +54,7 @@ public final class ScratchFolder implements AutoCloseable {
         deleteIfAbandoned(folder);
       }
     } catch (IOException e) {
-      LOG.debug("cannot look for what was left in {}: {}", parent, e.toString());
+      LOG.debug("Failed to scan {} for leftover files: {}", parent, e.toString());
     }
   }
 
@@ -67,7 +67,7 @@ public final class ScratchFolder implements AutoCloseable {
     } catch (OverlappingFileLockException e) {
       LOG.trace("{} is in use by this process", folder);
     } catch (IOException e) {
-      LOG.debug("{} stays: {}", folder, e.toString());
+      LOG.debug("Failed to delete {}: {}", folder, e.toString());
     }
   }
 

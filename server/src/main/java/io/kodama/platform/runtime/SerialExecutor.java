@@ -33,7 +33,7 @@ public final class SerialExecutor implements AutoCloseable {
     try {
       executor.execute(() -> runGuarded(task));
     } catch (RejectedExecutionException closed) {
-      LOG.atDebug().log("not handed over: closed");
+      LOG.atDebug().log("Task rejected: the executor is closed");
     }
   }
 

@@ -30,7 +30,7 @@ public final class StartupException extends Exception {
   public static StartupException unreachable(
       String dependency, String address, String setting, Throwable cause) {
     return new StartupException(
-        "%s at %s cannot be reached (%s): start it, or correct %s"
+        "%s at %s cannot be reached (%s). Start it, or correct %s."
             .formatted(dependency, address, rootMessage(cause), setting),
         cause);
   }
@@ -41,7 +41,7 @@ public final class StartupException extends Exception {
       Thread.sleep(wait);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StartupException("interrupted while the server started", e);
+      throw new StartupException("Interrupted while starting the server.", e);
     }
   }
 

@@ -78,7 +78,7 @@ public final class WritableDirectory {
 
   private static String describeOwner(Path path) {
     try {
-      return ", which belongs to " + Files.getOwner(path).getName();
+      return ", which is owned by " + Files.getOwner(path).getName();
     } catch (IOException e) {
       return "";
     }

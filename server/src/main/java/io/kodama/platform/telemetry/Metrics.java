@@ -58,35 +58,35 @@ public final class Metrics implements AutoCloseable {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics gc = new JvmGcMetrics();
   private final Counter accepted =
-      counter("kodama.messages.accepted", "Drafts made durable in the ingest log");
-  private final Counter stored = counter("kodama.messages.stored", "Messages committed");
+      counter("kodama.messages.accepted", "Messages accepted and durably written to the ingest log");
+  private final Counter stored = counter("kodama.messages.stored", "Messages committed to the database");
   private final Counter duplicate =
-      counter("kodama.messages.duplicate", "Drafts that were messages already");
+      counter("kodama.messages.duplicate", "Duplicate messages dropped because they were already stored");
   private final Counter eventsDelivered =
-      counter("kodama.events.delivered", "Live events written to those who watch");
+      counter("kodama.events.delivered", "Live events written to watching connections");
   private final Counter delivered =
-      counter("kodama.messages.delivered", "Messages written to recipients' outboxes");
+      counter("kodama.messages.delivered", "Messages written to the write queues of recipients' connections");
   private final Counter parked =
       counter(
           "kodama.messages.parked",
-          "Drafts parked in the dead-letter queue, and frames that nobody can read");
+          "Rejected messages and unreadable frames moved to the dead-letter queue");
   private final Map<Enum<?>, Counter> countersByLabel = new ConcurrentHashMap<>();
   private final Counter slowCloses =
       counter(
           "kodama.gateway.slow.closes", "Connections closed because their client read too slowly");
   private final Timer ingestToAck =
-      timer("kodama.ingest.to.ack", "From taking a draft to its receipt");
+      timer("kodama.ingest.to.ack", "Time from receiving a message to its confirmation by the ingest log");
   private final Timer ackToCommit =
-      timer("kodama.ack.to.commit", "From taking a draft to its commit");
+      timer("kodama.ack.to.commit", "Time from accepting a message to its database commit");
   private final Timer commitToDelivery =
-      timer("kodama.commit.to.delivery", "From commit to the recipients' outboxes");
-  private final Timer commit = timer("kodama.worker.commit", "One batch's transaction");
+      timer("kodama.commit.to.delivery", "Time from the commit of a message to its arrival in recipients' write queues");
+  private final Timer commit = timer("kodama.worker.commit", "Duration of the transaction that stores one batch of messages");
   private final Timer historyPage =
-      timer("kodama.history.page", "Finding a page of a room's messages");
+      timer("kodama.history.page", "Time to read one page of a room's message history");
   private final DistributionSummary batch =
-      sizeSummary("kodama.worker.batch.drafts", "Drafts in one transaction");
+      sizeSummary("kodama.worker.batch.drafts", "Messages stored per transaction");
   private final DistributionSummary frame =
-      sizeSummary("kodama.ingest.frame.drafts", "Drafts in one ingest frame");
+      sizeSummary("kodama.ingest.frame.drafts", "Messages per ingest frame");
 
   private final MessageTracer traces;
 
@@ -105,13 +105,13 @@ public final class Metrics implements AutoCloseable {
     register(
         new Meter.Counters(
             "kodama.messages.refused",
-            "Frames and requests refused",
+            "Frames and requests rejected, by reason",
             "reason",
             RejectionReason.class));
     register(
         new Meter.Counters(
             "kodama.gateway.reconciliations",
-            "Comparisons with the store",
+            "Reconciliations of a gateway's rooms with the database, by reason",
             "reason",
             ReconciliationReason.class));
     new JvmMemoryMetrics().bindTo(registry);
@@ -256,10 +256,10 @@ public final class Metrics implements AutoCloseable {
    */
   public <T> void registerIngestWindow(
       T source, ToDoubleFunction<T> depth, ToDoubleFunction<T> ageSeconds) {
-    gauge("kodama.ingest.window.drafts", "Drafts waiting for their receipt", source, depth);
+    gauge("kodama.ingest.window.drafts", "Messages waiting for confirmation by the ingest log", source, depth);
     gauge(
         "kodama.ingest.window.age.seconds",
-        "Age of the oldest draft waiting for its receipt",
+        "Age of the oldest message waiting for confirmation by the ingest log, in seconds",
         source,
         ageSeconds);
   }
@@ -272,12 +272,12 @@ public final class Metrics implements AutoCloseable {
       T source, ToDoubleFunction<T> depth, ToDoubleFunction<T> ageSeconds) {
     gauge(
         "kodama.ingest.queue.drafts",
-        "Drafts taken from the log or waiting in it, not stored yet",
+        "Accepted messages that are queued or being processed and not yet stored",
         source,
         depth);
     gauge(
         "kodama.ingest.queue.age.seconds",
-        "Age of the oldest draft not stored yet",
+        "Age of the oldest accepted message that is not yet stored, in seconds",
         source,
         ageSeconds);
   }
@@ -290,7 +290,7 @@ public final class Metrics implements AutoCloseable {
   public <T> void registerIngestFrames(T source, ToDoubleFunction<T> waiting) {
     gauge(
         "kodama.ingest.queue.frames",
-        "Frames waiting in the broker, given to no worker yet (of the whole log)",
+        "Frames in RabbitMQ that are not yet delivered to a worker, across all partitions",
         source,
         waiting);
   }
@@ -307,7 +307,7 @@ public final class Metrics implements AutoCloseable {
       ToDoubleFunction<T> rooms) {
     gauge(CONNECTIONS, "Open authenticated connections", source, open);
     FunctionCounter.builder("kodama.gateway.opened", source, opened)
-        .description("Connections that clients have opened")
+        .description("Connections opened by clients")
         .register(registry);
     gauge(
         "kodama.gateway.outbox.bytes",
@@ -319,7 +319,7 @@ public final class Metrics implements AutoCloseable {
 
   /** Registers the number of partitions that this worker currently reads. */
   public <T> void registerPartitions(T source, ToDoubleFunction<T> owned) {
-    gauge("kodama.worker.partitions", "Partitions this worker has a reader for", source, owned);
+    gauge("kodama.worker.partitions", "Partitions that this worker is consuming", source, owned);
   }
 
   /**
@@ -328,7 +328,7 @@ public final class Metrics implements AutoCloseable {
    */
   public <T> void registerConsumerLag(Enum<?> purpose, T source, ToDoubleFunction<T> lag) {
     Gauge.builder("kodama.follower.behind", source, lag)
-        .description("Messages and changes that a follower of the store has not dealt with yet")
+        .description("Consumer lag: stored messages and changes that a background consumer has not processed yet")
         .tags(Tags.of("follower", tagValue(purpose)))
         .strongReference(true)
         .register(registry);

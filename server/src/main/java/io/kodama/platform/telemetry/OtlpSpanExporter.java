@@ -79,7 +79,7 @@ final class OtlpSpanExporter implements SpanExporter {
             .build();
     try {
       int status = http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
-      logStateChange(status / 100 == 2, "it answers " + status);
+      logStateChange(status / 100 == 2, "HTTP " + status);
     } catch (IOException e) {
       logStateChange(false, e.toString());
     }
@@ -90,9 +90,9 @@ final class OtlpSpanExporter implements SpanExporter {
     if (succeeded != isHealthy) {
       isHealthy = succeeded;
       if (succeeded) {
-        LOG.info("the collector of traces takes them again");
+        LOG.info("Trace export has resumed");
       } else {
-        LOG.warn("traces are lost: the collector at {} does not take them: {}", address, detail);
+        LOG.warn("Dropping traces because the export to the collector at {} failed: {}", address, detail);
       }
     }
   }

@@ -121,20 +121,20 @@ final class AcmeBackoff {
   String explain(State state) {
     StringBuilder text =
         new StringBuilder(
-            "cannot get a certificate for %s from %s (%s)."
+            "Cannot obtain a certificate for %s from %s (%s)."
                 .formatted(config.domain(), config.directory().getHost(), state.lastError()));
     if (!state.cause().isEmpty() && !state.cause().equals(state.lastError())) {
       text.append(" The original failure was: ").append(state.cause()).append('.');
     }
     text.append(
-        " Port 80 of %s must lead to port %d of this server. No new order is sent before %s"
+        " Port 80 of %s must be forwarded to port %d of this server. No new order is sent before %s"
             .formatted(
                 config.domain(), config.port(), state.retryAt().truncatedTo(ChronoUnit.SECONDS)));
     return text.append(
             state.rateLimited()
                 ? " because of the certificate authority's rate limit (recorded in %s)"
                     .formatted(file)
-                : "; to retry sooner after a repair, delete " + file)
+                : "; to retry sooner after fixing the cause, delete " + file)
         .toString();
   }
 
@@ -154,7 +154,7 @@ final class AcmeBackoff {
     } catch (NoSuchFileException e) {
       return NONE;
     } catch (IOException | IllegalArgumentException | DateTimeParseException e) {
-      LOG.warn("ignoring {}, which cannot be read: {}", file, e.toString());
+      LOG.warn("Ignoring {}, which cannot be read: {}", file, e.toString());
       return NONE;
     }
   }

@@ -95,7 +95,7 @@ public final class AcmeCertificateManager implements AutoCloseable {
       try {
         order(planned != null && planned.hasWindow() ? planned.certificate() : null);
       } catch (StartupException e) {
-        LOG.error("certificate renewal failed: {}", e.getMessage());
+        LOG.error("Certificate renewal failed: {}", e.getMessage());
         renewal.failed(e);
       }
     }
@@ -117,14 +117,14 @@ public final class AcmeCertificateManager implements AutoCloseable {
       return Optional.of(ServerCertificate.read(files))
           .filter(present -> clock.instant().isBefore(present.expiresAt()));
     } catch (ConfigException e) {
-      LOG.warn("another certificate is needed: {}", e.getMessage());
+      LOG.warn("The stored certificate is unusable, and a new one is needed: {}", e.getMessage());
       return Optional.empty();
     }
   }
 
   private void order(@Nullable X509Certificate replaced) throws StartupException {
     LOG.info(
-        "ordering a certificate for {} from {}", config.domain(), config.directory().getHost());
+        "Ordering a certificate for {} from {}", config.domain(), config.directory().getHost());
     try {
       backoff.recordStart(clock.instant());
       try {
@@ -138,12 +138,12 @@ public final class AcmeCertificateManager implements AutoCloseable {
       backoff.recordSuccess();
     } catch (IOException e) {
       throw new StartupException(
-          "cannot write to %s (%s): check its permissions and free space"
+          "Cannot write to %s (%s). Check its permissions and the free disk space."
               .formatted(files.key().getParent(), e),
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StartupException("the certificate order was interrupted", e);
+      throw new StartupException("The certificate order was interrupted.", e);
     }
   }
 

@@ -30,7 +30,7 @@ final class AcmeChallengeServer implements AutoCloseable {
       server = HttpServer.create(new InetSocketAddress(config.port()), 0);
     } catch (IOException e) {
       throw new StartupException(
-          "cannot listen on port %d, where the certificate's authority looks (%s)"
+          "Cannot listen on port %d for ACME HTTP-01 challenges (%s). Free the port, or change http.acme-port."
               .formatted(config.port(), StartupException.rootMessage(e)),
           e);
     }

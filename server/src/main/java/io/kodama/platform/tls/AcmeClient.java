@@ -124,7 +124,7 @@ final class AcmeClient {
       } catch (AcmeRateLimitedException e) {
         throw e;
       } catch (AcmeServerException e) {
-        LOG.info("the replacement order was rejected, sending a regular one: {}", e.getMessage());
+        LOG.info("The replacement order was rejected; sending a regular one: {}", e.getMessage());
       }
     }
     return account.newOrder().domains(config.domain()).create();
@@ -137,7 +137,7 @@ final class AcmeClient {
     Http01Challenge challenge =
         authorization
             .findChallenge(Http01Challenge.class)
-            .orElseThrow(() -> new AcmeException("the authority offers no http-01 challenge"));
+            .orElseThrow(() -> new AcmeException("the certificate authority offers no http-01 challenge"));
     challenges.addChallenge(challenge.getToken(), challenge.getAuthorization());
     try {
       challenge.trigger();

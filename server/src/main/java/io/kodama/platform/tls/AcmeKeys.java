@@ -30,7 +30,7 @@ final class AcmeKeys {
       generator.initialize(new ECGenParameterSpec(CURVE));
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java runtime has this curve", e);
+      throw new IllegalStateException("the elliptic curve is not available in this Java runtime", e);
     }
   }
 

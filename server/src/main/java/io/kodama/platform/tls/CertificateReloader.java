@@ -117,7 +117,7 @@ public final class CertificateReloader implements AutoCloseable {
       logProblems();
     } else {
       LOG.info(
-          "the certificate of {} is in use, until {}",
+          "Using the certificate in {}, valid until {}",
           files.certificate(),
           certificate.expiresAt());
     }
@@ -131,7 +131,7 @@ public final class CertificateReloader implements AutoCloseable {
         current.replace(certificate);
         loaded = read;
         lastWarning = Instant.MIN;
-        LOG.info("the certificate was renewed and ends on {}", certificate.expiresAt());
+        LOG.info("Loaded the renewed certificate, valid until {}", certificate.expiresAt());
       }
       problems = List.of();
       isLogged = false;
@@ -144,7 +144,7 @@ public final class CertificateReloader implements AutoCloseable {
   private void logProblems() {
     isLogged = true;
     LOG.warn(
-        "the renewed certificate is not used; the old one stays, until {}: {}",
+        "Failed to load the renewed certificate; keeping the current one, valid until {}: {}",
         certificate.expiresAt(),
         String.join("; ", problems));
   }

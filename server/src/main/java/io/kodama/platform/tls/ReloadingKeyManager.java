@@ -64,7 +64,7 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
           .findFirst()
           .orElseThrow();
     } catch (GeneralSecurityException | java.io.IOException e) {
-      throw new IllegalStateException("this Java runtime cannot keep a certificate in memory", e);
+      throw new IllegalStateException("failed to create an in-memory key store", e);
     }
   }
 

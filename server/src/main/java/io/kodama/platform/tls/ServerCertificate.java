@@ -52,12 +52,12 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
             .findFirst()
             .orElseThrow(
                 () ->
-                    invalid(CertificateFiles.KEY_SETTING, keyFile, "holds no private key in PEM"));
+                    invalid(CertificateFiles.KEY_SETTING, keyFile, "contains no private key in PEM format"));
     if (key.encrypted()) {
       throw invalid(
           CertificateFiles.KEY_SETTING,
           keyFile,
-          "is encrypted: write it without its password (openssl pkey -in OLD -out NEW) and let only the server's user read it");
+          "is encrypted: remove its passphrase (openssl pkey -in OLD -out NEW) and make it readable only by the server's user");
     }
     try {
       return PrivateKeyParser.parse(key, chain.getFirst().getPublicKey())
@@ -67,7 +67,7 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
                   invalid(
                       CertificateFiles.KEY_SETTING,
                       keyFile,
-                      "does not belong to the first certificate in " + certificateFile));
+                      "does not match the first certificate in " + certificateFile));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw invalid(
           CertificateFiles.KEY_SETTING, keyFile, "cannot be used (" + e.getMessage() + ")");
@@ -86,10 +86,10 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
       }
     } catch (CertificateException | IllegalArgumentException e) {
       throw invalid(
-          CertificateFiles.CERTIFICATE_SETTING, path, "is damaged (" + e.getMessage() + ")");
+          CertificateFiles.CERTIFICATE_SETTING, path, "is malformed (" + e.getMessage() + ")");
     }
     if (chain.isEmpty()) {
-      throw invalid(CertificateFiles.CERTIFICATE_SETTING, path, "holds no certificate in PEM");
+      throw invalid(CertificateFiles.CERTIFICATE_SETTING, path, "contains no certificate in PEM format");
     }
     return chain;
   }
@@ -140,16 +140,14 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
     Instant begin = chain.getFirst().getNotBefore().toInstant();
     String day = expiresAt().atZone(ZoneOffset.UTC).toLocalDate().toString();
     if (now.isAfter(expiresAt())) {
-      return Optional.of("the certificate ended on " + day + ": clients refuse it; renew it");
+      return Optional.of("The certificate expired on " + day + ", so clients reject it; renew it");
     }
     if (now.isBefore(begin)) {
       return Optional.of(
-          "the certificate begins at "
-              + begin
-              + ": until then clients refuse it; is the clock right?");
+          "The certificate is not valid before " + begin + ", so clients reject it; check the system clock");
     }
     return now.isAfter(overdueAt())
-        ? Optional.of("the certificate ends on " + day + "; renew it")
+        ? Optional.of("The certificate expires on " + day + "; renew it")
         : Optional.empty();
   }
 

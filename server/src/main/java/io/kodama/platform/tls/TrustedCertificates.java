@@ -38,7 +38,7 @@ public final class TrustedCertificates {
       failure = e;
     }
     if (certificates.isEmpty()) {
-      throw new ConfigException(setting + ": it holds no certificate in PEM", failure);
+      throw new ConfigException(setting + ": contains no certificate in PEM format", failure);
     }
     return certificates;
   }

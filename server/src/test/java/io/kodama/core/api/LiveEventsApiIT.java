@@ -44,7 +44,7 @@ class LiveEventsApiIT {
         publish(event(room, "price", 2), event("1", "price", 2), event("2", "x", 2));
 
     assertThat(rejected.status()).isEqualTo(422);
-    assertThat(rejected.text("detail")).contains("no room 1");
+    assertThat(rejected.text("detail")).contains("Room 1 does not exist");
     assertThat(subscriber.received()).hasSize(3);
     assertThat(subscriber.received().get(1))
         .contains("\"name\":\"price\",\"data\":1.5,\"timestamp\"");

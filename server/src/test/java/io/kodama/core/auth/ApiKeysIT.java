@@ -56,7 +56,7 @@ class ApiKeysIT {
 
       assertThat(log.messages())
           .filteredOn(line -> line.contains(name))
-          .containsExactly("new API key " + name, "revoked API key " + name);
+          .containsExactly("New API key " + name, "Revoked API key " + name);
     }
   }
 

@@ -14,7 +14,7 @@ class UserLimitTest {
   private void assertAnnIsRejected() {
     assertThatExceptionOfType(ApiException.class)
         .isThrownBy(() -> limit.acquire(ANN))
-        .withMessageContaining("RATE_LIMITED: you already have 2 exports in progress");
+        .withMessageContaining("RATE_LIMITED: You already have 2 exports in progress");
   }
 
   @Test

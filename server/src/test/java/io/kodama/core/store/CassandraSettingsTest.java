@@ -101,7 +101,7 @@ class CassandraSettingsTest {
 
     assertThat(embedded.load().get(CassandraSettings.GROUP)).isEmpty();
     assertThat(embedded.warnings())
-        .anySatisfy(warning -> assertThat(warning).startsWith("cassandra.nodes is not used"));
+        .anySatisfy(warning -> assertThat(warning).startsWith("cassandra.nodes is ignored"));
   }
 
   @Test

@@ -41,7 +41,7 @@ class ConfigFileTest {
   void shouldReadKeysAndListItemsVerbatim() throws IOException {
     assertThat(load("auth:\n  admins: [007, no, ~, null, 2026-12-18]\n").auth().admins())
         .containsExactly("007", "no", "~", "null", "2026-12-18");
-    assertThat(problems("on: 1\n")).singleElement().asString().startsWith("on: there is no such");
+    assertThat(problems("on: 1\n")).singleElement().asString().startsWith("on: unknown setting");
   }
 
   @Test
@@ -71,7 +71,7 @@ class ConfigFileTest {
     assertThat(sources.load().http().port()).isEqualTo(9001);
     assertThat(sources.warnings())
         .containsExactly(
-            "http.port is written twice in " + file + ", in lines 2 and 6; the last one counts");
+            "http.port is set twice in " + file + ", on lines 2 and 6; the last value is used");
   }
 
   @Test
@@ -80,11 +80,11 @@ class ConfigFileTest {
 
     assertThat(problems(file))
         .containsExactlyInAnyOrder(
-            "trusted_proxies: there is no such setting (%s, line 1, column 18); did you mean http.trusted-proxies?"
+            "trusted_proxies: unknown setting (%s, line 1, column 18); did you mean http.trusted-proxies?"
                 .formatted(file),
-            "heartbeat: there is no such setting (%s, line 2, column 12); did you mean worker.heartbeat or gateway.heartbeat?"
+            "heartbeat: unknown setting (%s, line 2, column 12); did you mean worker.heartbeat or gateway.heartbeat?"
                 .formatted(file),
-            "auht.admins: there is no such setting (%s, line 4, column 11); did you mean auth.admins?"
+            "auht.admins: unknown setting (%s, line 4, column 11); did you mean auth.admins?"
                 .formatted(file),
             "http.port: 'x' is not allowed (%s, line 5, column 14); allowed: 0 to 65535"
                 .formatted(file));
@@ -139,7 +139,7 @@ class ConfigFileTest {
     assertThat(problems(file))
         .containsExactly(
             file
-                + ": line 3 is not in UTF-8 but in another encoding, such as "
+                + ": line 3 is not valid UTF-8 and may be encoded in "
                 + named
                 + "; save the file as UTF-8");
   }
@@ -148,20 +148,20 @@ class ConfigFileTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "http:\\n\\tport: 1 | line 2, column 1 is not YAML",
-        "a: b: c | line 1, column 5 is not YAML",
-        "# a\\nport：8080\\nlog: | line 2 has a wide or a no-break sign",
-        "http:\\n  port: 9000 | line 2 has a wide or a no-break sign",
-        "http:\\n　port: 9000 | line 2 has a wide or a no-break sign",
+        "http:\\n\\tport: 1 | invalid YAML at line 2, column 1:",
+        "a: b: c | invalid YAML at line 1, column 5:",
+        "# a\\nport：8080\\nlog: | line 2 has a full-width or non-breaking character",
+        "http:\\n  port: 9000 | line 2 has a full-width or non-breaking character",
+        "http:\\n　port: 9000 | line 2 has a full-width or non-breaking character",
         "port8080 | a setting is written as 'key: value'",
         "- a | a setting is written as 'key: value'",
         "http: {port: {{ port }}} | a setting is written as 'key: value'",
-        "a: 1\\n---\\nb: 2 | line 2, column 1 is not YAML",
-        "db:\\n  password: !x1 | db.password: a value that begins with ! needs quotes",
-        "db: {password: &x1 } | db.password: a value that begins with & needs quotes",
-        "http: &h {a: *h} | this section holds itself",
-        "auth: {admins: [{a: b}]} | auth.admins: a list of plain values is needed",
-        "x: '\\u0007' | line 1 has a character that no text has (U+0007)",
+        "a: 1\\n---\\nb: 2 | invalid YAML at line 2, column 1:",
+        "db:\\n  password: !x1 | db.password: a value that starts with ! must be in quotes",
+        "db: {password: &x1 } | db.password: a value that starts with & must be in quotes",
+        "http: &h {a: *h} | this section contains itself",
+        "auth: {admins: [{a: b}]} | auth.admins: expected a list of plain values",
+        "x: '\\u0007' | line 1 contains an invalid character (U+0007)",
       })
   void shouldExplainSyntaxErrors(String text, String problem) throws IOException {
     String plain = text.replace("\\n", "\n").replace("\\t", "\t").replace("\\u0007", "\u0007");
@@ -194,15 +194,15 @@ class ConfigFileTest {
     sources.load();
 
     assertThat(sources.warnings())
-        .containsExactly(file + " sets nothing: everything has its default");
+        .containsExactly(file + " contains no settings; the defaults are used");
   }
 
   @Test
   void shouldExplainWhyFileCannotBeRead() {
     assertThat(problems(folder.resolve("none.yaml")))
-        .containsExactly("the configuration: there is no file " + folder.resolve("none.yaml"));
+        .containsExactly("configuration file: file not found: " + folder.resolve("none.yaml"));
     assertThat(problems(folder))
-        .containsExactly("the configuration: " + folder + " is a folder, not a file");
+        .containsExactly("configuration file: " + folder + " is a directory, not a file");
   }
 
   @Test
@@ -212,7 +212,7 @@ class ConfigFileTest {
 
     assertThat(SettingFile.describeFailure(file, new AccessDeniedException(file.toString())))
         .isEqualTo(
-            "%s cannot be read: the user %s has no permission for it, which belongs to %s; use sudo, or for a service give its user read access"
+            "%s cannot be read: the user %s has no permission for it, which is owned by %s; run the command with sudo or, for a service, give its user read access"
                 .formatted(file, user, Files.getOwner(file).getName()));
   }
 

@@ -95,7 +95,7 @@ class ConfigSourcesTest {
     Map<String, String> environment = Map.of("KODAMA_API_KEY_FILE", "/no/such/file");
 
     assertThatThrownBy(() -> SettingsCatalog.sources().environment(environment).load())
-        .hasMessage("KODAMA_API_KEY_FILE: there is no file /no/such/file");
+        .hasMessage("KODAMA_API_KEY_FILE: file not found: /no/such/file");
   }
 
   @Test
@@ -117,7 +117,7 @@ class ConfigSourcesTest {
     Path file = yaml("port: 8080\n");
 
     assertThatThrownBy(() -> SettingsCatalog.sources().file(file).load())
-        .hasMessageContaining("port: there is no such setting")
+        .hasMessageContaining("port: unknown setting")
         .hasMessageContaining("did you mean http.port or mail.port?");
   }
 
@@ -126,7 +126,7 @@ class ConfigSourcesTest {
     Map<String, String> domains = Map.of("team.email-domains", "@Example.com, example.org");
 
     assertThatThrownBy(() -> SettingsCatalog.sources().flags(domains).load())
-        .hasMessageContaining("team.email-domains: needs mail.host");
+        .hasMessageContaining("team.email-domains: requires mail.host");
     assertThat(SettingsCatalog.sources().flags(domains).loadTeam().emailDomains().orElseThrow())
         .containsExactly("example.com", "example.org");
     assertThatThrownBy(
@@ -154,7 +154,7 @@ class ConfigSourcesTest {
 
     assertThat(sources.load().auth().apiKey()).contains("itself");
     assertThat(sources.warnings())
-        .containsExactly("KODAMA_API_KEY_FILE is not used, because KODAMA_API_KEY is set too");
+        .containsExactly("KODAMA_API_KEY_FILE is ignored because KODAMA_API_KEY is also set");
   }
 
   @Test
@@ -179,7 +179,7 @@ class ConfigSourcesTest {
     assertThat(sources.warnings())
         .singleElement()
         .asString()
-        .startsWith("db.url is not used (--db.url): this server keeps everything in a database");
+        .startsWith("db.url is ignored (--db.url): an embedded server uses its own database");
   }
 
   @Test
@@ -189,7 +189,7 @@ class ConfigSourcesTest {
     assertThat(SettingsCatalog.sources().flags(Map.of("data.dir", "~/kodama")).load().dataDir())
         .isEqualTo(home.resolve("kodama"));
     assertThatThrownBy(() -> SettingsCatalog.sources().flags(Map.of("data.dir", "~bob/x")).load())
-        .hasMessageEndingWith("write the whole path, which begins with /");
+        .hasMessageEndingWith("use an absolute path that starts with /");
   }
 
   @Test
@@ -197,7 +197,7 @@ class ConfigSourcesTest {
     Map<String, String> flags = Map.of("http.tls-key", "key.pem", "roles", "", "http.port", "x");
 
     assertThatThrownBy(() -> SettingsCatalog.sources().flags(flags).load())
-        .hasMessageContaining("http.tls-certificate: it is missing")
+        .hasMessageContaining("http.tls-certificate: required when http.tls-key is set")
         .hasMessageContaining("roles: at least one")
         .hasMessageContaining("http.port: 'x'");
   }
@@ -247,7 +247,7 @@ class ConfigSourcesTest {
     assertThat(config.get(OpenIdProviderSettings.GROUP).getLast().domains())
         .containsExactly("example.com");
     assertThatThrownBy(() -> SettingsCatalog.sources().file(file).load())
-        .hasMessageContaining("openid.google.client-id: it is missing");
+        .hasMessageContaining("openid.google.client-id: required for single sign-on");
     Map<String, String> mistyped = Map.of("openid.company.isuer", "x");
     assertThatThrownBy(() -> SettingsCatalog.sources().file(file).flags(mistyped).load())
         .hasMessageContaining("openid.company.issuer?");

@@ -71,6 +71,6 @@ class QuantityParserTest {
     assertThatThrownBy(() -> GatewaySettings.GATEWAY_HEARTBEAT.parse("25", "--x"))
         .hasMessage(
             "gateway.heartbeat: '25' is not allowed (--x); allowed: 1s to 5m (ms, s, m, h, d);"
-                + " write 25s for seconds");
+                + " add a unit, such as 25s for seconds");
   }
 }

@@ -34,7 +34,7 @@ class PostgresRolesIT {
           ChatDatabase servers = as(TestRoles.SERVERS, postgres)) {
         assertThatThrownBy(servers::migrate)
             .isInstanceOf(OutdatedSchemaException.class)
-            .hasMessageContaining("run `kodama migrate`");
+            .hasMessageContaining("Run `kodama migrate`");
         owners.migrate();
         servers.migrate();
 

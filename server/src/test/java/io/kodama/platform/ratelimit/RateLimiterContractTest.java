@@ -102,7 +102,7 @@ public abstract class RateLimiterContractTest {
   void shouldRejectInvalidPermitCount() {
     assertThatThrownBy(() -> limiter().acquire("a", SLOW, 6))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("burst of 5");
+        .hasMessageContaining("burst size 5");
     assertThatThrownBy(() -> limiter().acquire("a", SLOW, 0))
         .isInstanceOf(IllegalArgumentException.class);
   }

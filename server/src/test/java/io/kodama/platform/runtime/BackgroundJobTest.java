@@ -62,8 +62,8 @@ class BackgroundJobTest {
             })
         .extracting(ILoggingEvent::getFormattedMessage)
         .containsExactly(
-            "background job flapping-job failed; failures since its last warning: 1",
-            "background job flapping-job failed; failures since its last warning: 3");
+            "Background job flapping-job failed; failures since its last warning: 1",
+            "Background job flapping-job failed; failures since its last warning: 3");
   }
 
   @Test

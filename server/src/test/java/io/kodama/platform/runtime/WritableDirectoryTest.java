@@ -28,7 +28,7 @@ class WritableDirectoryTest {
     Path missing = folder.resolve("backup");
 
     assertThat(WritableDirectory.explain(folder, denied, "kodama", false))
-        .contains("no permission", "belongs to", "run: sudo chown kodama " + folder)
+        .contains("no permission", "is owned by", "run: sudo chown kodama " + folder)
         .doesNotContain("systemd");
     assertThat(WritableDirectory.explain(missing, denied, "kodama", true))
         .contains("sudo mkdir -p " + missing, "chown kodama " + missing)

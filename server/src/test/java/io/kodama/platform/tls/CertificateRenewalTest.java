@@ -80,7 +80,7 @@ class CertificateRenewalTest {
     renewal.check();
 
     assertThat(chooseAlias("RSA")).isNotNull();
-    assertThat(messages()).singleElement().asString().startsWith("the certificate was renewed");
+    assertThat(messages()).singleElement().asString().startsWith("Loaded the renewed certificate");
   }
 
   @Test
@@ -94,8 +94,8 @@ class CertificateRenewalTest {
     assertThat(messages())
         .singleElement()
         .asString()
-        .startsWith("the renewed certificate is not used; the old one stays")
-        .endsWith("http.tls-key: there is no file " + files.key());
+        .startsWith("Failed to load the renewed certificate; keeping the current one")
+        .endsWith("http.tls-key: file not found: " + files.key());
 
     renewal.reload();
     assertThat(messages()).hasSize(2);
@@ -109,11 +109,11 @@ class CertificateRenewalTest {
     now.updateAndGet(time -> time.plus(Duration.ofDays(70)));
     renewal.check();
     renewal.check();
-    assertThat(messages()).singleElement().asString().startsWith("the certificate ends on ");
+    assertThat(messages()).singleElement().asString().startsWith("The certificate expires on ");
 
     now.updateAndGet(time -> time.plus(Duration.ofDays(30)));
     renewal.check();
-    assertThat(messages()).hasSize(2).last().asString().startsWith("the certificate ended on ");
+    assertThat(messages()).hasSize(2).last().asString().startsWith("The certificate expired on ");
   }
 
   private String chooseAlias(String keyType) {

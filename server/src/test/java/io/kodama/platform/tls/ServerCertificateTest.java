@@ -86,7 +86,7 @@ class ServerCertificateTest {
 
       assertThat(problem())
           .isEqualTo(
-              "http.tls-key: %s does not belong to the first certificate in %s"
+              "http.tls-key: %s does not match the first certificate in %s"
                   .formatted(files.key(), files.certificate()));
     }
   }
@@ -95,17 +95,17 @@ class ServerCertificateTest {
   void shouldReportMissingEncryptedOrDamagedFiles() throws Exception {
     assertThatThrownBy(() -> ServerCertificate.read(files))
         .hasMessage(
-            "http.tls-certificate: there is no file %s%nhttp.tls-key: there is no file %s"
+            "http.tls-certificate: file not found: %s%nhttp.tls-key: file not found: %s"
                 .formatted(files.certificate(), files.key()));
 
     write(elliptic.keyPem(), elliptic.keyPem());
-    assertThat(problem()).endsWith("cert.pem holds no certificate in PEM");
+    assertThat(problem()).endsWith("cert.pem contains no certificate in PEM format");
 
     write(elliptic.certificatePem(), elliptic.certificatePem());
-    assertThat(problem()).endsWith("key.pem holds no private key in PEM");
+    assertThat(problem()).endsWith("key.pem contains no private key in PEM format");
 
     write(elliptic.certificatePem(), elliptic.keyPem().replace("PRIVATE", "ENCRYPTED PRIVATE"));
-    assertThat(problem()).contains("key.pem is encrypted: write it without its password");
+    assertThat(problem()).contains("key.pem is encrypted: remove its passphrase");
 
     String older =
         "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END RSA PRIVATE KEY-----";
@@ -113,7 +113,7 @@ class ServerCertificateTest {
     assertThat(problem()).contains("key.pem is encrypted");
 
     write(elliptic.certificatePem().replace("MII", "xII"), elliptic.keyPem());
-    assertThat(problem()).contains("cert.pem is damaged");
+    assertThat(problem()).contains("cert.pem is malformed");
   }
 
   @ParameterizedTest
@@ -137,11 +137,11 @@ class ServerCertificateTest {
 
     assertThat(certificate.warning(end.minus(Duration.ofDays(31)))).isEmpty();
     assertThat(certificate.warning(end.minus(Duration.ofDays(22))).orElseThrow())
-        .startsWith("the certificate ends on ");
+        .startsWith("The certificate expires on ");
     assertThat(certificate.warning(end.plusSeconds(1)).orElseThrow())
-        .contains("ended on", "clients refuse it");
+        .contains("expired on", "clients reject it");
     assertThat(certificate.warning(end.minus(Duration.ofDays(91))).orElseThrow())
-        .contains("is the clock right?");
+        .contains("check the system clock");
   }
 
   private void write(String certificate, String key) throws Exception {

@@ -82,7 +82,7 @@ final class CassandraSessionManager implements AutoCloseable {
       next.session().execute(next.statements().healthCheck());
       unused = replaceWith(next);
     } catch (RuntimeException e) {
-      LOG.debug("cannot open a new Cassandra session: {}", StartupException.rootMessage(e));
+      LOG.debug("Failed to open a new Cassandra session: {}", StartupException.rootMessage(e));
     } finally {
       if (unused != null) {
         unused.closeAsync();
@@ -97,7 +97,7 @@ final class CassandraSessionManager implements AutoCloseable {
     }
     CqlSession previous = current.session();
     current = next;
-    LOG.info("reconnected to Cassandra with a new session");
+    LOG.info("Reconnected to Cassandra with a new session");
     return previous;
   }
 

@@ -41,7 +41,7 @@ final class CassandraTls {
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("this Java has no TLS", e);
+      throw new IllegalStateException("TLS is not available in this Java runtime", e);
     }
   }
 

@@ -25,7 +25,7 @@ final class ClientIdHash {
     try {
       return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.array())).getLong();
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
     }
   }
 }

@@ -51,7 +51,7 @@ final class CqlTemplates {
   String statement(String name) {
     String text = statements.get(name);
     if (text == null) {
-      throw new IllegalStateException("no statement " + name + " in " + FILE);
+      throw new IllegalStateException("statement " + name + " not found in " + FILE);
     }
     return text;
   }
@@ -59,7 +59,7 @@ final class CqlTemplates {
   private static String read() {
     try (InputStream in = CqlTemplates.class.getResourceAsStream(FILE)) {
       if (in == null) {
-        throw new IllegalStateException("no file " + FILE);
+        throw new IllegalStateException("missing resource " + FILE);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

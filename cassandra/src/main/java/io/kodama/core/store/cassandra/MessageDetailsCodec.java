@@ -210,7 +210,7 @@ final class MessageDetailsCodec {
     try {
       return JSON.readTree(details);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("details that this server did not write", e);
+      throw new IllegalStateException("stored message details are not valid JSON", e);
     }
   }
 }

@@ -58,7 +58,7 @@ public final class QueryExecutor {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StoreUnavailableException("interrupted while Cassandra was asked", e);
+      throw new StoreUnavailableException("interrupted while waiting for Cassandra", e);
     }
     return queries.stream().flatMap(query -> query.rows().stream()).toList();
   }
@@ -66,7 +66,7 @@ public final class QueryExecutor {
   private void submit(List<PendingQuery> queries, long deadline) throws InterruptedException {
     for (PendingQuery query : queries) {
       if (!permits.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-        throw unavailable(new TimeoutException("too much waits for it"));
+        throw unavailable(new TimeoutException("too many pending requests"));
       }
       query.execute(session.get(), permits::release);
     }
@@ -104,6 +104,6 @@ public final class QueryExecutor {
 
   static StoreUnavailableException unavailable(Throwable failure) {
     return new StoreUnavailableException(
-        "Cassandra did not answer: " + StartupException.rootMessage(failure), failure);
+        "Cassandra is unavailable: " + StartupException.rootMessage(failure), failure);
   }
 }

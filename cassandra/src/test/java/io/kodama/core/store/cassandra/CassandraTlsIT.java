@@ -68,7 +68,7 @@ class CassandraTlsIT {
   void shouldReportInvalidCertificateAuthority() {
     assertThatThrownBy(() -> connect(folder.resolve("nothing").toString()))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("there is no file");
+        .hasMessageContaining("file not found");
     assertThatThrownBy(() -> connect("-----BEGIN NOTHING-----"))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("no certificate");

@@ -75,14 +75,14 @@ class HistoryMigrationIT {
 
       stores.database().useRemoteStore(remote, true, Duration.ofMinutes(1));
       assertThat(migrateWhileWriting(stores, "cassandra"))
-          .contains("messages moved, 0 are in neither place");
+          .contains("messages moved, 0 missing from both stores");
       assertThat(remote.readRange(room, 1, 2_500)).isEqualTo(old);
       assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
 
       stores.database().useRemoteStore(remote, false, Duration.ofMinutes(1));
       assertThat(migrateWhileWriting(stores, "postgres"))
-          .contains("0 are in neither place", "Servers can do without");
-      assertThat(migrate("postgres")).contains("0 messages moved, 0 are in neither place");
+          .contains("0 missing from both stores", "You can now remove cassandra.nodes");
+      assertThat(migrate("postgres")).contains("0 messages moved, 0 missing from both stores");
       assertThat(history(stores)).startsWith(old.toArray(Message[]::new));
     }
     try (CoreStores alone = DatabaseStartup.open(database, Duration.ZERO, ids::incrementAndGet)) {
@@ -99,7 +99,7 @@ class HistoryMigrationIT {
           .database()
           .useRemoteStore(TestCassandra.connect(cassandra), true, Duration.ofMinutes(1));
       write(stores, 10);
-      assertThat(runCommand(0, true, "check")).contains("Every message is there");
+      assertThat(runCommand(0, true, "check")).contains("No messages are missing");
 
       // Simulates a single node that was restored from an old disk.
       session.execute(
@@ -107,10 +107,10 @@ class HistoryMigrationIT {
           room.value());
 
       assertThat(runCommand(1, true, "check"))
-          .contains("message 2 of room " + room, "messages 8 to 10 of room", "--give-up 4.");
+          .contains("Message 2 of room " + room, "Messages 8 to 10 of room", "--give-up 4.");
       assertThat(runCommand(1, true, "check", "--give-up=3")).contains("Nothing was changed");
       assertThatThrownBy(() -> history(stores)).isInstanceOf(StoreUnavailableException.class);
-      assertThat(runCommand(0, true, "check", "--give-up=4")).contains("given up: 4.");
+      assertThat(runCommand(0, true, "check", "--give-up=4")).contains("marked as deleted: 4.");
       write(stores, 1);
       assertThat(history(stores))
           .hasSize(11)
@@ -131,13 +131,13 @@ class HistoryMigrationIT {
           .changes()
           .apply(List.of(new ChangeRequest(room, 2, ANN, edit, false, Instant.EPOCH, NOW)));
       migrate("cassandra");
-      assertThat(runCommand(0, true, "check")).doesNotContain("undone", "missing");
+      assertThat(runCommand(0, true, "check")).doesNotContain("lost edits", "missing from");
 
       // A backup taken before the edit would lack this row.
       session.execute("DELETE FROM moves.changes WHERE room = ? AND part = 0", room.value());
 
       assertThat(runCommand(0, true, "check"))
-          .contains("changes of room " + room + " are missing", "are undone: 1.");
+          .contains("Changes of room " + room + " are missing", "lost edits, deletions or reactions: 1.");
     }
   }
 

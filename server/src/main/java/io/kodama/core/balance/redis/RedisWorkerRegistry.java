@@ -90,7 +90,7 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
     List<String> before = live;
     boolean wasKnown = (Long) reply.getFirst() == 1;
     if (before != null && !wasKnown) {
-      LOG.atInfo().log("Redis did not know this worker any more; the others are given time");
+      LOG.atInfo().log("This worker's registration was missing from Redis; waiting for the other workers to register again");
       remembered = before;
       rememberedUntilNanos =
           redis.nanoTime() + heartbeat.multipliedBy(MAX_MISSED_HEARTBEATS).toNanos();
@@ -103,7 +103,7 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
     }
     List<String> after = List.copyOf(new ArrayList<>(now));
     if (!after.equals(before)) {
-      LOG.atInfo().addKeyValue("workers", after).log("{} workers live", after.size());
+      LOG.atInfo().addKeyValue("workers", after).log("Active workers: {}", after.size());
     }
     live = after;
   }
@@ -126,7 +126,7 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      LOG.atInfo().log("Redis is away: the others notice by silence that this worker is gone");
+      LOG.atInfo().log("Redis is unavailable; other workers will detect this worker's shutdown from its missed heartbeats");
     }
   }
 

@@ -157,7 +157,7 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
     if (!queue.offer(call, bytes)) {
       call.done()
           .completeExceptionally(
-              new IllegalStateException(closed ? "delivery is closed" : "delivery is full"));
+              new IllegalStateException(closed ? "delivery is closed" : "the delivery queue is full"));
     }
     return call.done();
   }
@@ -171,7 +171,7 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
   public synchronized CompletionStage<Void> open(Receiver receiver) {
     if (closed || hintQueue != null) {
       return CompletableFuture.failedFuture(
-          new IllegalStateException(closed ? "delivery is closed" : "delivery is open already"));
+          new IllegalStateException(closed ? "delivery is closed" : "delivery is already open"));
     }
     hintQueue = HintQueue.start(receiver, MAX_BYTES, nanoTime);
     return CompletableFuture.completedFuture(null);

@@ -63,7 +63,7 @@ final class ChangeAckTracker {
 
     synchronized void expire() {
       if (awaited == null) {
-        applied.completeExceptionally(new TimeoutException("Redis does not answer"));
+        applied.completeExceptionally(new TimeoutException("Redis is not responding"));
       } else {
         applied.complete(null);
       }

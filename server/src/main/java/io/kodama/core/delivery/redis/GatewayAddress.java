@@ -21,7 +21,7 @@ record GatewayAddress(long value) {
           MessageDigest.getInstance("SHA-256").digest(gatewayId.getBytes(StandardCharsets.UTF_8));
       return new GatewayAddress(ByteBuffer.wrap(digest).getLong() & Long.MAX_VALUE);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is part of every Java", e);
+      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
     }
   }
 

@@ -117,7 +117,7 @@ public final class RedisChannelSubscription implements AutoCloseable {
     StatefulRedisPubSubConnection<String, byte[]> old = connection;
     try {
       StatefulRedisPubSubConnection<String, byte[]> fresh = redis.openPubSubConnection();
-      LOG.atWarn().log("{} is listened to on a new connection: the old one is dead", channels[0]);
+      LOG.atWarn().log("Resubscribing to {} on a new Redis connection because the old one stopped responding", channels[0]);
       connection = fresh;
       old.closeAsync();
       listen(fresh);
@@ -125,7 +125,7 @@ public final class RedisChannelSubscription implements AutoCloseable {
         fresh.closeAsync();
       }
     } catch (RuntimeException e) {
-      LOG.atWarn().setCause(e).log("{} cannot be listened to on a new connection yet", channels[0]);
+      LOG.atWarn().setCause(e).log("Failed to resubscribe to {} on a new Redis connection, will retry", channels[0]);
     } finally {
       brokenSinceNanos = redis.nanoTime();
       replacing.set(false);
@@ -138,11 +138,11 @@ public final class RedisChannelSubscription implements AutoCloseable {
           .subscribe(channels)
           .exceptionally(
               failure -> {
-                LOG.atDebug().setCause(failure).log("not subscribed yet");
+                LOG.atDebug().setCause(failure).log("Failed to subscribe, will retry");
                 return null;
               });
     } catch (RedisException e) {
-      LOG.atDebug().setCause(e).log("not subscribed yet");
+      LOG.atDebug().setCause(e).log("Failed to subscribe, will retry");
     }
   }
 

@@ -93,7 +93,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   public CompletionStage<Void> open(Receiver receiver) {
     if (closed || !opening.compareAndSet(false, true)) {
       return CompletableFuture.failedFuture(
-          new IllegalStateException(closed ? "the inbox is closed" : "the inbox is open already"));
+          new IllegalStateException(closed ? "the inbox is closed" : "the inbox is already open"));
     }
     hintQueue = HintQueue.start(receiver, MAX_BYTES, redis::nanoTime);
     Thread.ofVirtual().name("delivery-open").start(this::connect);
@@ -120,7 +120,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
       LOG.atInfo()
           .addKeyValue("gatewayId", gatewayId)
           .addKeyValue("channel", RedisDeliveryKeys.gatewayChannel(address))
-          .log("listening to deliveries");
+          .log("Listening for deliveries");
       sendHeartbeat();
     } catch (RuntimeException e) {
       opened.completeExceptionally(e);
@@ -249,10 +249,10 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
         gapDetector.recordAndCheck(envelope.publisher(), envelope.number(), isBroadcast);
     if (!isConsecutive || !envelope.isComplete()) {
       LOG.atDebug().log(
-          "envelope {} of publisher {}: {}",
+          "Envelope {} from publisher {}: {}",
           envelope.number(),
           Long.toHexString(envelope.publisher()),
-          isConsecutive ? "holds what this version cannot read" : "does not follow the last");
+          isConsecutive ? "contains entries that this version cannot read" : "out of sequence");
       reportLoss();
     }
     for (ReceivedHint hint : envelope.hints()) {
@@ -290,7 +290,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   private CompletionStage<Void> treatFailureAsLoss(CompletionStage<Void> change) {
     return change.exceptionally(
         failure -> {
-          LOG.atError().setCause(failure).log("a change could not be applied");
+          LOG.atError().setCause(failure).log("Failed to apply a room change");
           reportLoss();
           return null;
         });

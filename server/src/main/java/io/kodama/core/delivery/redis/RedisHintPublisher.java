@@ -101,7 +101,7 @@ public final class RedisHintPublisher implements AutoCloseable {
       if (closed) {
         rejection = "delivery is closed";
       } else if (queuedBytes + bytes > MAX_QUEUED_BYTES && !queue.isEmpty()) {
-        rejection = "too many hints wait for Redis";
+        rejection = "too many hints are waiting for Redis";
         lossPending = true;
       } else {
         queue.add(hint);
@@ -233,7 +233,7 @@ public final class RedisHintPublisher implements AutoCloseable {
         publish(round, parseRoutes(round, reply));
       }
     } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("{} hints could not be published", round.hints().size());
+      LOG.atError().setCause(e).log("Failed to publish {} delivery hints", round.hints().size());
       fail(round, e);
     }
   }

@@ -181,7 +181,7 @@ public final class RedisRoomRegistration {
       rooms = queue.size();
     }
     if (rooms > 0) {
-      LOG.atInfo().addKeyValue("rooms", rooms).log("registering all rooms of this gateway");
+      LOG.atInfo().addKeyValue("rooms", rooms).log("Registering all rooms of this gateway");
     }
     notifyIfDone();
     flush();
@@ -227,7 +227,7 @@ public final class RedisRoomRegistration {
       notifyWhenDone = notifyWhenDone || !late.isEmpty();
     }
     late.forEach(
-        waiter -> waiter.done.completeExceptionally(new TimeoutException("Redis is away")));
+        waiter -> waiter.done.completeExceptionally(new TimeoutException("Redis is unavailable")));
     notifyIfDone();
   }
 
@@ -298,7 +298,7 @@ public final class RedisRoomRegistration {
       commandInFlight = false;
       if (!isDone) {
         LOG.atInfo().log(
-            "rooms could not be registered: {}", failure == null ? "no lease" : failure.toString());
+            "Failed to register rooms: {}", failure == null ? "no lease" : failure.toString());
         invalidate();
         return;
       }

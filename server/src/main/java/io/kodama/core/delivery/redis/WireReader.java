@@ -37,7 +37,7 @@ final class WireReader {
         return value;
       }
     }
-    throw new IllegalArgumentException("a number of more than ten bytes");
+    throw new IllegalArgumentException("varint is longer than ten bytes");
   }
 
   long fixed() {
@@ -67,7 +67,7 @@ final class WireReader {
   private int length() {
     long length = varint();
     if (length < 0 || length > in.remaining()) {
-      throw new IllegalArgumentException("a length of " + length + " with " + in.remaining());
+      throw new IllegalArgumentException("invalid length " + length + ", bytes remaining: " + in.remaining());
     }
     return (int) length;
   }

@@ -136,7 +136,7 @@ public final class LiveEventService implements AutoCloseable {
             answer = null;
           } catch (RuntimeException e) {
             if (failureLog.isDue()) {
-              LOG.warn("a live event permission check failed", e);
+              LOG.warn("Failed to check live event permissions", e);
             }
             answer = null;
           } catch (InterruptedException e) {
@@ -172,7 +172,7 @@ public final class LiveEventService implements AutoCloseable {
     bus.publish(events)
         .exceptionally(
             failure -> {
-              LOG.atDebug().setCause(failure).log("{} live events were lost", events.size());
+              LOG.atDebug().setCause(failure).log("Failed to publish {} live events", events.size());
               return null;
             });
   }

@@ -73,7 +73,7 @@ public final class LiveSession {
   public void watch(ClientFrame.Watch frame) {
     int maxRooms = events.limits().rooms();
     if (frame.roomIds().size() > maxRooms) {
-      reject(frame, "", ErrorCode.BAD_REQUEST, "at most " + maxRooms + " rooms can be watched");
+      reject(frame, "", ErrorCode.BAD_REQUEST, "A connection can watch at most " + maxRooms + " rooms.");
       return;
     }
     Map<RoomId, String> requested = new LinkedHashMap<>();
@@ -81,7 +81,7 @@ public final class LiveSession {
       RoomId.parse(text)
           .ifPresentOrElse(
               room -> requested.put(room, text),
-              () -> reject(frame, text, ErrorCode.NOT_FOUND, "no such room"));
+              () -> reject(frame, text, ErrorCode.NOT_FOUND, "No such room."));
     }
     for (RoomId room : List.copyOf(watched.keySet())) {
       if (!requested.containsKey(room)) {
@@ -152,9 +152,9 @@ public final class LiveSession {
     if (fault != null) {
       reject(event, event.roomText(), fault.code(), fault.text());
     } else if (!rate.tryAcquire(1, now)) {
-      reject(event, "too many events from this connection", rate.timeUntilAvailable(1, now));
+      reject(event, "Too many events from this connection. Try again later.", rate.timeUntilAvailable(1, now));
     } else if (pending.size() == MAX_PENDING) {
-      reject(event, "too many events wait to be checked", Duration.ofSeconds(1));
+      reject(event, "Too many events are waiting for a permission check. Try again later.", Duration.ofSeconds(1));
     } else {
       pending.add(event);
       if (pending.size() == 1) {
@@ -171,10 +171,10 @@ public final class LiveSession {
     }
     if (event.data().bytes().length > events.limits().dataBytes()) {
       return new ValidationError(
-          ErrorCode.TOO_LARGE, "data has at most " + events.limits().dataBytes() + " bytes");
+          ErrorCode.TOO_LARGE, "data must have at most " + events.limits().dataBytes() + " bytes");
     }
     return LiveEventFrames.isNull(event.data().bytes()) && event.keep() == RetainMode.NO
-        ? new ValidationError(ErrorCode.BAD_REQUEST, "data is null only to take away what is kept")
+        ? new ValidationError(ErrorCode.BAD_REQUEST, "data can be null only together with keep, to delete the retained value")
         : null;
   }
 
@@ -224,7 +224,7 @@ public final class LiveSession {
       ClientFrame.Event event = pending.poll();
       if (event != null && !closed) {
         connection.reject(
-            event, event.roomText(), ErrorCode.BUSY, "the database is away", Duration.ofSeconds(1));
+            event, event.roomText(), ErrorCode.BUSY, "The database is unavailable. Try again later.", Duration.ofSeconds(1));
       }
     }
     proceed(permission);
@@ -238,7 +238,7 @@ public final class LiveSession {
     }
     Duration wait = events.acquireRoomPermit(room);
     if (wait != null) {
-      reject(event, "too many events into this room", wait);
+      reject(event, "Too many events in this room. Try again later.", wait);
       return Optional.empty();
     }
     LiveEvent accepted =
@@ -291,11 +291,11 @@ public final class LiveSession {
 
   private void reject(ClientFrame.Live frame, String room, @Nullable PermissionResult permission) {
     if (permission == null) {
-      connection.reject(frame, room, ErrorCode.BUSY, "the database is away", Duration.ofSeconds(1));
+      connection.reject(frame, room, ErrorCode.BUSY, "The database is unavailable. Try again later.", Duration.ofSeconds(1));
     } else if (permission.access() == Access.NOT_ALLOWED) {
-      reject(frame, room, ErrorCode.NOT_ALLOWED, "others publish events in this room");
+      reject(frame, room, ErrorCode.NOT_ALLOWED, "You are not allowed to publish events in this room.");
     } else {
-      reject(frame, room, ErrorCode.NOT_FOUND, "no such room");
+      reject(frame, room, ErrorCode.NOT_FOUND, "No such room.");
     }
   }
 

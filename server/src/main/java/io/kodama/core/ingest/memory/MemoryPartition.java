@@ -260,7 +260,7 @@ final class MemoryPartition {
         holder.requireActive();
         for (Entry entry : entries) {
           if (!entry.equals(unsettled.peekFirst())) {
-            throw new IllegalStateException("batches are settled once, in the order taken");
+            throw new IllegalStateException("batches must be settled once, in the order they were polled");
           }
           unsettled.removeFirst();
           bytes -= entry.size();
@@ -298,7 +298,7 @@ final class MemoryPartition {
             .addKeyValue("userId", entry.draft().userId())
             .addKeyValue("clientId", entry.draft().clientId())
             .addKeyValue("traceId", MessageTracer.traceId(entry.draft().clientId()))
-            .log("the database refuses a draft: {}", rejected.detail());
+            .log("The database rejected a message: {}", rejected.detail());
       }
       entry.receipt().complete(new Receipt.Refused(rejected.reason()));
     }

@@ -178,7 +178,7 @@ public final class IngestFrameCodec {
   /** Decodes the body of a log message. Never throws. */
   static Decoded decode(byte[] frame) {
     if (frame.length < 2) {
-      return new Decoded.Unreadable("no drafts in it");
+      return new Decoded.Unreadable("no drafts in the frame");
     }
     if (frame[0] != VERSION) {
       return new Decoded.Unreadable("unknown version " + Byte.toUnsignedInt(frame[0]));
@@ -190,7 +190,7 @@ public final class IngestFrameCodec {
         drafts.add(getDraft(getSlice(in)));
       }
     } catch (BufferUnderflowException e) {
-      return new Decoded.Unreadable("cut off in draft " + drafts.size());
+      return new Decoded.Unreadable("truncated in draft " + drafts.size());
     } catch (IllegalArgumentException | CharacterCodingException e) {
       return new Decoded.Unreadable("malformed draft " + drafts.size() + ": " + e.getMessage());
     }
@@ -252,7 +252,7 @@ public final class IngestFrameCodec {
     return switch (present) {
       case 0 -> null;
       case 1 -> new Draft.Origin(getText(in), in.getLong());
-      default -> throw new IllegalArgumentException("origin marked " + present);
+      default -> throw new IllegalArgumentException("invalid origin marker " + present);
     };
   }
 
@@ -282,7 +282,7 @@ public final class IngestFrameCodec {
         return value;
       }
     }
-    throw new IllegalArgumentException("a length past 31 bits");
+    throw new IllegalArgumentException("length exceeds 31 bits");
   }
 
   private static void putVarint(ByteBuffer out, int value) {

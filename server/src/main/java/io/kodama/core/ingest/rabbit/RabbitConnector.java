@@ -131,11 +131,11 @@ final class RabbitConnector {
     } catch (URISyntaxException | IllegalArgumentException e) {
       // Omit the cause, which would reveal the password.
       throw new UnusableBrokerException(
-          "rabbit.urls: one of them is not of the form amqp://user:password@host:port", null);
+          "rabbit.urls: each URL must have the form amqp://user:password@host:port", null);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java has no TLS", e);
+      throw new IllegalStateException("TLS is not available in this Java runtime", e);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("TLS cannot be set up", e);
+      throw new IllegalStateException("failed to set up TLS", e);
     }
     node.setAutomaticRecoveryEnabled(false);
     node.setTopologyRecoveryEnabled(false);
@@ -154,7 +154,7 @@ final class RabbitConnector {
    */
   private static URI requireHostAndUser(URI uri) {
     if (uri.getHost() == null || uri.getUserInfo() == null) {
-      throw new IllegalArgumentException("no host or no user");
+      throw new IllegalArgumentException("missing host or user");
     }
     return uri;
   }
@@ -196,7 +196,7 @@ final class RabbitConnector {
 
     @Override
     public void handleUnexpectedConnectionDriverException(Connection connection, Throwable cause) {
-      LOG.debug("a connection is lost", cause);
+      LOG.debug("A RabbitMQ connection was lost", cause);
     }
   }
 }

@@ -75,7 +75,7 @@ public final class RabbitDeadLetterQueue implements AutoCloseable {
         .addKeyValue("clientId", draft.clientId())
         .addKeyValue("traceId", MessageTracer.traceId(draft.clientId()))
         .log(
-            "the database refuses a draft, which is now in {}: {}",
+            "The database rejected a message; moved it to the dead-letter queue {}: {}",
             RabbitTopology.DEAD_LETTER_QUEUE,
             rejected.detail());
   }
@@ -88,7 +88,7 @@ public final class RabbitDeadLetterQueue implements AutoCloseable {
   void add(byte[] frame, String detail, int partition) throws IOException, InterruptedException {
     publish(headers("UNREADABLE", detail, partition), frame);
     LOG.error(
-        "a frame of {} bytes in {} cannot be read and is now in {}: {}",
+        "Cannot read a frame of {} bytes in {}; moved it to the dead-letter queue {}: {}",
         frame.length,
         topology.queue(partition),
         RabbitTopology.DEAD_LETTER_QUEUE,
@@ -121,9 +121,9 @@ public final class RabbitDeadLetterQueue implements AutoCloseable {
       }
     } catch (TimeoutException e) {
       connection.forceClose();
-      throw new IOException("no confirm for a dead letter", e);
+      throw new IOException("RabbitMQ did not confirm a dead-lettered message", e);
     } catch (ShutdownSignalException e) {
-      throw new IOException("the connection broke under a dead letter", e);
+      throw new IOException("the connection was lost while dead-lettering a message", e);
     }
     metrics.recordParked();
   }
@@ -141,7 +141,7 @@ public final class RabbitDeadLetterQueue implements AutoCloseable {
             .build();
     channel.basicPublish("", RabbitTopology.DEAD_LETTER_QUEUE, true, properties, body);
     if (!channel.waitForConfirms(CONFIRM_TIMEOUT_MILLIS) || returned.get()) {
-      throw new IOException("RabbitMQ did not take a dead letter");
+      throw new IOException("RabbitMQ rejected a dead-lettered message");
     }
   }
 }

@@ -60,7 +60,7 @@ final class RabbitLazyConnection implements AutoCloseable {
           }
         } catch (IOException | ShutdownSignalException e) {
           if (logThrottle.isDue()) {
-            LOG.warn("no RabbitMQ for {}: {}", purpose, RabbitConnection.rootMessage(e));
+            LOG.warn("Failed to connect to RabbitMQ for {}: {}", purpose, RabbitConnection.rootMessage(e));
           }
           closing.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
         }

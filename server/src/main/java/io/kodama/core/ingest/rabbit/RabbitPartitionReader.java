@@ -192,7 +192,7 @@ public final class RabbitPartitionReader implements PartitionReader {
       channel.basicAck(settledTag, true);
       settledFrames = 0;
     } catch (IOException | ShutdownSignalException e) {
-      throw fail("what partition " + partition + " has settled could not be acknowledged", e);
+      throw fail("failed to acknowledge the settled frames of partition " + partition, e);
     }
   }
 
@@ -212,13 +212,13 @@ public final class RabbitPartitionReader implements PartitionReader {
       channel.close();
     } catch (ShutdownSignalException e) {
       LOG.debug(
-          "the channel of partition {} was closed already: {}",
+          "The channel of partition {} was already closed: {}",
           partition,
           RabbitConnection.rootMessage(e));
     } catch (IOException | TimeoutException e) {
       // While the connection is open, the broker may still consider this reader active.
       LOG.warn(
-          "partition {} is given back by cutting the connection: {}",
+          "Closing the RabbitMQ connection to release partition {}: {}",
           partition,
           RabbitConnection.rootMessage(e));
       connection.forceClose();
@@ -250,9 +250,9 @@ public final class RabbitPartitionReader implements PartitionReader {
       deadLetters.add(delivery.frame, reason, partition);
       channel.basicAck(delivery.tag, false);
     } catch (IOException | ShutdownSignalException e) {
-      throw fail("an unreadable frame could not be set aside", e);
+      throw fail("failed to dead-letter an unreadable frame", e);
     } catch (InterruptedException e) {
-      fail("interrupted while setting an unreadable frame aside", e);
+      fail("interrupted while dead-lettering an unreadable frame", e);
       throw e;
     }
   }
@@ -289,16 +289,13 @@ public final class RabbitPartitionReader implements PartitionReader {
 
     @Override
     public void handleCancel(String consumerTag) {
-      fail("RabbitMQ cancelled the consumer of partition " + partition, null);
+      fail("RabbitMQ canceled the consumer of partition " + partition, null);
     }
 
     @Override
     public void handleShutdownSignal(String consumerTag, ShutdownSignalException signal) {
       fail(
-          "the channel of partition "
-              + partition
-              + " ended: "
-              + RabbitConnection.rootMessage(signal),
+          "the channel of partition " + partition + " was closed: " + RabbitConnection.rootMessage(signal),
           signal);
     }
   }
@@ -328,7 +325,7 @@ public final class RabbitPartitionReader implements PartitionReader {
       }
       requireOpen();
       if (!equals(unsettled.peekFirst())) {
-        throw new IllegalStateException("batches are settled once, in the order taken");
+        throw new IllegalStateException("batches must be settled once, in the order they were polled");
       }
       try {
         for (RejectedDraft each : rejected) {
@@ -356,7 +353,7 @@ public final class RabbitPartitionReader implements PartitionReader {
             .setCause(e)
             .addKeyValue("clientId", rejected.draft().clientId())
             .addKeyValue("traceId", MessageTracer.traceId(rejected.draft().clientId()))
-            .log("the sender of a refused draft could not be told");
+            .log("Failed to notify the sender of a rejected message");
       }
     }
   }

@@ -149,7 +149,7 @@ public final class RabbitPublisher implements AutoCloseable {
       while (!closed) {
         String closeReason = publishWhileOpen(session);
         if (!closed) {
-          LOG.warn("the publishing connection to {} is lost: {}", address(), closeReason);
+          LOG.warn("Lost the publishing connection to RabbitMQ at {}: {}", address(), closeReason);
           replaceSession();
         }
       }
@@ -188,12 +188,12 @@ public final class RabbitPublisher implements AutoCloseable {
       Thread.sleep(backoff.next());
       try {
         session = openSession();
-        LOG.info("publishing to RabbitMQ at {}", address());
+        LOG.info("Publishing to RabbitMQ at {}", address());
         logThrottle.reset();
         break;
       } catch (IOException | ShutdownSignalException | UnusableBrokerException e) {
         if (logThrottle.isDue()) {
-          LOG.warn("RabbitMQ cannot be published to: {}", RabbitConnection.rootMessage(e));
+          LOG.warn("Failed to publish to RabbitMQ: {}", RabbitConnection.rootMessage(e));
         }
       } catch (RuntimeException | Error e) {
         job.failed(e);
@@ -225,7 +225,7 @@ public final class RabbitPublisher implements AutoCloseable {
       RabbitPublishingSession currentSession = session;
       if (currentSession.isPastGracePeriod()
           && windows.stream().anyMatch(window -> window.isStuck(confirmTimeout))) {
-        LOG.warn("RabbitMQ at {} confirms nothing; another node is tried", address());
+        LOG.warn("RabbitMQ at {} is not confirming messages; trying another node", address());
         currentSession.connection().forceClose();
       }
       work.release(); // retry rejected frames whose backoff has elapsed

@@ -180,7 +180,7 @@ public final class RabbitPublishingSession {
   String end() {
     ShutdownSignalException reason =
         ended == null ? connection.connection().getCloseReason() : ended;
-    return reason == null ? "not known" : RabbitConnection.rootMessage(reason);
+    return reason == null ? "unknown reason" : RabbitConnection.rootMessage(reason);
   }
 
   private void end(ShutdownSignalException reason) {
@@ -190,13 +190,13 @@ public final class RabbitPublishingSession {
 
   private void block(String reason) {
     blocked = true;
-    LOG.warn("RabbitMQ at {} takes no messages for now: {}", connection.address(), reason);
+    LOG.warn("RabbitMQ at {} has blocked publishing: {}", connection.address(), reason);
   }
 
   private void unblock() {
     openedNanos = nanoTime.getAsLong();
     blocked = false;
-    LOG.info("RabbitMQ at {} takes messages again", connection.address());
+    LOG.info("RabbitMQ at {} has unblocked publishing", connection.address());
     wake.run();
   }
 
@@ -270,7 +270,7 @@ public final class RabbitPublishingSession {
       if (returned) {
         returned = false;
         needsRedeclare = true;
-        LOG.warn("RabbitMQ has no queue {}; it is declared again", queue);
+        LOG.warn("RabbitMQ queue {} is missing; declaring it again", queue);
         onNack(number, multiple);
       } else {
         confirmed = true;

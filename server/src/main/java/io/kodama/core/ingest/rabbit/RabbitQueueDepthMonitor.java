@@ -89,7 +89,7 @@ final class RabbitQueueDepthMonitor implements AutoCloseable {
       try {
         current.abort();
       } catch (IOException e) {
-        LOG.debug("the channel was gone already", e);
+        LOG.debug("The channel was already closed", e);
       }
     }
   }

@@ -64,7 +64,7 @@ final class RabbitReaders implements AutoCloseable {
         return consume(partition, connection);
       } catch (IOException | ShutdownSignalException e) {
         if (logThrottle.isDue()) {
-          LOG.warn("partition {} cannot be read: {}", partition, RabbitConnection.rootMessage(e));
+          LOG.warn("Failed to read partition {}: {}", partition, RabbitConnection.rootMessage(e));
         }
         Thread.sleep(backoff.next());
       }

@@ -53,7 +53,7 @@ sealed interface LiveChannelMessage {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("memory cannot fail to be written", e);
+      throw new UncheckedIOException("failed to write to an in-memory buffer", e);
     }
     return bytes.toByteArray();
   }
@@ -98,7 +98,7 @@ sealed interface LiveChannelMessage {
           case 0 -> RetainMode.NO;
           case 1 -> RetainMode.LAST;
           case 2 -> RetainMode.HERE;
-          default -> throw new IOException("kept in a way that is not known here");
+          default -> throw new IOException("unknown retain mode");
         };
     String name = in.readUTF();
     String from = in.readUTF();

@@ -148,7 +148,7 @@ public final class RedisLiveEventBus implements LiveEventBus {
           .async()
           .subscribe(roomIds.stream().map(room -> CHANNEL_PREFIX + room).toArray(String[]::new));
     } catch (RedisException e) {
-      LOG.atDebug().setCause(e).log("live rooms are subscribed to later");
+      LOG.atDebug().setCause(e).log("Failed to subscribe to live events, will retry");
     }
   }
 
@@ -160,7 +160,7 @@ public final class RedisLiveEventBus implements LiveEventBus {
       try {
         connection.async().unsubscribe(CHANNEL_PREFIX + roomId);
       } catch (RedisException e) {
-        LOG.atDebug().setCause(e).log("a live room is heard a little longer");
+        LOG.atDebug().setCause(e).log("Failed to unsubscribe from a room's live events");
       }
     }
     publishCount(roomId, 0);
@@ -344,7 +344,7 @@ public final class RedisLiveEventBus implements LiveEventBus {
 
   private static void logFailure(@Nullable Object done, @Nullable Throwable failure) {
     if (failure != null) {
-      LOG.atDebug().setCause(failure).log("Redis is away for live events");
+      LOG.atDebug().setCause(failure).log("Redis is unavailable for live events");
     }
   }
 

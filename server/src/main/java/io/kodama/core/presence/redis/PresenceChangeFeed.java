@@ -119,7 +119,7 @@ final class PresenceChangeFeed implements AutoCloseable {
       try {
         connection.async().subscribe(channels.toArray(String[]::new));
       } catch (RedisException e) {
-        LOG.atDebug().setCause(e).log("not subscribed yet");
+        LOG.atDebug().setCause(e).log("Failed to subscribe, will retry");
       }
     }
   }

@@ -210,7 +210,7 @@ final class PresenceSessions {
 
   private void onLeaseLost(PresenceLease which) {
     if (which.equals(lease) && !registering.get()) {
-      LOG.atInfo().addKeyValue("sessions", localSessions.size()).log("the presence lease was lost");
+      LOG.atInfo().addKeyValue("sessions", localSessions.size()).log("The presence lease was lost");
       onLoss.run();
       acquireNewLease();
     }
@@ -303,16 +303,16 @@ final class PresenceSessions {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      LOG.atInfo().log("Redis is away: the sessions of this process end with their lease");
+      LOG.atInfo().log("Redis is unavailable; the presence sessions of this process will expire with their lease");
     }
   }
 
   private void setReachable(boolean reachable) {
     if (unreachable.compareAndSet(reachable, !reachable)) {
       if (reachable) {
-        LOG.atInfo().log("presence is kept again");
+        LOG.atInfo().log("Presence tracking has resumed");
       } else {
-        LOG.atWarn().log("Redis is away: presence is not kept until it is back");
+        LOG.atWarn().log("Redis is unavailable; presence tracking is paused until it recovers");
       }
     }
   }

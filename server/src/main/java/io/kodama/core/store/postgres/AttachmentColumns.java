@@ -59,7 +59,7 @@ public final class AttachmentColumns {
       }
       json.writeEndArray();
     } catch (IOException e) {
-      throw new UncheckedIOException("a text in memory cannot fail to be written", e);
+      throw new UncheckedIOException("failed to serialize attachments", e);
     }
     return text.toString();
   }
@@ -92,7 +92,7 @@ public final class AttachmentColumns {
       }
       return List.copyOf(files);
     } catch (IOException e) {
-      throw new IllegalStateException("files that this server did not write", e);
+      throw new IllegalStateException("stored attachments are malformed", e);
     }
   }
 

@@ -86,13 +86,13 @@ final class DatabaseSweeper implements AutoCloseable {
           remote == null
               ? database.transact("remove messages of a deleted room", DatabaseSweeper::sweepRoom)
               : new RemoteStoreCleanup(database, remote).step();
-      database.transact("remove old codes and refusals", this::sweepExpired);
-      boolean family = database.transact("remove expired sign-ins", this::sweepSessions);
+      database.transact("remove old codes and rejections", this::sweepExpired);
+      boolean family = database.transact("remove expired sessions", this::sweepSessions);
       boolean feature = false;
       for (var task : featureTasks.entrySet()) {
         feature |= database.transact(task.getKey(), task.getValue());
       }
-      return database.transact("mend search keys", searchKeyRepair::step)
+      return database.transact("repair search keys", searchKeyRepair::step)
           || room
           || family
           || feature;

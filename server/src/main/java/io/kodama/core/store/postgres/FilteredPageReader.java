@@ -50,7 +50,7 @@ record FilteredPageReader(ChatDatabase database) {
     Bounds bounds = Bounds.of(range);
     List<RoomMessageRow> rows =
         database.read(
-            "read some messages of room " + room,
+            "read filtered messages of room " + room,
             connection -> {
               Query statement =
                   sql(selection, bounds)

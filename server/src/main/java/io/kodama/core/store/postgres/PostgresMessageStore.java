@@ -315,7 +315,7 @@ public final class PostgresMessageStore implements MessageStore {
     resolver.add(room, author, content);
     return !resolver.isEmpty()
         && database.autocommit(
-            "look for whom a text names",
+            "resolve mentions",
             connection -> {
               Query statement = MentionResolver.RESOLVE_MENTIONS.on(connection);
               resolver.bind(statement);

@@ -49,7 +49,7 @@ public final class PostgresTierMigration implements TierMigration {
   }
 
   private RemoteTier remote() {
-    return Objects.requireNonNull(database.remote(), "there is no remote store");
+    return Objects.requireNonNull(database.remote(), "no external message store is configured");
   }
 
   @Override

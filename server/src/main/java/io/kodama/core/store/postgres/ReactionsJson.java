@@ -42,7 +42,7 @@ final class ReactionsJson {
       }
       json.writeEndArray();
     } catch (IOException e) {
-      throw new UncheckedIOException("a text in memory cannot fail to be written", e);
+      throw new UncheckedIOException("failed to serialize reactions", e);
     }
     return text.toString();
   }
@@ -65,7 +65,7 @@ final class ReactionsJson {
       }
       return List.copyOf(reactions);
     } catch (IOException e) {
-      throw new IllegalStateException("reactions that this server did not write", e);
+      throw new IllegalStateException("stored reactions are malformed", e);
     }
   }
 }

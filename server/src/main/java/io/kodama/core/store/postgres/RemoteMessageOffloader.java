@@ -138,7 +138,7 @@ final class RemoteMessageOffloader {
     store.put(WriteNumberAllocator.next(connection), messages, reactions);
     if (!new HashSet<>(store.readAt(positions)).containsAll(messages)
         || (!reactions.isEmpty() && !store.readReactions(reactions.keySet()).equals(reactions))) {
-      String failure = "messages read otherwise than they were put, from " + positions.getFirst();
+      String failure = "moved messages differ when read back, starting at " + positions.getFirst();
       throw new StoreUnavailableException(failure, new IllegalStateException(failure));
     }
   }

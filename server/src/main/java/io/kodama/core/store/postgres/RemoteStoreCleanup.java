@@ -44,7 +44,7 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
   /** Runs one step. Returns whether more work may remain. */
   boolean step() {
     scheduleAbandonedErasures();
-    boolean moreErasures = database.transact("erase texts that are here now", this::erase);
+    boolean moreErasures = database.transact("erase external copies of local messages", this::erase);
     boolean moreUncommitted = eraseUncommittedWrites();
     boolean moreOffloads = new RemoteMessageOffloader(remote).offloadBatch();
     return sweepRoom() || moreErasures || moreUncommitted || moreOffloads;
@@ -53,7 +53,7 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
   /** Schedules the erasure of possible copies of messages that failed to move. */
   private void scheduleAbandonedErasures() {
     database.transact(
-        "look after moves that did not happen",
+        "clean up abandoned moves",
         connection -> {
           List<RoomId> rooms =
               LIST_ABANDONED_MOVES
@@ -81,7 +81,7 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
       try {
         isErased =
             database.transact(
-                "erase what is no message of room " + room,
+                "erase uncommitted writes of room " + room,
                 connection -> eraseAboveHead(connection, room));
       } finally {
         if (!isErased) {
@@ -211,11 +211,11 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
   /** Deletes the room from the external store, outside a transaction because it may be slow. */
   private void deleteRoom(DeletedRoom deleted) {
     if (deleted.end().seq() > 0) {
-      long number = database.transact("number the end of a room", WriteNumberAllocator::next);
+      long number = database.transact("allocate a write number for a room deletion", WriteNumberAllocator::next);
       remote.store().deleteRoom(number, deleted.room(), deleted.end());
     }
     database.transact(
-        "forget a deleted room",
+        "finish a room deletion",
         connection -> DatabaseSweeper.finishRoomDeletion(connection, deleted.room().value()));
   }
 }

@@ -128,7 +128,7 @@ public record ThreadStore(ChatDatabase database) {
     return runWithLocalMessage(
         room,
         seq,
-        "read a thread in room " + room,
+        "mark a thread as read in room " + room,
         connection ->
             MARK_THREAD_READ
                 .on(connection)

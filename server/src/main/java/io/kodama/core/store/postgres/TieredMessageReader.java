@@ -174,7 +174,7 @@ public final class TieredMessageReader {
 
   private static StoreUnavailableException lost(MessagePosition position) {
     String message =
-        "message %d of room %s is in no store; see `kodama history check`"
+        "message %d of room %s is missing from both databases; run `kodama history check`"
             .formatted(position.seq(), position.roomId());
     return new StoreUnavailableException(message, new IllegalStateException(message));
   }
@@ -203,7 +203,7 @@ public final class TieredMessageReader {
     return requested.isEmpty()
         ? List.of()
         : database.autocommit(
-            "read parts of rooms", connection -> readLocal(connection, requested));
+            "read message ranges", connection -> readLocal(connection, requested));
   }
 
   private record Row(int number, long after, long upTo, RoomMessageRow row) {}

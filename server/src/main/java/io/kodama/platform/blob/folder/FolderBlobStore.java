@@ -85,7 +85,7 @@ public final class FolderBlobStore implements BlobStore {
     try {
       Files.createDirectory(shard);
     } catch (FileAlreadyExistsException e) {
-      LOG.debug("another file made {} first", shard);
+      LOG.debug("Directory {} was created concurrently", shard);
     }
     syncQueue.sync(folder, StandardOpenOption.READ);
   }

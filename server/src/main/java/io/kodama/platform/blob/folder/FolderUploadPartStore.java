@@ -43,7 +43,7 @@ final class FolderUploadPartStore implements UploadPartStore {
         }
       }
     } catch (NoSuchFileException e) {
-      LOG.debug("another process removed it first: {}", e.toString());
+      LOG.debug("Another process already removed the file: {}", e.toString());
     }
   }
 

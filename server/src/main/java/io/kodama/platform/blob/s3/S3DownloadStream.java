@@ -63,13 +63,13 @@ final class S3DownloadStream extends InputStream {
           failures = 0;
           return read;
         }
-        throw new IOException("the store ended a file early");
+        throw new IOException("the S3 download ended early");
       } catch (IOException | SdkException e) {
         abort();
         if (++failures > MAX_RETRIES) {
-          throw new IOException("the store breaks off " + (end - position) + " bytes early", e);
+          throw new IOException("the S3 download ended " + (end - position) + " bytes early", e);
         }
-        LOG.debug("a download breaks off and is taken up again: {}", e.toString());
+        LOG.debug("Resuming an interrupted S3 download: {}", e.toString());
       }
     }
     return -1;

@@ -11,6 +11,6 @@ public final class S3RejectedException extends IOException {
   private static final long serialVersionUID = 1L;
 
   S3RejectedException(Exception cause) {
-    super("the store of files refuses", cause);
+    super("S3 rejected the request", cause);
   }
 }

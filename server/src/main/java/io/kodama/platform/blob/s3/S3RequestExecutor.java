@@ -31,7 +31,7 @@ final class S3RequestExecutor {
   static final Meter.Counters CALLS =
       new Meter.Counters(
           "kodama.files.calls",
-          "Questions to the store of files",
+          "Requests to S3 file storage, by outcome",
           "outcome",
           BlobStoreOutcome.class);
 
@@ -49,7 +49,7 @@ final class S3RequestExecutor {
   <T> T execute(Supplier<T> request) throws IOException {
     if (!permits.tryAcquire()) {
       metrics.increment(BlobStoreOutcome.BUSY);
-      throw new IOException("too many wait for the store of files");
+      throw new IOException("too many S3 requests are pending");
     }
     try {
       return executeUnlimited(request);
@@ -72,10 +72,10 @@ final class S3RequestExecutor {
       metrics.increment(BlobStoreOutcome.AWAY);
       throw e.statusCode() >= 400 && e.statusCode() < 500 && !e.isThrottlingException()
           ? new S3RejectedException(e)
-          : new IOException("the store of files cannot answer", e);
+          : new IOException("the S3 request failed", e);
     } catch (SdkException | UncheckedIOException e) {
       metrics.increment(BlobStoreOutcome.AWAY);
-      throw new IOException("the store of files does not answer", e);
+      throw new IOException("S3 is not responding", e);
     }
   }
 
@@ -85,7 +85,7 @@ final class S3RequestExecutor {
     private static final long serialVersionUID = 1L;
 
     NotFoundException(S3Exception cause) {
-      super("the store has no such file", cause);
+      super("no such object in S3", cause);
     }
   }
 }

@@ -30,34 +30,33 @@ public final class S3Settings {
       new SettingsGroup<>(S3Settings::read, S3Settings::validate);
 
   private static final SettingType<Optional<String>> ADDRESS =
-      optional(matching("https?://[^\\s/?#@]+", "such as https://s3.example.com"));
+      optional(matching("https?://[^\\s/?#@]+", "a URL such as https://s3.example.com"));
 
   public static final SettingType<String> BUCKET_NAME =
-      matching("|[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]", "3 to 63 of a-z 0-9 . -");
+      matching("|[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]", "3 to 63 characters from a-z 0-9 . -");
   public static final SettingType<String> PREFIX_NAME =
-      matching("|([A-Za-z0-9._-]{1,60}/){1,4}", "such as kodama/");
+      matching("|([A-Za-z0-9._-]{1,60}/){1,4}", "a prefix such as kodama/");
 
   private static final Setting<String> BUCKET =
       GROUP.add(
           "files.s3.bucket",
           "",
           BUCKET_NAME,
-          "Where the files lie that people send, in a store that speaks S3; without one they lie in"
-              + " files.dir. It is made if it is not there and the keys allow it.");
+          "The S3-compatible bucket that stores uploaded files. If empty, files are stored in files.dir. The bucket is created if it does not exist and the credentials allow it.");
   private static final Setting<Optional<String>> ENDPOINT =
-      GROUP.add("files.s3.endpoint", "", ADDRESS, "The store's address; without one, Amazon's.");
+      GROUP.add("files.s3.endpoint", "", ADDRESS, "The URL of the S3 service. Defaults to Amazon S3.");
   private static final Setting<String> REGION =
       GROUP.add(
           "files.s3.region",
           "us-east-1",
-          matching("[a-z0-9-]{1,40}", "1 to 40 of a-z 0-9 -"),
-          "The bucket's region. Stores with none take any word.");
+          matching("[a-z0-9-]{1,40}", "1 to 40 characters from a-z 0-9 -"),
+          "The region of the bucket. Services without regions accept any value.");
   private static final Setting<String> PREFIX =
       GROUP.add(
           "files.s3.prefix",
           "",
           PREFIX_NAME,
-          "Stands before the names of all files, for a bucket that others use too.");
+          "A prefix for all object keys, for a bucket that is shared with other applications.");
   private static final Setting<CredentialSource> CREDENTIALS =
       GROUP.add(
           "files.s3.credentials",
@@ -71,9 +70,9 @@ public final class S3Settings {
               + " through web-identity (IRSA), container (EKS Pod Identity, ECS) or instance-profile"
               + " (EC2). Only the selected source is used.");
   private static final Setting<String> ACCESS_KEY =
-      GROUP.secret("files.s3.access-key", "", "The name of the key that requests are signed with.");
+      GROUP.secret("files.s3.access-key", "", "The S3 access key ID.");
   private static final Setting<String> SECRET_KEY =
-      GROUP.secret("files.s3.secret-key", "", "The key itself.");
+      GROUP.secret("files.s3.secret-key", "", "The S3 secret access key.");
   private static final Setting<String> SESSION_TOKEN =
       GROUP.secret(
           "files.s3.session-token",
@@ -84,43 +83,37 @@ public final class S3Settings {
           "files.s3.path-style",
           "true",
           flag(),
-          "The bucket stands in the path of an address, as most stores want it. With false it stands"
-              + " before the host's name, as Amazon wants it.");
+          "Whether to use path-style URLs, which most S3-compatible services require. Set it to false for virtual-hosted-style URLs, which Amazon S3 prefers.");
   private static final Setting<Checksums> CHECKSUMS =
       GROUP.add(
           "files.s3.checksums",
           "required",
           oneOf(Checksums.class),
-          "With on, the store checks what it receives by a CRC-32 that follows it, which older stores"
-              + " refuse; with required, only where S3 demands one.");
+          "When to send checksums. With on, each upload has a trailing CRC-32, which older services reject. With required, a checksum is sent only where the S3 API requires one.");
   private static final Setting<Duration> TIMEOUT =
       GROUP.add(
           "files.s3.timeout",
           "10s",
           duration("100ms", "5m"),
-          "Longest silence of the store, after which people hear 503. Sending it a file may take as"
-              + " long again for each MiB.");
+          "How long to wait for a response from S3 before API calls return 503. An upload gets the same time again for each MiB.");
   private static final Setting<Optional<String>> PUBLIC_ENDPOINT =
       GROUP.add(
           "files.s3.public-endpoint",
           "",
           ADDRESS,
-          "Where browsers reach the store: they get files from there, by links signed for an hour or"
-              + " two. Without it files pass through this server.");
+          "The S3 URL that browsers can reach. If set, they download files directly with presigned URLs that are valid for one to two hours. Otherwise downloads pass through this server.");
   private static final Setting<Path> DRAFTS =
       GROUP.add(
           "files.s3.drafts",
           "",
           path(),
-          "Folder of this process for files on their way to the store, with room for all that arrive"
-              + " at the same time; without it, `drafts` in `data.dir`.");
+          "Local directory for uploads on their way to S3. It needs space for all concurrent uploads. Defaults to `drafts` in `data.dir`.");
   private static final Setting<PrimaryStorage> PLACE =
       GROUP.add(
           "files.place",
           "s3",
           oneOf(PrimaryStorage.class),
-          "Where new files go while both files.s3.bucket and files.dir are set; files are read from"
-              + " both, so that they can be moved.");
+          "Where new files are stored when both files.s3.bucket and files.dir are set. Files are read from both, so that they can be migrated.");
 
   private S3Settings() {}
 
@@ -163,8 +156,7 @@ public final class S3Settings {
       }
     } else if (store.accessKey().isEmpty() || store.secretKey().isEmpty()) {
       problems.add(
-          key
-              + ": needs files.s3.access-key and files.s3.secret-key too, or an IAM role in files.s3.credentials");
+          key + ": requires files.s3.access-key and files.s3.secret-key, or an IAM role in files.s3.credentials");
     }
   }
 }

@@ -142,7 +142,7 @@ final class S3Uploader {
     } catch (IOException e) {
       LOG.atWarn()
           .setCause(e)
-          .log("parts of {} stay in the store until its own rules remove them", key);
+          .log("Failed to abort the multipart upload of {}; its parts remain in S3 until a lifecycle rule removes them", key);
     }
   }
 }

@@ -90,7 +90,7 @@ public final class BaseBackup {
       copy.copyFile(CONTROL_FILE);
       copy.finish(connection);
     } catch (SQLException e) {
-      throw new IOException("the database does not let itself be copied: " + e.getMessage(), e);
+      throw new IOException("the base backup of the database failed: " + e.getMessage(), e);
     }
     for (String name : List.of("password", "initialised")) {
       byte[] content = Files.readAllBytes(postgres.resolve(name));
@@ -154,7 +154,7 @@ public final class BaseBackup {
     String last = end.last();
     Matcher first = FIRST_WAL_FILE.matcher(label);
     if (!first.find()) {
-      throw new IOException("the database does not say where its log begins: " + label);
+      throw new IOException("the backup label has no WAL start position: " + label);
     }
     List<String> walFiles;
     try (Stream<Path> files = Files.list(data.resolve("pg_wal"))) {

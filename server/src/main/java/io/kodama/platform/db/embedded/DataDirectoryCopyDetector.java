@@ -33,7 +33,7 @@ final class DataDirectoryCopyDetector {
       return false;
     }
     LOG.warn(
-        "{} is a copy, made while its server ran or after that had been killed. If it ran, messages may be missing here or damaged: use a copy that 'kodama backup' made instead",
+        "{} was copied while its server was running or after it was killed. If it was running, messages may be missing or corrupt; restore a backup created with 'kodama backup' instead",
         data.resolve("../..").normalize());
     return true;
   }

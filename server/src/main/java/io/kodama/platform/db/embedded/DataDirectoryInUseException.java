@@ -10,8 +10,6 @@ public final class DataDirectoryInUseException extends IOException {
 
   DataDirectoryInUseException(Path dataFolder) {
     super(
-        "the data folder "
-            + dataFolder
-            + " is in use by another Kodama server; choose another with --data");
+        "The data directory " + dataFolder + " is in use by another Kodama server. Stop that server, or choose another directory with --data.");
   }
 }

@@ -75,7 +75,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         if (attempt == MAX_PORT_ATTEMPTS) {
           throw e;
         }
-        LOG.debug("port {} was taken in the meantime", candidatePort);
+        LOG.debug("Port {} was taken by another process", candidatePort);
         candidatePort = freePort();
       }
     }
@@ -144,7 +144,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         folder.restoreOwnership();
       }
     } catch (IOException e) {
-      LOG.warn("{} could not be left as it should be", folder.path(), e);
+      LOG.warn("Failed to restore the ownership of {}", folder.path(), e);
     }
   }
 
@@ -161,7 +161,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
           return;
         }
         LOG.error(
-            "PostgreSQL ended by itself and is started again; its log: {}",
+            "PostgreSQL exited unexpectedly and is being restarted; see its log: {}",
             folder.path().resolve("postgres.log"));
         while (!restart()) {
           if (closing.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS)) {

@@ -39,12 +39,12 @@ final class Initdb {
             .start();
     try {
       if (initdb.waitFor() != 0) {
-        throw new IOException("its data folder could not be made: " + log.failureReason());
+        throw new IOException("initdb failed to create the data directory: " + log.failureReason());
       }
     } catch (InterruptedException e) {
       initdb.destroy();
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while the data folder was created", e);
+      throw new IOException("interrupted while creating the data directory", e);
     }
   }
 }

@@ -50,7 +50,7 @@ public final class OrphanedPostgres {
   }
 
   private static void terminate(SystemProcess orphan) throws IOException {
-    LOG.warn("ending the PostgreSQL that an earlier server left behind, process {}", orphan.pid());
+    LOG.warn("Stopping PostgreSQL process {}, which a previous server left running", orphan.pid());
     for (String signal : List.of("-INT", "-QUIT", "-KILL")) {
       sendSignal(signal, orphan);
       if (awaitCondition(TIMEOUT, () -> !orphan.isRunning())) {
@@ -58,7 +58,7 @@ public final class OrphanedPostgres {
       }
     }
     throw new IOException(
-        "PostgreSQL of an earlier server, process " + orphan.pid() + ", does not end");
+        "failed to stop PostgreSQL process " + orphan.pid() + ", which a previous server left running");
   }
 
   /**
@@ -68,7 +68,7 @@ public final class OrphanedPostgres {
   private static void awaitChildren(Path data) throws IOException {
     if (!awaitCondition(
         TIMEOUT, () -> SystemProcess.all("postgres").noneMatch(p -> runsIn(p, data)))) {
-      throw new IOException("processes of an earlier PostgreSQL still work in " + data);
+      throw new IOException("processes of a previous PostgreSQL are still running in " + data);
     }
   }
 
@@ -81,7 +81,7 @@ public final class OrphanedPostgres {
     try {
       return Files.exists(file) ? Files.readAllLines(file) : List.of();
     } catch (IOException e) {
-      LOG.debug("{} cannot be read now", file, e);
+      LOG.debug("Failed to read {}", file, e);
       return List.of();
     }
   }

@@ -154,7 +154,7 @@ final class PostgresBinaries {
               new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
       return version.find() ? version.group(1) : "";
     } catch (IOException e) {
-      LOG.debug("{} does not run", bin, e);
+      LOG.debug("Failed to run {}", bin, e);
       return "";
     }
   }
@@ -163,9 +163,7 @@ final class PostgresBinaries {
     InputStream in = PostgresBinaries.class.getResourceAsStream("/" + archive);
     if (in == null) {
       throw new IOException(
-          "there is no embedded PostgreSQL for this kind of machine ("
-              + archive
-              + "); set composition: cluster and db.url instead");
+          "the embedded PostgreSQL is not available for this platform (" + archive + "); set composition: cluster and db.url instead");
     }
     return in;
   }
@@ -176,7 +174,7 @@ final class PostgresBinaries {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         Path path = target.resolve(entry.getName()).normalize();
         if (!path.startsWith(target)) {
-          throw new IOException("the archive names a file outside its folder: " + entry.getName());
+          throw new IOException("the archive contains a path outside its directory: " + entry.getName());
         }
         write(tar, entry, path);
       }

@@ -123,7 +123,7 @@ public final class PostgresDirectory {
         return channel;
       }
     } catch (OverlappingFileLockException e) {
-      LOG.debug("locked within this process", e);
+      LOG.debug("The data directory is already locked by this process", e);
     }
     channel.close();
     throw new DataDirectoryInUseException(path.resolve("..").normalize());
@@ -192,7 +192,7 @@ public final class PostgresDirectory {
     Set<PosixFilePermission> current = Files.getPosixFilePermissions(data());
     if (current.stream().anyMatch(FORBIDDEN_PERMISSIONS::contains)
         || !current.containsAll(DIRECTORY_PERMISSIONS)) {
-      LOG.info("{} had lost its mode, as copies do; it is the owner's alone again", data());
+      LOG.info("Reset the permissions of {} to owner-only access; copying a directory can change them", data());
       Files.setPosixFilePermissions(data(), DIRECTORY_PERMISSIONS);
     }
     for (String name : REQUIRED_DIRECTORIES) {
@@ -212,7 +212,7 @@ public final class PostgresDirectory {
     Files.setPosixFilePermissions(program, EXECUTABLE_PERMISSIONS);
     if (!Files.isExecutable(program)) {
       throw new UnusableDataDirectoryException(
-          "programs cannot be run from %s, where the database's are (mounted with noexec?); mount it without, or choose another data folder with --data"
+          "Cannot run the PostgreSQL binaries in %s. If the file system is mounted with noexec, remount it without that option, or choose another data directory with --data."
               .formatted(program.getParent()));
     }
   }

@@ -38,7 +38,7 @@ record PostgresLog(Path file, long startOffset) {
         return line.group(2) + detail(lines, i + 1);
       }
     }
-    return lines.isEmpty() ? "it says nothing" : lines.getLast();
+    return lines.isEmpty() ? "its log is empty" : lines.getLast();
   }
 
   /** Returns whether the program exited because its port was in use. */

@@ -65,7 +65,7 @@ final class PostgresMajorUpgrade {
     if (!old.equals(bundled)) {
       if (Integer.parseInt(old) > Integer.parseInt(bundled)) {
         throw new UnusableDataDirectoryException(
-            "the data in %s is of PostgreSQL %s, and this release brings %s: start the newer release that wrote it"
+            "The data in %s is from PostgreSQL %s, but this release includes PostgreSQL %s. Start the newer Kodama release that wrote the data."
                 .formatted(folder.path(), old, bundled));
       }
       upgrade(old, bundled);
@@ -99,7 +99,7 @@ final class PostgresMajorUpgrade {
             .orElseThrow(
                 () ->
                     new UnusableDataDirectoryException(
-                        "the data in %s is of PostgreSQL %s, whose programs are missing there: start the release that wrote it once, or restore a backup"
+                        "The data in %s is from PostgreSQL %s, whose binaries are missing from that directory. Start the Kodama release that wrote the data once, or restore a backup."
                             .formatted(folder.path(), old)));
     requireDiskSpace();
     Files.createDirectories(staging);
@@ -112,7 +112,7 @@ final class PostgresMajorUpgrade {
         copy(address(folder.path()), address(staging), old, bundled);
       } catch (SQLException e) {
         throw new IOException(
-            "the data of PostgreSQL %s cannot be taken along to %s, and is as it was: %s"
+            "the upgrade from PostgreSQL %s to %s failed, and the data is unchanged: %s"
                 .formatted(old, bundled, e.getMessage()),
             e);
       } finally {
@@ -140,7 +140,7 @@ final class PostgresMajorUpgrade {
     long free = Files.getFileStore(folder.path()).getUsableSpace();
     if (free < needed) {
       throw new UnusableDataDirectoryException(
-          "the new PostgreSQL needs %,d MB beside the old data in %s, and %,d MB are free: make room and start again"
+          "The PostgreSQL upgrade needs %,d MB of free space in %s, but only %,d MB are free. Free up disk space and start the server again."
               .formatted(needed / 1_000_000, folder.path(), free / 1_000_000));
     }
   }
@@ -163,7 +163,7 @@ final class PostgresMajorUpgrade {
           .migrate();
       long size = DatabaseCopier.size(source);
       LOG.info(
-          "taking the data along from PostgreSQL {} to {}: {} MB, about {}",
+          "Upgrading the data from PostgreSQL {} to {}: {} MB, about {}",
           old,
           bundled,
           size / 1_000_000,
@@ -216,7 +216,7 @@ final class PostgresMajorUpgrade {
         Path old = Files.createDirectories(oldDataDirectory(version.get()));
         Files.move(folder.data(), old.resolve("data"));
         LOG.info(
-            "the data is with the new PostgreSQL; as it was it stays in {}, for you to remove when all is well",
+            "The PostgreSQL upgrade is complete. The old data remains in {}; delete it after you have checked the server",
             old);
       }
       Files.move(upgraded, folder.data());

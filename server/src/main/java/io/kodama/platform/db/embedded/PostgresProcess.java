@@ -136,7 +136,7 @@ final class PostgresProcess {
         shell.getOutputStream().close();
         throw log.reportsPortInUse()
             ? new PortInUseException(port)
-            : new IOException(log.failureReason() + "; more stands in " + log.file());
+            : new IOException(log.failureReason() + "; for details, see " + log.file());
       }
       List<String> lines = OrphanedPostgres.readLines(pidFile);
       if (isReady(lines) && port(lines).equals(String.valueOf(port))) {
@@ -162,11 +162,11 @@ final class PostgresProcess {
       // terminates the server.
       shell.getOutputStream().close();
     } catch (IOException e) {
-      LOG.debug("the pipe to PostgreSQL was closed already", e);
+      LOG.debug("The pipe to PostgreSQL was already closed", e);
     }
     try {
       if (!shell.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("PostgreSQL did not stop in time and is killed; it recovers at its next start");
+        LOG.warn("PostgreSQL did not stop in time and is being killed; it will run crash recovery at the next start");
         shell.descendants().forEach(ProcessHandle::destroyForcibly);
         shell.destroyForcibly();
       }

@@ -183,11 +183,11 @@ public final class RedisNodeNumber implements NodeNumber {
           return currentLease;
         }
         if (left <= 0) {
-          throw new IllegalStateException("no node number for ids: " + reason());
+          throw new IllegalStateException("no node number is available for ID generation: " + reason());
         }
         left = granted.awaitNanos(left);
       }
-      throw new IllegalStateException("the node number was given up");
+      throw new IllegalStateException("the node number was released");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while waiting for a node number", e);
@@ -201,7 +201,7 @@ public final class RedisNodeNumber implements NodeNumber {
       return "all " + (MAX + 1) + " are taken";
     }
     return claim == null
-        ? "Redis does not answer"
+        ? "Redis is not responding"
         : "number " + claim.number() + " is not free yet";
   }
 
@@ -296,7 +296,7 @@ public final class RedisNodeNumber implements NodeNumber {
     int number = Math.toIntExact((Long) response.getFirst());
     boolean none = number < 0;
     if (none && !exhausted) {
-      LOG.atError().log("all {} node numbers are taken; one is asked for until there is", MAX + 1);
+      LOG.atError().log("All {} node numbers are taken; retrying until one is free", MAX + 1);
     }
     exhausted = none;
     if (none) {
@@ -354,7 +354,7 @@ public final class RedisNodeNumber implements NodeNumber {
       }
       case "entered" -> {
         if (isReady()) {
-          LOG.atInfo().log("Redis did not know of node number {} any more", currentClaim.number());
+          LOG.atInfo().log("Node number {} was missing from Redis", currentClaim.number());
           extendLease(currentClaim.number(), requestedNanos, requestedMillis);
         } else {
           claim = newClaim(currentClaim.number(), currentClaim.token(), false);
@@ -362,7 +362,7 @@ public final class RedisNodeNumber implements NodeNumber {
         yield false;
       }
       default -> {
-        LOG.atWarn().log("node number {} is {}; taking another", currentClaim.number(), found);
+        LOG.atWarn().log("Node number {} is {}; claiming another", currentClaim.number(), found);
         lease = null;
         claim = null;
         yield true;
@@ -378,7 +378,7 @@ public final class RedisNodeNumber implements NodeNumber {
     extended.untilNanos = requestedNanos + timing.validity().toNanos();
     extended.untilMillis = requestedMillis + timing.validity().toMillis();
     if (!extended.equals(currentLease)) {
-      LOG.atInfo().log("this process makes ids under node number {}", number);
+      LOG.atInfo().log("This process generates IDs with node number {}", number);
       lease = extended;
     }
     granted.signalAll();

@@ -55,7 +55,7 @@ public record RedisProcessSampleRegistry(RedisClients redis, InstantSource clock
     try {
       json = JSON.writeValueAsBytes(sample);
     } catch (IOException e) {
-      throw new UncheckedIOException("a sample in memory cannot fail to be written", e);
+      throw new UncheckedIOException("failed to serialize a process sample", e);
     }
     return redis
         .send(commands -> commands.hset(KEY, sample.identity().processId(), json))
@@ -84,7 +84,7 @@ public record RedisProcessSampleRegistry(RedisClients redis, InstantSource clock
             LOG.atDebug()
                 .addKeyValue("processId", processId)
                 .setCause(e)
-                .log("a sample of another version is left out");
+                .log("Skipping an unreadable process sample, probably from another version");
           }
         });
     samples.sort(Comparator.comparing(sample -> sample.identity().processId()));

@@ -67,9 +67,9 @@ public final class RedisRateLimiter implements RateLimiter {
   private void recordAvailability(boolean reachable) {
     if (unavailable.compareAndSet(reachable, !reachable)) {
       if (reachable) {
-        LOG.atInfo().log("rates are limited again");
+        LOG.atInfo().log("Rate limiting has resumed");
       } else {
-        LOG.atWarn().log("Redis is away: rates are not limited until it is back");
+        LOG.atWarn().log("Redis is unavailable; rate limits are not enforced until it recovers");
       }
     }
   }

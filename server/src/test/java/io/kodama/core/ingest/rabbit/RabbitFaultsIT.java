@@ -256,7 +256,7 @@ class RabbitFaultsIT {
                     "other",
                     _ -> {},
                     new Metrics()))
-        .hasMessageContaining("made with 2");
+        .hasMessageContaining("created with 2");
   }
 
   @Test

@@ -231,8 +231,8 @@ class RabbitIngestIT extends IngestContractTest {
         new IngestConfig(3, WINDOW, 1 << 20, 100, 64 * 1024, Duration.ofSeconds(2));
     assertThatThrownBy(() -> connect(other, freshMetrics()))
         .isInstanceOf(UnusableBrokerException.class)
-        .hasMessageContaining("ingest.partitions is 3 here")
-        .hasMessageContaining("made with 2");
+        .hasMessageContaining("ingest.partitions is 3,")
+        .hasMessageContaining("created with 2");
   }
 
   @Test
@@ -241,7 +241,7 @@ class RabbitIngestIT extends IngestContractTest {
     assertThatThrownBy(() -> connect(List.of(wrong)))
         .isInstanceOf(UnusableBrokerException.class)
         .message()
-        .contains("refuses the user")
+        .contains("rejected the credentials")
         .doesNotContain("sesame");
   }
 

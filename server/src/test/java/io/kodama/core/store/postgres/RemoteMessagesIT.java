@@ -199,7 +199,7 @@ class RemoteMessagesIT {
 
     assertThatThrownBy(() -> store.send(room, ann, "slow"))
         .isInstanceOf(StoreUnavailableException.class)
-        .hasMessageContaining("kept rooms locked");
+        .hasMessageContaining("timed out with rooms locked");
 
     assertThat(ChatDatabase.REMOTE_TIMEOUT_IN_TRANSACTION)
         .isLessThan(SessionSettings.IDLE_IN_TRANSACTION_TIMEOUT);

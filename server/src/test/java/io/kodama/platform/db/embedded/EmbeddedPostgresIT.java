@@ -138,7 +138,7 @@ class EmbeddedPostgresIT {
 
     assertThatThrownBy(() -> EmbeddedPostgres.start(folder))
         .isInstanceOf(UnusableDataDirectoryException.class)
-        .hasMessageContaining("start the newer release");
+        .hasMessageContaining("Start the newer Kodama release");
 
     Files.writeString(version, own);
     postgres = EmbeddedPostgres.start(folder);
@@ -155,7 +155,7 @@ class EmbeddedPostgresIT {
         .isInstanceOf(IOException.class)
         .hasMessageStartingWith("configuration file ")
         .hasMessageEndingWith(
-            "; more stands in " + folder.toRealPath().resolve("postgres/postgres.log"));
+            "; for details, see " + folder.toRealPath().resolve("postgres/postgres.log"));
 
     Files.writeString(settings, own);
     postgres = EmbeddedPostgres.start(folder);
