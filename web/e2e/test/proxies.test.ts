@@ -12,7 +12,10 @@ import { nginxPath, skipIfMissing } from "../src/executables.js";
 import { freePort, KodamaServer } from "../src/server.js";
 
 /** The manual, from which administrators copy the proxy configuration. */
-const MANUAL = readFileSync(join(import.meta.dirname, "../../../docs/operations.md"), "utf8");
+const MANUAL = readFileSync(
+  join(import.meta.dirname, "../../../docs/install/reverse-proxy.md"),
+  "utf8",
+);
 
 let browser: Browser;
 let folder: string;
@@ -107,7 +110,7 @@ async function use(url: string, path = ""): Promise<void> {
   const visitor = await Visitor.open(browser, url, { ignoreHTTPSErrors: true });
   const { page } = visitor;
   await page.goto(`${path}/`);
-  await page.getByLabel("Name of the team").fill("Hinoki");
+  await page.getByLabel("Team name").fill("Hinoki");
   await page.keyboard.press("Enter");
   await page.getByLabel("Invited people").check();
   await page.keyboard.press("Enter");
@@ -117,7 +120,7 @@ async function use(url: string, path = ""): Promise<void> {
   await page.keyboard.press("Enter");
   const link = await page.getByLabel("Invite link", { exact: true }).inputValue();
   expect(link).toMatch(`${url}${path}/invite/`);
-  await page.getByRole("button", { name: "To the conversation" }).click();
+  await page.getByRole("button", { name: "Open conversation" }).click();
   await composer(page).waitFor();
   await sendMessage(page, "Through the proxy");
   await message(page, "Through the proxy").waitFor();

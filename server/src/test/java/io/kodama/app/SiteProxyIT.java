@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests nginx in front of a single process, with the site configuration from {@code
- * docs/operations.md}.
+ * docs/install/reverse-proxy.md}.
  */
 @Tag("system")
 @Requires(Program.NGINX)
@@ -59,7 +59,7 @@ class SiteProxyIT extends ProxyContractTest {
     int http = ClusterComponent.freePort();
     redirectPort = ClusterComponent.freePort();
     certificate.write(folder.resolve("chain.pem"), folder.resolve("key.pem"));
-    Matcher docs = SITE.matcher(Files.readString(Path.of("../docs/operations.md")));
+    Matcher docs = SITE.matcher(Files.readString(Path.of("../docs/install/reverse-proxy.md")));
     assertThat(docs.find()).isTrue();
     String site = docs.group(1);
     site = changed(site, "listen 443 ssl;", "listen %d ssl; listen %d;".formatted(https, http));

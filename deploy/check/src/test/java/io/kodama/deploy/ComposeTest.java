@@ -136,7 +136,8 @@ class ComposeTest {
   /** Every server variable must appear in the configuration reference. */
   @Test
   void shouldSetOnlyDocumentedVariables() {
-    String documented = RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/configuration.md"));
+    String documented =
+        RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/reference/settings.md"));
     Pattern secretFile = Pattern.compile("(?<=PASSWORD|S3_(ACCESS|SECRET)_KEY)_FILE$");
     services.values().stream()
         .filter(service -> "kodama".equals(service.get("image")))

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,7 +26,9 @@ class MonitoringTest {
 
   private static final Path PROMETHEUS = RepositoryFiles.DEPLOY.resolve("prometheus");
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
-  private static final Pattern RUNBOOK = Pattern.compile("(?m)^\\*\\*`(\\w+)`\\*\\*");
+  private static final Pattern RUNBOOK = Pattern.compile("(?m)^### (\\w+)$");
+  private static final Pattern RUNBOOK_LINK =
+      Pattern.compile("runbook: docs/admin/alerts\\.md#(\\w+)");
 
   @TempDir Path folder;
 
@@ -37,8 +40,17 @@ class MonitoringTest {
 
   @Test
   void shouldHaveRunbookForEachAlert() {
-    assertThat(all(RUNBOOK, RepositoryFiles.ROOT.resolve("docs/operations.md")))
+    assertThat(all(RUNBOOK, RepositoryFiles.ROOT.resolve("docs/admin/alerts.md")))
         .containsExactlyElementsOf(all(ALERT, PROMETHEUS.resolve("alerts.yml")));
+  }
+
+  @Test
+  void shouldLinkEachAlertToItsRunbook() {
+    Path rules = PROMETHEUS.resolve("alerts.yml");
+    List<String> anchors =
+        all(ALERT, rules).stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
+
+    assertThat(all(RUNBOOK_LINK, rules)).containsExactlyElementsOf(anchors);
   }
 
   @Test

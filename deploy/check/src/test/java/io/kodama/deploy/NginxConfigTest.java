@@ -37,8 +37,9 @@ class NginxConfigTest {
         all.map(RepositoryFiles::read).forEach(files::add);
       }
     }
-    String operations = RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/operations.md"));
-    NGINX_CODE_BLOCK.matcher(operations).results().map(found -> found.group(1)).forEach(files::add);
+    String manual =
+        RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/install/reverse-proxy.md"));
+    NGINX_CODE_BLOCK.matcher(manual).results().map(found -> found.group(1)).forEach(files::add);
 
     assertThat(files).anyMatch(file -> file.contains("proxy_set_header"));
     assertThat(files).allSatisfy(file -> assertThat(droppedHeaders(file)).isEmpty());
@@ -65,7 +66,8 @@ class NginxConfigTest {
   @Test
   void shouldAllowEnoughConnectionsForTwoFullGateways() {
     String nginx = RepositoryFiles.read(RepositoryFiles.DEPLOY.resolve("nginx/nginx.conf"));
-    String settings = RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/configuration.md"));
+    String settings =
+        RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/reference/settings.md"));
     int sockets = number("`limits.connections` \\| `\\w+` \\| `(\\d+)`", settings);
 
     int connections = number("worker_connections (\\d+);", nginx);
