@@ -7,7 +7,7 @@
   <artifactId>kodama-cassandra-node</artifactId>
   <version>0.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
-  <name>A Cassandra for the cluster on one machine, in target/lib</name>
+  <name>Cassandra distribution for the local cluster</name>
 
   <dependencies>
     <dependency>

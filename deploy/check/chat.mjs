@@ -1,8 +1,8 @@
 // Two users each send two messages per second during failures, and the script verifies the delivery
 // guarantee: every message is stored and received by both, once and in the same order. Requires
 // Node 22 or newer.
-//   node chat.mjs http://localhost:8080 [ROOM COUNT]    ROOM COUNT continues a room printed by an
-// earlier run
+//   node chat.mjs http://localhost:8080 [ROOM COUNT]
+// ROOM and COUNT, as printed by an earlier run, continue that run's room.
 // Each line on stdin names a component that was just killed. Once latency is back to normal, the
 // script prints the highest latency since its previous report. At end of input it prints the room
 // and its message count.
@@ -18,7 +18,7 @@ const sent = new Map(); // content -> {at, seen: number of receivers, took: ms u
 const pause = ms => new Promise(resolve => setTimeout(resolve, ms));
 
 function fail(why) {
-  console.error(`The promise is broken: ${why}`);
+  console.error(`Delivery check failed: ${why}`);
   process.exit(1);
 }
 
@@ -90,7 +90,7 @@ class Person {
     if (seq <= this.at) return;
     if (seq !== this.at + 1) fail(`${this.name} saw message ${seq} after ${this.at}`);
     this.at = seq;
-    const message = sent.get(content) ?? fail(`${this.name} saw "${content}", which nobody has sent`);
+    const message = sent.get(content) ?? fail(`${this.name} saw "${content}", which was never sent`);
     if (++message.seen > 2) fail(`${this.name} saw "${content}" twice`);
     if (message.seen === 2) message.took = Date.now() - message.at;
   }
@@ -119,7 +119,7 @@ async function worst(since) {
     await pause(5 * QUICK);
     const all = [...sent.values()].filter(({at}) => at >= since);
     const slowest = Math.max(...all.map(took));
-    if (slowest > PATIENCE) fail(`a message was not seen by both within ${PATIENCE / 1000} s`);
+    if (slowest > PATIENCE) fail(`a message did not reach both users within ${PATIENCE / 1000} s`);
     if (all.filter(({at}) => at > Date.now() - 5 * QUICK).every(message => took(message) < QUICK)) return slowest;
   }
 }
@@ -150,14 +150,14 @@ for await (const broken of createInterface({input: process.stdin})) {
 chatting.forEach(clearInterval);
 const stopped = Date.now();
 while (people.some(({waiting}) => waiting.size) || [...sent.values()].some(({seen}) => seen < 2)) {
-  if (Date.now() - stopped > PATIENCE) fail('what was sent last was not acknowledged or not seen');
+  if (Date.now() - stopped > PATIENCE) fail('the last messages were not acknowledged or not delivered');
   await pause(100);
 }
 
 const kept = await history(people[0].token);
 const count = Number(earlierCount) + sent.size;
 if (kept.length !== count) fail(`${kept.length} messages are in the history, ${count} were sent`);
-kept.forEach(({seq}, i) => seq === i + 1 || fail(`in the history ${seq} stands at ${i + 1}`));
+kept.forEach(({seq}, i) => seq === i + 1 || fail(`the history has seq ${seq} at position ${i + 1}`));
 const contents = new Set(kept.map(({content}) => content));
 for (const content of sent.keys()) if (!contents.has(content)) fail(`"${content}" is not in the history`);
 console.log(`${room} ${count}`);

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kodama-deploy-check</artifactId>
-  <name>Kodama: holds the files in deploy/ to what reads them</name>
+  <name>Kodama deployment checks</name>
 
   <dependencies>
     <dependency>

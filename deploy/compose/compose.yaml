@@ -2,7 +2,7 @@
 #   cd deploy/compose && docker compose up --build    web app at http://localhost:3000, API at http://localhost:8080
 #   docker compose --profile small up --build         one instance of each service, for a laptop
 # Requires Docker Compose 2.20 or newer. Passwords are generated on the first start: see `secrets`. Ports are set in
-# .env. For production use, see docs/operations.md. The services use the configuration files in ../nginx, ../postgres,
+# .env. See docs/install/docker.md. The services use the configuration files in ../nginx, ../postgres,
 # ../prometheus, ../rabbitmq and ../redis, as does ./kodama cluster.
 name: kodama
 
@@ -175,8 +175,7 @@ services:
       - ../postgres/roles.sql:/docker-entrypoint-initdb.d/10-roles.sql:ro
       - ./roles.sh:/docker-entrypoint-initdb.d/20-roles.sh:ro
 
-  # A streaming standby that serves history reads and can be promoted. See the high availability section of
-  # docs/operations.md.
+  # A streaming standby that serves history reads and can be promoted. See docs/admin/high-availability.md.
   postgres-2:
     <<: *postgres
     profiles: [full]
@@ -272,7 +271,7 @@ services:
   sentinel-3: {<<: *sentinel, profiles: [full]}
 
   # Stores messages if enabled in .env. A single node has no redundancy; run three on separate machines in production.
-  # ScyllaDB also works.
+  # See docs/admin/cassandra.md.
   cassandra:
     <<: *confined
     profiles: [cassandra]
@@ -300,7 +299,7 @@ services:
       retries: 5
       start_period: 180s
 
-  # Stores uploaded files. Any S3-compatible store works: see "Files" in docs/operations.md.
+  # Stores uploaded files. Any S3-compatible store works: see docs/admin/file-storage.md.
   s3:
     <<: *confined
     profiles: [full, small]

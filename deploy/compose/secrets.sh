@@ -42,4 +42,4 @@ give s3/secret-key servers/s3-secret-key
 
 password grafana/admin-password >/dev/null
 
-echo "Grafana at http://localhost:3001 knows 'admin'; the password: docker compose exec grafana cat /secrets/admin-password"
+echo "Sign in to Grafana at http://localhost:3001 as 'admin'. To print the password: docker compose exec grafana cat /secrets/admin-password"

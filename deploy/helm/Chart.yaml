@@ -1,6 +1,6 @@
 apiVersion: v2
 name: kodama
-description: A real-time chat server that you host yourself
+description: A self-hosted real-time chat server
 type: application
 version: 0.2.0
 appVersion: 0.2.0

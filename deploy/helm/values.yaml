@@ -1,5 +1,5 @@
 # You must set the service addresses, the public host name and the secret that holds the passwords. The chart does not
-# include the services: run them with their operators or use managed ones. See README.md.
+# include the services: run them with their operators or use managed ones. See docs/install/kubernetes.md.
 
 image:
   repository: kodama
@@ -35,7 +35,7 @@ services:
   # stores them. The secret may have the key cassandra-password.
   cassandra: []
 
-# Any setting from docs/configuration.md, by key: {ingest.partitions: 32, auth.admins: ada}
+# Any setting from docs/reference/settings.md, by key: {ingest.partitions: 32, auth.admins: ada}
 settings:
   # The proxies trusted to report the client address: the pods of the ingress controller or gateway, which are the only
   # ones that can reach the servers. If clients also connect from private addresses, list only your pod network, or
@@ -45,7 +45,7 @@ settings:
 # Storage for uploaded files: an S3-compatible store or a volume. With neither, uploads are disabled. With both, new
 # files go to S3, and `kodama files move` migrates the existing ones.
 files:
-  # See files.s3 in docs/configuration.md.
+  # See docs/admin/file-storage.md.
   s3:
     bucket: ""
     # https://host; defaults to Amazon S3.
@@ -88,7 +88,7 @@ ingress:
     nginx.ingress.kubernetes.io/proxy-send-timeout: "120"
     nginx.ingress.kubernetes.io/proxy-body-size: "0"
 
-# Holds the WebSocket connections. Sizes are from docs/operations.md.
+# Holds the WebSocket connections. For sizing, see docs/install/requirements.md.
 gateway:
   replicas: 2
   # How long a terminating pod may take to move its clients to other gateways.
@@ -149,8 +149,8 @@ networkPolicy:
     - {kubernetes.io/metadata.name: ingress-nginx}
     - {kubernetes.io/metadata.name: monitoring}
   # PostgreSQL, Redis, its Sentinels, RabbitMQ with and without TLS, and a trace collector. The ports of
-  # services.cassandra are added, and API pods can also reach files.s3.endpoint. Add 6432 for PgBouncer on its default
-  # port.
+  # services.cassandra are added, and API pods can also reach files.s3.endpoint. Add other ports as needed: typically
+  # 587 for email, 443 for single sign-on, and 6432 for PgBouncer.
   servicePorts: [5432, 6379, 26379, 5671, 5672, 4318]
 
 # For the Prometheus operator.

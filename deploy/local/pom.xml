@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kodama-local</artifactId>
-  <name>Kodama on one machine: a real cluster without containers</name>
+  <name>Kodama local cluster</name>
 
   <dependencies>
     <dependency>

@@ -1,4 +1,4 @@
-# Kodama's configuration. /usr/share/doc/kodama/docs/configuration.md lists all settings and their defaults.
+# Kodama's configuration. /usr/share/doc/kodama/docs/reference/settings.md lists all settings and their defaults.
 # After a change, check the file and restart the service:
 #
 #   sudo kodama check-config /etc/kodama/kodama.yaml
@@ -9,14 +9,18 @@ data:
 
 http:
   port: 8080
-  # The address that users open. Invitation and password reset links begin with it.
+  # The URL that users open. It is used in invitation and password reset links.
   # public-url: https://chat.example.com
-  # Behind a reverse proxy on this machine, such as Nginx or Caddy:
+  #
+  # For HTTPS, choose one of the following. See /usr/share/doc/kodama/docs/install/https.md.
+  # 1. An automatic certificate from Let's Encrypt. Set the port above to 443, and open ports 80 and 443.
+  # acme-domain: chat.example.com
+  # 2. A reverse proxy on this machine, such as Nginx or Caddy.
   # host: 127.0.0.1
   # trusted-proxies: 127.0.0.1
-  # Or with your own TLS certificate and port 443 above. "sudo systemctl reload kodama" loads a renewed one.
-  # tls-certificate: /etc/kodama/chat.pem
-  # tls-key: /etc/kodama/chat.key
+  # 3. Your own certificate. Set the port above to 443. A renewed certificate is reloaded automatically.
+  # tls-certificate: /etc/kodama/fullchain.pem
+  # tls-key: /etc/kodama/privkey.pem
 
 # A nightly backup of the database, the keys and the files, in /var/lib/kodama/backups by default.
 # To use another disk, remove the # before "dir" and give the service write access to the directory:

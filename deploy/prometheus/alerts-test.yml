@@ -4,7 +4,7 @@ rule_files: [alerts.yml]
 evaluation_interval: 15s
 
 tests:
-  - name: an ordinary day
+  - name: no alert fires in normal operation
     interval: 15s
     input_series:
       - {series: 'kodama_messages_stored_total{job="worker"}', values: '0+150x60'}
@@ -40,7 +40,7 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS) or vector(0)', eval_time: 15m, exp_samples: [{labels: '{}', value: 0}]}
 
-  - name: a day on which everything goes wrong
+  - name: every alert fires on its failure
     interval: 15s
     input_series:
       - {series: 'kodama_messages_stored_total{job="worker"}', values: '0+150x60'}
@@ -100,7 +100,7 @@ tests:
           - {labels: '{alertname="BackgroundJobFails"}', value: 1}
           - {labels: '{alertname="CertificateExpires"}', value: 1}
 
-  - name: one Redis of two is lost
+  - name: one of two Redis servers is down
     interval: 15s
     input_series:
       - {series: 'redis_up{job="redis", instance="redis-1"}', values: '1x20 0x20'}

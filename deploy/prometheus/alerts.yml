@@ -1,4 +1,4 @@
-# Alerting rules. Each has a runbook under its name in docs/operations.md. Tests check that the two match, and run the
+# Alerting rules. Each has a runbook under its name in docs/admin/alerts.md. Tests check that the two match, and run the
 # rules against alerts-test.yml.
 # severity page: users cannot chat, or soon will not be able to.
 # severity ticket: needs attention today.
@@ -13,48 +13,55 @@ groups:
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: Messages are stored, and have reached nobody for a minute
+          summary: Messages are being stored, but none has been delivered for a minute
+          runbook: docs/admin/alerts.md#nothingisdelivered
 
       - alert: MessagesWaitToBeStored
         expr: max(kodama_ingest_queue_age_seconds) > 10 or max(kodama_ingest_queue_frames) > 1000
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: Acknowledged messages have waited to be stored for a minute
+          summary: Acknowledged messages are backing up in the ingest queue
+          runbook: docs/admin/alerts.md#messageswaittobestored
 
       - alert: SendersAreTurnedAway
         expr: sum(rate(kodama_messages_refused_total{reason="busy"}[1m])) > 1
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $value | humanize }} messages a second are answered 'busy'"
+          summary: "{{ $value | humanize }} messages per second are being rejected with 'busy'"
+          runbook: docs/admin/alerts.md#sendersareturnedaway
 
       - alert: CommitsAreSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(kodama_worker_commit_seconds_bucket[5m]))) > 0.5
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: One transaction in a hundred takes {{ $value | humanizeDuration }} or longer
+          summary: The p99 commit time is {{ $value | humanizeDuration }}
+          runbook: docs/admin/alerts.md#commitsareslow
 
       - alert: DeliveryIsSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(kodama_commit_to_delivery_seconds_bucket[5m]))) > 0.5
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: One message in a hundred takes {{ $value | humanizeDuration }} or longer from its commit to its readers
+          summary: The p99 latency from commit to delivery is {{ $value | humanizeDuration }}
+          runbook: docs/admin/alerts.md#deliveryisslow
 
       - alert: MessageParked
         expr: sum(increase(kodama_messages_parked_total[10m])) > 0
         labels: {severity: ticket}
         annotations:
-          summary: A message could not be stored and lies in kodama.dead
+          summary: A message could not be stored and was moved to the dead-letter queue kodama.dead
+          runbook: docs/admin/alerts.md#messageparked
 
       - alert: FollowerFallsBehind
         expr: kodama_follower_behind > 1000 and delta(kodama_follower_behind[30m]) >= 0
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} is {{ $value | humanize }} messages behind with {{ $labels.follower }}, and does not catch up"
+          summary: The {{ $labels.follower }} consumer on {{ $labels.instance }} is {{ $value | humanize }} messages behind and is not catching up
+          runbook: docs/admin/alerts.md#followerfallsbehind
 
   - name: connections
     rules:
@@ -65,16 +72,18 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: Half of all clients, or more, have connected anew within five minutes
+          summary: More than half of all clients have reconnected within five minutes
+          runbook: docs/admin/alerts.md#clientsreconnect
 
       - alert: ClientsReadTooSlowly
         expr: sum(increase(kodama_gateway_slow_closes_total[10m])) > 10 + 0.01 * sum(kodama_gateway_connections)
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value | humanize }} connections were closed in ten minutes because they read too slowly"
+          summary: "{{ $value | humanize }} slow clients were disconnected in ten minutes"
+          runbook: docs/admin/alerts.md#clientsreadtooslowly
 
-  - name: parts
+  - name: components
     rules:
       # Ignores targets that were never up. The PostgreSQL and Redis exporters stay `up` while their service is down.
       - alert: PartIsDown
@@ -85,28 +94,32 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.job }} {{ $labels.instance }} does not answer"
+          summary: "{{ $labels.job }} {{ $labels.instance }} is down"
+          runbook: docs/admin/alerts.md#partisdown
 
       - alert: RoleIsGone
         expr: sum by (job) (up{job=~"gateway|api|worker"}) == 0 and sum by (job) (max_over_time(up[1d])) > 0
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: No {{ $labels.job }} is left
+          summary: All {{ $labels.job }} processes are down
+          runbook: docs/admin/alerts.md#roleisgone
 
       - alert: PostgresIsGone
         expr: max(pg_up) == 0 and max(max_over_time(pg_up[1d])) == 1
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: No PostgreSQL answers, so messages wait and there is no history
+          summary: PostgreSQL is down, so messages are queued and history is unavailable
+          runbook: docs/admin/alerts.md#postgresisgone
 
       - alert: RedisIsGone
         expr: max(redis_up) == 0 and max(max_over_time(redis_up[1d])) == 1
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: No Redis answers, so messages are late, and end after half an hour
+          summary: Redis is down, so delivery is delayed and will stop after 30 minutes
+          runbook: docs/admin/alerts.md#redisisgone
 
       - alert: FilesAreAway
         expr: >
@@ -115,21 +128,24 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: The store of files has answered nothing for minutes
+          summary: The file store has not responded for several minutes
+          runbook: docs/admin/alerts.md#filesareaway
 
       - alert: StandbyIsBehind
         expr: max(kodama_standby_lag_seconds) > 10
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: A standby of the database is {{ $value | humanizeDuration }} behind
+          summary: A PostgreSQL standby lags by {{ $value | humanizeDuration }}
+          runbook: docs/admin/alerts.md#standbyisbehind
 
       - alert: BrokerDiskFills
         expr: rabbitmq_disk_space_available_bytes - rabbitmq_disk_space_available_limit_bytes < 2e9
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} takes no more messages when its disk has {{ $value | humanize1024 }}B less"
+          summary: RabbitMQ on {{ $labels.instance }} has {{ $value | humanize1024 }}B of disk space left before it blocks publishers
+          runbook: docs/admin/alerts.md#brokerdiskfills
 
       - alert: DiskFills
         expr: >
@@ -138,7 +154,8 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.mountpoint }} of {{ $labels.instance }} is nearly full, or will be within a day"
+          summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} is nearly full, or will be full within a day"
+          runbook: docs/admin/alerts.md#diskfills
 
       - alert: FilesRunOutOfRoom
         expr: >
@@ -147,17 +164,20 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the room for files, or of the disk of the data folder, is taken"
+          summary: "{{ $value | humanizePercentage }} of the file quota or of the data directory's disk is used"
+          runbook: docs/admin/alerts.md#filesrunoutofroom
 
       - alert: BackgroundJobFails
         expr: increase(kodama_job_failures_total[10m]) > 0
         for: 12m
         labels: {severity: ticket}
         annotations:
-          summary: The background job {{ $labels.job_name }} of {{ $labels.instance }} keeps failing
+          summary: The background job {{ $labels.job_name }} on {{ $labels.instance }} keeps failing
+          runbook: docs/admin/alerts.md#backgroundjobfails
 
       - alert: CertificateExpires
         expr: probe_ssl_earliest_cert_expiry - time() < 14 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}
+          summary: The TLS certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
+          runbook: docs/admin/alerts.md#certificateexpires

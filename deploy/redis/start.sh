@@ -26,7 +26,7 @@ following='ping psync replconf info role publish subscribe
 watching='ping info client|setname slowlog|len slowlog|get latency|latest latency|histogram'
 
 password() {
-  [ -s "$1" ] || { echo "there is no password in '$1'" >&2 && exit 1; }
+  [ -s "$1" ] || { echo "Cannot start Redis: the password file '$1' is missing or empty." >&2 && exit 1; }
   tr -d '\r\n' <"$1"
 }
 

@@ -1,4 +1,4 @@
-{{/* A pod's name is its server's name, of 41 characters at most, of which Kubernetes takes up to 25. */}}
+{{/* The pod name is used as server.name, which is limited to 41 characters. The role and pod suffixes take up to 25. */}}
 {{- define "kodama.name" -}}
 {{- .Release.Name | trunc 16 | trimSuffix "-" }}
 {{- end }}
@@ -38,19 +38,19 @@ fsGroup: 10001
 seccompProfile: {type: RuntimeDefault}
 {{- end }}
 
-{{/* Where the services are. */}}
+{{/* The addresses of the services. */}}
 {{- define "kodama.places" -}}
 - {name: KODAMA_COMPOSITION, value: cluster}
-- {name: KODAMA_DB_URL, value: {{ required "services.database: where PostgreSQL is" .Values.services.database | quote }}}
+- {name: KODAMA_DB_URL, value: {{ required "services.database is required: set it to the JDBC URL of PostgreSQL" .Values.services.database | quote }}}
 {{- with .Values.services.databaseStandby }}
 - {name: KODAMA_DB_READ_URL, value: {{ . | quote }}}
 {{- end }}
-- {name: KODAMA_REDIS_URL, value: {{ required "services.redis: where Redis is" .Values.services.redis | quote }}}
-- {name: KODAMA_RABBIT_URLS, value: {{ required "services.rabbitmq: where RabbitMQ's nodes are" (join "," .Values.services.rabbitmq) | quote }}}
+- {name: KODAMA_REDIS_URL, value: {{ required "services.redis is required: set it to the Redis URL" .Values.services.redis | quote }}}
+- {name: KODAMA_RABBIT_URLS, value: {{ required "services.rabbitmq is required: set it to the AMQP URLs of the RabbitMQ nodes" (join "," .Values.services.rabbitmq) | quote }}}
 - {name: KODAMA_LOG_FORMAT, value: json}
 {{- end }}
 
-{{/* How a server uses them: as the user kodama of each, unless the settings or an address say otherwise. */}}
+{{/* A server's environment. It authenticates to each service as kodama, unless a setting or a URL names another user. */}}
 {{- define "kodama.environment" -}}
 - name: KODAMA_DB_PASSWORD
   valueFrom: {secretKeyRef: {name: {{ .Values.secret }}, key: db-password}}
@@ -87,7 +87,7 @@ seccompProfile: {type: RuntimeDefault}
 - {name: secrets, mountPath: /secrets, readOnly: true}
 {{- end }}
 
-{{/* What runs to its end before servers are replaced; called with the chart's context, name, weight, arguments and
+{{/* A hook job that must complete before any server is replaced. Parameters: context, name, weight, arguments and
 environment. */}}
 {{- define "kodama.job" -}}
 apiVersion: batch/v1
@@ -128,7 +128,7 @@ spec:
       volumes: {{- include "kodama.volumes" .context | nindent 8 }}
 {{- end }}
 
-{{/* The deployment of one role and what keeps some of its pods running; called with the chart's context, role and grace. */}}
+{{/* The Deployment and PodDisruptionBudget of one role. Parameters: context, role, grace and optionally environment. */}}
 {{- define "kodama.server" -}}
 {{- $values := index .context.Values .role }}
 {{- $files := eq .role "api" | ternary .context.Values.files.claim "" }}
@@ -145,7 +145,7 @@ spec:
   {{- if not (dig "autoscaling" "enabled" false $values) }}
   replicas: {{ $values.replicas }}
   {{- end }}
-  # One after the other: each moves its people before it ends, and all at once would be a storm.
+  # Replace one pod at a time, so that clients do not all reconnect at once.
   strategy:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector:
@@ -237,7 +237,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 2
           lifecycle:
-            # Until every proxy has heard that this pod is leaving; then SIGTERM has it send its clients elsewhere.
+            # Wait until the proxies have removed this endpoint. SIGTERM then drains the clients.
             preStop: {exec: {command: [sleep, "5"]}}
           resources: {{- toYaml $values.resources | nindent 12 }}
           securityContext: {{- include "kodama.confined" . | nindent 12 }}
@@ -255,7 +255,7 @@ spec:
       volumes:
         {{- include "kodama.volumes" .context | nindent 8 }}
         {{- if eq .role "api" }}
-        # The index with which messages are found; a new pod builds its own.
+        # The search index. Each new pod builds its own.
         - {name: search, emptyDir: {}}
         {{- end }}
         {{- if $files }}
@@ -294,7 +294,7 @@ spec:
     - {name: http, port: 80, targetPort: http}
 {{- end }}
 
-{{/* An autoscaler by processor time and whatever more the caller names. */}}
+{{/* A HorizontalPodAutoscaler on CPU and any additional metrics that the caller passes. */}}
 {{- define "kodama.autoscaler" -}}
 {{- $values := (index .context.Values .role).autoscaling }}
 {{- $name := printf "%s-%s" (include "kodama.name" .context) .role }}
@@ -316,9 +316,9 @@ spec:
   behavior: {{- include "kodama.scaling" . | nindent 4 }}
 {{- end }}
 
-{{/* How quickly servers come and go, whoever decides it. */}}
+{{/* The scaling behavior for both the HorizontalPodAutoscaler and KEDA. */}}
 {{- define "kodama.scaling" -}}
-# Every pod that goes moves its work, and at a gateway its people.
+# Scale down slowly, because each removed pod must hand over its partitions or clients.
 scaleDown:
   stabilizationWindowSeconds: 600
   policies: [{type: Pods, value: 1, periodSeconds: 120}]

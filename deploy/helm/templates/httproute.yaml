@@ -2,7 +2,7 @@
 {{- if .enabled }}
 {{- $name := include "kodama.name" $ }}
 {{- if not .gateways }}
-{{- fail "httpRoute.gateways: the gateways that people come through" }}
+{{- fail "httpRoute.gateways is required: list the Gateway resources to attach the route to" }}
 {{- end }}
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
@@ -11,7 +11,7 @@ metadata:
   labels: {{- include "kodama.labels" $ | nindent 4 }}
 spec:
   parentRefs: {{- toYaml .gateways | nindent 4 }}
-  hostnames: [{{ required "httpRoute.host: under which name people come" .host | quote }}]
+  hostnames: [{{ required "httpRoute.host is required: set it to the public host name" .host | quote }}]
   rules:
     - matches: [{path: {type: Exact, value: /ws}}]
       # WebSockets stay open for hours, and some gateways time out a request after seconds.

@@ -18,7 +18,7 @@ spec:
       hosts: [{{ $.Values.ingress.host }}]
   {{- end }}
   rules:
-    - host: {{ required "ingress.host: under which name people come" .Values.ingress.host }}
+    - host: {{ required "ingress.host is required: set it to the public host name" .Values.ingress.host }}
       http:
         paths:
           - path: /ws

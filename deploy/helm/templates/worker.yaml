@@ -18,7 +18,7 @@ spec:
   triggers:
     - type: prometheus
       metadata:
-        serverAddress: {{ required "worker.autoscaling.keda.prometheus: where Prometheus is" .keda.prometheus }}
+        serverAddress: {{ required "worker.autoscaling.keda.prometheus is required: set it to the Prometheus URL" .keda.prometheus }}
         # Every process reports the whole queue.
         query: max(kodama_ingest_queue_frames{namespace="{{ $.Release.Namespace }}"})
         threshold: {{ .keda.frames | quote }}

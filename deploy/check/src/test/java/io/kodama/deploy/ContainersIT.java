@@ -37,6 +37,6 @@ class ContainersIT {
 
     assumeThat(status).as(output.getLast()).isNotEqualTo(SKIPPED);
     assertThat(status).as(String.join("\n", output)).isZero();
-    assertThat(output).filteredOn(line -> line.endsWith("and were seen by both")).hasSize(3);
+    assertThat(output).filteredOn(line -> line.endsWith("received by both users")).hasSize(3);
   }
 }

@@ -337,7 +337,7 @@ class HelmChartTest {
 
   @Test
   void shouldRejectMissingAndUnknownValues() {
-    assertThatThrownBy(() -> render(Map.of())).hasMessageContaining("where PostgreSQL is");
+    assertThatThrownBy(() -> render(Map.of())).hasMessageContaining("services.database");
     assertThatThrownBy(() -> render(MINIMAL_VALUES, Map.of("gatway.replicas", 3)))
         .hasMessageContaining("gatway");
   }
