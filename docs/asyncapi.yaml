@@ -1,138 +1,168 @@
 asyncapi: 3.0.0
 info:
-  title: Kodama live connection
+  title: Kodama WebSocket API
   version: "1"
   license:
     name: Apache-2.0
   description: |
-    The WebSocket of a Kodama chat server: what a client says, what the server says, and how a connection ends. Accounts,
-    rooms and history are the HTTP API's, in `docs/openapi.yaml`.
+    Use the WebSocket API to send and receive messages, presence and live events in real time. Accounts, rooms and message history are
+    managed through the HTTP API, which is described in `docs/openapi.yaml`.
 
-    This description is tested: every frame that the server can write, every frame that its parser reads, every error
-    code and every close code is in it, and nothing else.
+    This specification is tested against the server. It lists exactly the frames, error codes and close codes that the server uses.
 
-    ## Frames
+    The rates, sizes and timeouts below are defaults. See `docs/reference/settings.md`.
 
-    Text frames of UTF-8, of at most 256 KiB from the client. A frame of the client is one JSON object. A frame of the
-    server is one JSON object or, when `hello` said `"batch": true`, one or more of them separated by `\n`. Fragmented
-    messages are taken up to the same length. Compression is not offered.
+    ## Frame format
 
-    Unknown fields are ignored, nested ones too, 32 levels deep; no field may come twice; an optional field that is
-    `null` counts as absent. What is no JSON object, has an unknown `type` or a field of another kind than described is
-    answered with `error` `bad_request`, with the `client_id` when that could be read, and the connection stays open.
-    Other errors name the room that the frame was about.
-    A room id that no room can have is answered like a room that the client is not a member of.
+    All frames are UTF-8 text frames. A client frame contains one JSON object of at most 256 KiB. Fragmented messages are accepted up to
+    the same size. A server frame contains one JSON object or, if `hello` set `"batch": true`, one or more objects separated by `\n`.
+    Compression is not supported.
 
-    ## Joining
+    Unknown fields are ignored, up to a nesting depth of 32. Duplicate fields are not allowed. An optional field that is `null` is
+    treated as omitted.
 
-    The first frame must be `hello`, within 10 s; anything else, or no frame, closes with 4401, after an `error` that says
-    what was wrong with the frame. The token says who the user is, `device_id` which of the user's devices; one sign-in may
-    serve several. A client need not wait for the `welcome`: what it sends behind the `hello` is handled right after it.
-    The same device connecting again, to whichever server, replaces the connection, which is closed with 4409. Past 20
-    devices of one user at once a further one hears `error` `rate_limited` and is closed with 1013.
+    If a frame is not a JSON object, has an unknown `type` or has a field of the wrong type, the server replies with a `bad_request`
+    error and keeps the connection open. The error includes the `client_id` if it could be parsed. Other errors include the ID of the
+    room that the frame referred to. A malformed room ID is treated like a room that the user is not a member of.
 
-    From `welcome` on every new message of all the user's rooms reaches the connection, in the order of `seq` in each
-    room, beginning after the `last_seq` that `welcome` told: `sync` up to `last_seq` plus the live stream misses
-    nothing. A client that sees a jump in `seq` asks by `sync`.
+    ## Connecting and authenticating
 
-    A second `hello`, of the same user and device with a fresh token, renews the session before its token expires and is
-    answered with a `welcome` of the present positions; with any other token it closes with 4401. `batch` of a second
-    `hello` changes nothing. A connection whose token expires, or whose sign-in is ended, is closed with 4401.
+    The client must send `hello` as its first frame, within 10 seconds. Otherwise, the server closes the connection with code 4401. If
+    it received an invalid frame, it first sends an `error` with the reason. The client does not have to wait for `welcome`: frames sent
+    after `hello` are processed right after it.
 
-    ## Sending
+    The token identifies the user, and `device_id` identifies the device. One session can serve several devices. If the same device
+    connects again, to any server, its previous connection is closed with code 4409. A user can have 20 devices connected at once.
+    Another device receives a `rate_limited` error and is closed with code 1013.
 
-    Each `send` is answered by `ack`, or by `error` with its `client_id`. After `ack` the message can no longer be lost.
-    A client repeats a `send`, with the same `client_id`, until it is acked: the message appears once. Several may be
-    under way; two messages that one connection sends to one room get their `seq` in the order sent. `busy` and
-    `rate_limited` carry `retry_after_ms`. In rare cases a message that was acked is refused afterwards, with an `error`
-    of that `client_id`: `not_member` when its sender had been removed just before it was accepted.
+    After `welcome`, the connection receives every new message in all of the user's rooms. Each room's messages arrive in `seq`
+    (sequence number) order, starting after the `last_seq` in `welcome`. Use `sync` to fetch the messages up to `last_seq`, and none are
+    missed. If the client sees a gap in `seq`, it must fetch the missing messages with `sync`.
 
-    The sender's devices get the message as everybody does; there the `client_id` tells which one it is. `ack` and `error`
-    repeat it as it was sent; in messages it stands in small letters, so a client whose platform makes UUIDs in capitals
-    turns them into small letters first, or compares without regard to case.
+    To renew authentication before the token expires, send another `hello` with a new token for the same user and device. The server
+    replies with a `welcome` that contains the current positions, and ignores the frame's `batch` field. Any other token closes the
+    connection with code 4401. So does an expired token or a revoked session.
 
-    A message may answer another (`quote_seq`), and stand in the thread that another begins (`thread_seq`), which the room shows
-    only with `in_room`. What it answers must be in the room: else `bad_request`. What is deleted by the time it is stored is
-    answered without being quoted. `@username` names a member, `@all` everybody; where that is more than 500 others, only the
-    room's admins may: else `bad_request`. A repeat of a message that was acked is acked whatever it answers.
+    ## Sending messages
 
-    ## Messages that change
+    The server replies to each `send` with an `ack` or an `error` that has the same `client_id`. After `ack`, the message is durable.
+    Retry a `send` with the same `client_id` until it is acknowledged. The message is stored only once. The errors `busy` and
+    `rate_limited` include `retry_after_ms`.
 
-    A message keeps its place and its `seq`. Each change of one (edited, deleted, reacted to, pinned, all by HTTP;
-    answered in its thread) gives it the
-    room's next `rev`, and of two states of a message the one with the higher `rev` holds. A connection whose `hello` said
-    `"changes": true` hears `changes`, never before the message that is changed. A client that stands before `after_rev` asks by
-    `sync_changes` for what it lacks; one that stands at or past `rev` drops the frame. After the loss of a connection it asks
-    from where it stood. `unknown_rev` says that the room never was there: a backup was restored, and the client reads anew.
-    Other connections see changes with their next read of the history.
+    Several sends can be in flight at once. Messages that one connection sends to one room are assigned their `seq` in the order sent.
+    In rare cases, an acknowledged message is rejected afterward: if its sender was removed from the room just before it was accepted,
+    the server sends a `not_member` error with its `client_id`.
 
-    ## People
+    The sender's devices receive the message like all other members, and can recognize it by `client_id`. `ack` and `error` echo the
+    `client_id` unchanged, but messages contain it in lowercase. If your platform generates uppercase UUIDs, convert them to lowercase
+    or compare them case-insensitively.
 
-    A connection whose `hello` said `"people": true` hears `people` within a second when the name, picture, status or another part of
-    the profile of any user changes: how these users look from now on, whole. After the loss of a connection it reads anew those
-    that it shows.
+    A message can quote another message (`quote_seq`) or be a reply in a thread (`thread_seq`). A thread reply appears in the room's
+    main timeline only if `in_room` is set. The referenced message must exist in the room, or the server replies with `bad_request`. If
+    the quoted message is deleted before the reply is stored, the reply is stored without the quote. A retry of an acknowledged message
+    is always acknowledged, regardless of the message that it references.
+
+    `@username` mentions a member, and `@all` mentions all members. In a room with more than 500 other members, only room admins can use
+    `@all`, and other users receive `bad_request`.
+
+    ## Message changes
+
+    A message's `seq` never changes. Edits, deletions, reactions and pins (all made over HTTP) and thread replies give the message the
+    room's next revision number, `rev`. Of two versions of a message, the one with the higher `rev` is current.
+
+    If `hello` set `"changes": true`, the connection receives `changes` frames. A change never arrives before the message that it
+    applies to. Other connections see changes the next time they read the history.
+
+    - If the client's revision is lower than the frame's `after_rev`, fetch the missing changes with `sync_changes`.
+    - If the client's revision is at or above the frame's `rev`, ignore the frame.
+    - After a reconnect, send `sync_changes` with the last known revision.
+    - An `unknown_rev` error means that the room has not reached that revision, because a backup was restored. Reload the room.
+
+    ## Profile updates
+
+    If `hello` set `"people": true`, the connection receives a `people` frame within a second of a change to any user's name, avatar,
+    status or other profile field. The frame contains the complete new profiles. After a reconnect, reload the profiles that the client
+    displays.
 
     ## Unread state and settings
 
-    A connection whose `hello` lists `state` in `features` receives `state` when its user changes private state on any device:
-    unread mentions, thread markers, followed threads, saved messages or notification settings. The frame names what changed and
-    carries no value, so the client fetches the current one. It also fetches them after each reconnect.
+    If `hello` lists `state` in `features`, the connection receives a `state` frame when its user changes private state on any device:
+    unread mentions, thread read markers, followed threads, saved messages or notification settings. The frame identifies what changed
+    but has no value, so the client must fetch the current one. The client must also fetch these values after each reconnect.
 
-    Other users' actions change the counts too. No `state` frame is sent for those: they arrive as `message` and `changes`, and
+    Other users' actions also change the counts, but do not produce a `state` frame. They arrive as `message` and `changes` frames, and
     `GET /rooms/{room_id}` returns the new counts.
 
     ## Live events
 
-    What passes and is not kept: prices, positions, cursors, hearts. What must not be lost is a message. A connection hears
-    events of the rooms that it names in `watch`: the kept values at once, then `watchers`, the number of connections that watch,
-    which comes again when it has changed, at most every 5 s. An `event` goes to everybody who watches its room, the sender too.
-    It is neither acked nor stored and comes at most once, those of one connection in the order sent. To watch one must be a member
-    or, in a channel, signed in. To send one must be a member, in a channel an admin, unless the room's `events_from` says otherwise.
+    Use live events for data that does not need to be stored, such as prices, positions, cursors or floating reactions. Use messages for
+    data that must not be lost.
 
-    With `keep` the newest value of a name stays for those who come later: `last` for a day; `here`, one of each connection, until that
-    connection ends, which everybody hears as `"data": null`. Clients take a value away with `null` themselves. A room keeps 1,000 names or
-    256 KiB; past it the oldest value goes.
+    Send `watch` to subscribe to the events of rooms. The connection first receives the retained values, then a `watchers` event with
+    the number of subscribed connections. `watchers` is sent again when the number changes, at most every 5 seconds.
 
-    Who reads slowly gets the newest of what is kept. Of what passes, the oldest go once 256 KiB wait, and the next event says how many it
-    `missed`. Events never close a connection and never displace a message. An `error` to `watch` or `event` names the room, and the
-    event by its `name`; of a `watch` list the other rooms are watched.
+    An `event` is delivered to every connection that watches its room, including the sender. Events are not acknowledged or stored, and
+    are delivered at most once. Events from one connection arrive in the order sent.
 
-    ## Rates
+    Members can watch a room, and any signed-in user can watch a channel. By default, members can publish events, except in channels,
+    where only room admins can. The room's `events_from` setting overrides this default.
 
-    100 `send` frames a second with a burst of 500; as many `read`, `delivered`, `ping`, `hello` and malformed frames, together; 20
-    `typing` and `watch_presence` frames a second, together; 50 `event` frames a second with a burst of 50, and 200 into one room
-    from all its clients; past it `error` `rate_limited`. `sync` is not counted: requests are
-    answered one after the other, as fast as the client reads, up to 5,000 waiting; past it `busy`.
+    Set `keep` to retain the latest value of an event name for later subscribers:
 
-    ## Silence
+    - `last` retains the value for a day.
+    - `here` retains one value per connection until that connection closes. Watchers then receive `"data": null`.
 
-    The server sends a WebSocket ping to a connection that was silent for `heartbeat_ms` (the first time up to half of that
-    sooner), and closes with 4408 one that was silent for twice as long;
-    any frame, a pong too, ends the silence. A client whose platform hides WebSocket pings
-    sends `ping` and waits for `pong`.
+    To remove a retained value, publish `null`. A room retains at most 1,000 names or 256 KiB. Beyond that, the oldest value is evicted.
 
-    ## The end
+    A slow client receives only the latest retained values. When 256 KiB of other events are queued, the oldest are dropped, and the
+    next event reports their number in `missed`. Events never cause a connection to close and never displace a message.
 
-    `reconnect` says that the server is about to go away: the client goes on as before, and connects anew after that
-    time; it is closed with 1012 if it stays a second longer. A client that reads too slowly, so that more than 1 MiB
-    waits for it, is closed with 4429; what it missed it gets by `sync`.
+    An `error` in reply to `watch` or `event` identifies the room and, for an event, its `name`. If one room in a `watch` list is
+    rejected, the other rooms are still watched.
 
-    | code | meaning | come back? |
+    ## Rate limits
+
+    Exceeding a limit produces a `rate_limited` error.
+
+    | Frames | Limit |
+    |---|---|
+    | `send` | 100 per second, with a burst of 500 |
+    | `read`, `delivered`, `ping`, `hello` and malformed frames, combined | 100 per second, with a burst of 500 |
+    | `typing` and `watch_presence`, combined | 20 per second |
+    | `event` | 50 per second, with a burst of 50 |
+    | `event`, from all clients to one room | 200 per second |
+
+    `sync` is not rate-limited. The server processes requests one at a time, as fast as the client reads the responses. Up to 5,000
+    requests can be queued. Further requests receive `busy`.
+
+    ## Heartbeats
+
+    The server sends a WebSocket ping after it has received nothing for `heartbeat_ms`. The first ping can come up to half an interval
+    earlier. After twice the interval without a frame, the server closes the connection with code 4408. Any frame, including a pong,
+    resets the timer. If your platform does not expose WebSocket pings, send a `ping` frame and wait for `pong`.
+
+    ## Disconnection and close codes
+
+    A `reconnect` frame announces that the server is shutting down. The client should continue normally and reconnect after the delay
+    given in the frame. If it is still connected one second later, it is closed with code 1012.
+
+    If a client reads so slowly that more than 1 MiB is queued for it, it is closed with code 4429. It can fetch the missed messages
+    with `sync`.
+
+    | Code | Meaning | Reconnect? |
     |---|---|---|
-    | 1000 | the client closed | as it likes |
-    | 1002 | not a WebSocket frame | after mending it |
-    | 1003 | a frame that is not text | after mending it |
-    | 1007 | text that is not UTF-8 | after mending it |
-    | 1009 | frame too large | after mending it |
-    | 1011 | internal error | yes, with jitter |
-    | 1012 | server restarting | yes, with jitter |
-    | 1013 | try again later: too many devices, or the store is away | yes, with growing waits |
-    | 4401 | not authenticated; the token expired, or its sign-in was ended | with another token |
-    | 4408 | no heartbeat | yes |
-    | 4409 | replaced by a newer connection of this device | no |
-    | 4429 | the client reads too slowly | yes, then `sync` |
-
-    The numbers of rates, sizes and times are defaults, which `docs/configuration.md` lists.
+    | 1000 | The client closed the connection | Optional |
+    | 1002 | Invalid WebSocket frame | After fixing the client |
+    | 1003 | Non-text frame | After fixing the client |
+    | 1007 | Invalid UTF-8 | After fixing the client |
+    | 1009 | Frame too large | After fixing the client |
+    | 1011 | Internal server error | Yes, with jitter |
+    | 1012 | The server is restarting | Yes, with jitter |
+    | 1013 | Too many devices, or the database is unavailable | Yes, with increasing backoff |
+    | 4401 | Authentication failed, the token expired, or the session was revoked | With a new token |
+    | 4408 | Heartbeat timeout | Yes |
+    | 4409 | Replaced by a newer connection from the same device | No |
+    | 4429 | The client reads too slowly | Yes, then send `sync` |
   x-close-codes: [1000, 1002, 1003, 1007, 1009, 1011, 1012, 1013, 4401, 4408, 4409, 4429]
 defaultContentType: application/json
 
@@ -140,17 +170,22 @@ servers:
   kodama:
     host: localhost:8080
     protocol: ws
-    description: Any server of the installation, or the load balancer before them; `wss` behind TLS.
+    description: Any server of the installation, or its load balancer. Use `wss` with TLS.
 
 channels:
   live:
     address: /ws
-    title: The live connection
+    title: WebSocket connection
     description: |
-      Subprotocol `kodama.v1`: offered by the client, echoed by the server; none is taken as well, others are not echoed.
-      A handshake that is none is answered by HTTP: 400 or 426 when it is malformed, 403 when the page's origin may not
-      connect, 429 with `Retry-After` when one address asks for too many, 503 with `Retry-After` when the server has all
-      the connections it can hold or is about to stop. The token goes into `hello`, never into the address.
+      The subprotocol is `kodama.v1`. The server echoes it if the client offers it. Connections without a subprotocol are also accepted,
+      and other subprotocols are not echoed. Send the token in `hello`, never in the URL.
+
+      A rejected handshake receives an HTTP error:
+
+      - 400 or 426 if the handshake is malformed.
+      - 403 if the origin is not allowed.
+      - 429 with `Retry-After` if one address opens too many connections.
+      - 503 with `Retry-After` if the server is at its connection limit or is shutting down.
     bindings:
       ws:
         method: GET
@@ -192,7 +227,7 @@ operations:
   join:
     action: receive
     channel: {$ref: "#/channels/live"}
-    summary: Begin, or renew with a fresh token.
+    summary: Authenticate the connection or renew its token.
     messages: [{$ref: "#/channels/live/messages/hello"}]
     reply:
       channel: {$ref: "#/channels/live"}
@@ -208,7 +243,7 @@ operations:
   readHistory:
     action: receive
     channel: {$ref: "#/channels/live"}
-    summary: Ask for the messages of a room after a `seq`.
+    summary: Fetch a room's messages after a `seq`.
     messages: [{$ref: "#/channels/live/messages/sync"}]
     reply:
       channel: {$ref: "#/channels/live"}
@@ -216,7 +251,7 @@ operations:
   readChanges:
     action: receive
     channel: {$ref: "#/channels/live"}
-    summary: Ask for the changes of messages after a `rev`.
+    summary: Fetch message changes after a `rev`.
     messages: [{$ref: "#/channels/live/messages/sync_changes"}]
     reply:
       channel: {$ref: "#/channels/live"}
@@ -224,24 +259,25 @@ operations:
   markRead:
     action: receive
     channel: {$ref: "#/channels/live"}
-    summary: Move the own read marker of a room. Not acknowledged; the room hears of it when it moved.
+    summary: Mark a room as read. Not acknowledged. Members are notified if the read marker moves.
     messages: [{$ref: "#/channels/live/messages/read"}]
   acknowledgeDelivery:
     action: receive
     channel: {$ref: "#/channels/live"}
     summary: |
-      Say that this device shows the room's messages up to one, or can tell its user of them by itself; nobody is
-      notified of them then. Not acknowledged, kept for some minutes. One for the newest message of a second is enough.
+      Confirm that this device has displayed a room's messages up to a `seq`, or can notify the user itself. This suppresses push
+      notifications for them. The receipt is not acknowledged and is kept for a few minutes. One receipt per second, for the latest
+      message, is enough.
     messages: [{$ref: "#/channels/live/messages/delivered"}]
   tellTyping:
     action: receive
     channel: {$ref: "#/channels/live"}
-    summary: Tell the room's other members that one is typing. Not acknowledged, never stored.
+    summary: Send a typing indicator to the room's other members. Not acknowledged or stored.
     messages: [{$ref: "#/channels/live/messages/typing"}]
   watchPresence:
     action: receive
     channel: {$ref: "#/channels/live"}
-    summary: Be told the state of users, now and when it changes. A new list replaces the old.
+    summary: Subscribe to the current presence of users and to later changes. Each list replaces the previous one.
     messages: [{$ref: "#/channels/live/messages/watch_presence"}]
     reply:
       channel: {$ref: "#/channels/live"}
@@ -249,7 +285,7 @@ operations:
   watchEvents:
     action: receive
     channel: {$ref: "#/channels/live"}
-    summary: Hear the live events of rooms. A new list replaces the old.
+    summary: Subscribe to the live events of rooms. Each list replaces the previous one.
     messages: [{$ref: "#/channels/live/messages/watch"}]
     reply:
       channel: {$ref: "#/channels/live"}
@@ -257,12 +293,12 @@ operations:
   sendEvent:
     action: receive
     channel: {$ref: "#/channels/live"}
-    summary: Tell everybody who watches a room of something that passes. Not acknowledged, at most once.
+    summary: Publish a live event to a room's watchers. Not acknowledged, and delivered at most once.
     messages: [{$ref: "#/channels/live/messages/event"}]
   checkLife:
     action: receive
     channel: {$ref: "#/channels/live"}
-    summary: Ask whether the connection lives.
+    summary: Check that the connection is alive.
     messages: [{$ref: "#/channels/live/messages/ping"}]
     reply:
       channel: {$ref: "#/channels/live"}
@@ -270,7 +306,7 @@ operations:
   hear:
     action: send
     channel: {$ref: "#/channels/live"}
-    summary: What the server says unasked.
+    summary: Receive frames pushed by the server.
     messages:
       - $ref: "#/channels/live/messages/message"
       - $ref: "#/channels/live/messages/changes"
@@ -288,7 +324,7 @@ operations:
 components:
   messages:
     hello:
-      summary: Who the client is. The first frame; again to renew.
+      summary: Authenticates the client. It must be the first frame. Send it again to renew the token.
       payload:
         type: object
         required: [type, token, device_id]
@@ -299,24 +335,26 @@ components:
           batch:
             type: [boolean, "null"]
             default: false
-            description: Whether the client takes several objects in one frame, separated by line feeds.
+            description: Whether the client accepts several newline-separated objects in one frame.
           changes:
             type: [boolean, "null"]
             default: false
-            description: Whether the client wants to hear of changes of messages.
+            description: Whether to receive message changes (`changes` frames).
           people:
             type: [boolean, "null"]
             default: false
-            description: Whether the client wants to hear how people look from now on.
+            description: Whether to receive profile updates (`people` frames).
           features:
             type: [array, "null"]
             items: {type: string}
-            description: The optional frames that the client requests, currently `state`. Unknown names are ignored. Only the first `hello` counts.
+            description: |
+              The optional frames to receive. The only supported value is `state`, and unknown values are ignored. Only the first
+              `hello` sets this field.
       examples:
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1}
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1, batch: true, changes: true, people: true}
     send:
-      summary: A message for a room. Repeated as it is until there is an ack.
+      summary: Sends a message to a room. Retry it unchanged until it is acknowledged.
       payload:
         type: object
         required: [type, client_id, room_id]
@@ -327,29 +365,29 @@ components:
           content:
             type: string
             maxLength: 32768
-            description: As in `message`; may be absent or empty where there are files.
+            description: The message content, with the same rules as in `message`. Can be omitted or empty if files are attached.
           file_ids:
             description: |
-              Files that the user sent to this room by `POST /rooms/{room_id}/files`, for no other message. Without `content` the
-              message is of the type `file`, and their names stand for its text.
+              The files to attach. The user must have uploaded them with `POST /rooms/{room_id}/files`, and they must not be attached to
+              another message. Without `content`, the message has the type `file`, and the file names are used as its text.
             oneOf: [{type: array, maxItems: 10, items: {$ref: "#/components/schemas/Id"}}, {type: "null"}]
           message_type:
             default: text
             oneOf: [{$ref: "#/components/schemas/MessageType"}, {type: "null"}]
           quote_seq:
-            description: The message of this room that it answers.
+            description: The `seq` of the quoted message in this room.
             oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
           thread_seq:
-            description: The message in whose thread it stands; given an answer, that one's thread.
+            description: The `seq` of the root message of the thread to reply in, or of any reply in that thread.
             oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
           in_room:
             type: [boolean, "null"]
             default: false
-            description: Whether the room shows it too, and not only its thread.
+            description: Whether a thread reply also appears in the room's main timeline.
           quiet:
             type: [boolean, "null"]
             default: false
-            description: It is not unread and rings no phone.
+            description: "If true, the message is silent: it does not count as unread and triggers no notification."
       examples:
         - payload:
             type: send
@@ -373,8 +411,8 @@ components:
             quiet: true
     sync:
       summary: |
-        Asks for the messages of a room after a `seq`. An answer may hold fewer than asked for although there are more:
-        `has_more` tells.
+        Requests a room's messages after a `seq`. The response can contain fewer messages than requested even if more exist, so check
+        `has_more`.
       payload:
         type: object
         required: [type, room_id, after_seq]
@@ -387,7 +425,7 @@ components:
         - payload: {type: sync, room_id: "18236051738700", after_seq: 10}
         - payload: {type: sync, room_id: "18236051738700", after_seq: 0, limit: 200}
     sync_changes:
-      summary: Asks for the present state of the messages of a room that were changed after a `rev`.
+      summary: Requests the current state of a room's messages that changed after a `rev`.
       payload:
         type: object
         required: [type, room_id, after_rev]
@@ -396,7 +434,7 @@ components:
           room_id: {$ref: "#/components/schemas/Id"}
           after_rev: {$ref: "#/components/schemas/Seq"}
           min_seq:
-            description: Leaves out older messages.
+            description: Excludes messages with a lower `seq`.
             oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
           limit: {type: [integer, "null"], minimum: 1, maximum: 200, default: 50}
       examples:
@@ -404,8 +442,8 @@ components:
         - payload: {type: sync_changes, room_id: "18236051738700", after_rev: 0, min_seq: 10, limit: 200}
     read:
       summary: |
-        Moves the own read marker, forward only and not past the newest message. Stored within moments, together with
-        others; the last of several counts.
+        Moves the user's read marker forward, but not past the latest message. Updates are stored in batches shortly afterward, and the
+        last one wins.
       payload:
         type: object
         required: [type, room_id, seq]
@@ -416,7 +454,7 @@ components:
       examples:
         - payload: {type: read, room_id: "18236051738700", seq: 12}
     delivered:
-      summary: The device has the room's messages up to this one.
+      summary: Confirms that the device has received the room's messages up to this `seq`.
       payload:
         type: object
         required: [type, room_id, seq]
@@ -427,7 +465,9 @@ components:
       examples:
         - payload: {type: delivered, room_id: "18236051738700", seq: 12}
     typing:
-      summary: Began or stopped typing. Repeat it while it lasts; who hears nothing more takes it for over.
+      summary: |
+        Reports that the user started or stopped typing. Repeat it while the user types, because recipients clear the indicator when
+        updates stop.
       payload:
         type: object
         required: [type, room_id, is_typing]
@@ -439,8 +479,8 @@ components:
         - payload: {type: typing, room_id: "18236051738700", is_typing: true}
     watch_presence:
       summary: |
-        Whose presence to tell, at most 1,000 users; more is `bad_request`. An empty list ends it. An id that no user
-        has is left out or told as offline.
+        Subscribes to the presence of up to 1,000 users. A longer list produces `bad_request`, and an empty list unsubscribes. Unknown
+        user IDs are omitted or reported as offline.
       payload:
         type: object
         required: [type, user_ids]
@@ -454,7 +494,9 @@ components:
         - payload: {type: watch_presence, user_ids: ["18236051738624", "18236051738625"]}
         - payload: {type: watch_presence, user_ids: []}
     watch:
-      summary: The rooms whose live events this connection wants; none of them without it. A list that is too long changes nothing.
+      summary: |
+        Subscribes to the live events of these rooms. A connection receives no live events until it sends this frame. A list that is too
+        long leaves the subscriptions unchanged.
       payload:
         type: object
         required: [type, room_ids]
@@ -465,7 +507,7 @@ components:
         - payload: {type: watch, room_ids: ["18236051738700", "18236051738701"]}
         - payload: {type: watch, room_ids: []}
     event:
-      summary: A live event for everybody who watches the room.
+      summary: Publishes a live event to all connections that watch the room.
       payload:
         type: object
         required: [type, room_id, name, data]
@@ -481,7 +523,7 @@ components:
         - payload: {type: event, room_id: "18236051738700", name: cursor, data: {line: 7}, keep: here}
         - payload: {type: event, room_id: "18236051738700", name: cursor, data: null, keep: here}
     ping:
-      summary: Asks for a pong.
+      summary: Requests a `pong`.
       payload:
         type: object
         required: [type]
@@ -491,7 +533,7 @@ components:
         - payload: {type: ping}
 
     welcome:
-      summary: The client is in. The 1,000 most recently active rooms; the others by `GET /rooms`.
+      summary: Confirms authentication and lists the user's 1,000 most recently active rooms. Use `GET /rooms` for the rest.
       payload:
         type: object
         required: [type, user_id, device_id, session_id, server_id, heartbeat_ms, max_content, max_content_other, rooms]
@@ -499,12 +541,12 @@ components:
           type: {const: welcome}
           user_id: {$ref: "#/components/schemas/Id"}
           device_id: {$ref: "#/components/schemas/DeviceId"}
-          session_id: {type: string, description: Names the connection in logs.}
-          server_id: {type: string, description: Names the server in logs.}
-          heartbeat_ms: {type: integer, minimum: 1, description: "How often the server pings, and the client may."}
-          max_content: {type: integer, minimum: 1, description: "The longest text, in code points."}
+          session_id: {type: string, description: Identifies the connection in logs.}
+          server_id: {type: string, description: Identifies the server in logs.}
+          heartbeat_ms: {type: integer, minimum: 1, description: The server's ping interval in milliseconds. The client can ping at the same interval.}
+          max_content: {type: integer, minimum: 1, description: "The maximum length of a `text` message, in code points."}
           max_content_other:
-            {type: integer, minimum: 1, description: "The longest content of other types than `text`, in bytes of UTF-8."}
+            {type: integer, minimum: 1, description: "The maximum content size for other message types, in bytes of UTF-8."}
           rooms:
             type: array
             maxItems: 1000
@@ -515,14 +557,15 @@ components:
                 room_id: {$ref: "#/components/schemas/Id"}
                 last_seq:
                   $ref: "#/components/schemas/Seq"
-                  description: The newest message; later ones come by themselves.
+                  description: The `seq` of the latest message. The server pushes later messages automatically.
                 read_seq:
                   $ref: "#/components/schemas/Seq"
-                  description: How far the user has read.
+                  description: The `seq` of the last message that the user has read.
                 last_rev:
                   $ref: "#/components/schemas/Seq"
-                  description: The newest change of a message; later ones come by themselves to who asked for them.
-          more_rooms: {const: true, description: There when the user has more rooms than are listed.}
+                  description: |
+                    The `rev` of the latest message change. The server pushes later changes if the client requested `changes`.
+          more_rooms: {const: true, description: Present if the user has more rooms than are listed.}
           features:
             type: array
             items: {type: string}
@@ -539,7 +582,7 @@ components:
             max_content_other: 32768
             rooms: [{room_id: "18236051738700", last_seq: 12, read_seq: 10, last_rev: 4}]
     ack:
-      summary: The message can no longer be lost.
+      summary: Acknowledges a `send`. The message is durable.
       payload:
         type: object
         required: [type, client_id, timestamp]
@@ -553,31 +596,38 @@ components:
             client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f
             timestamp: "2026-05-01T12:00:00.123Z"
     error:
-      summary: A refusal, of a `send` when it carries its `client_id`; `room_id` tells which `sync` or other frame.
+      summary: |
+        Reports a rejected frame. `client_id` identifies a rejected `send`, and `room_id` identifies the room of a `sync` or other
+        frame.
       payload:
         type: object
         required: [type, code, message]
         properties:
           type: {const: error}
           code: {$ref: "#/components/schemas/ErrorCode"}
-          message: {type: string, description: "What is wrong, for people."}
+          message: {type: string, description: A human-readable description of the error.}
           client_id: {$ref: "#/components/schemas/ClientId"}
-          room_id: {type: string, description: "The room that the refused frame was about, as far as it said one."}
-          name: {type: string, description: "The name of the refused `event`, as far as it said one."}
-          retry_after_ms: {type: integer, minimum: 1, description: "With `rate_limited` and `busy`: when to repeat."}
+          room_id: {type: string, description: "The room of the rejected frame, if it specified one."}
+          name: {type: string, description: "The name of the rejected `event`, if it specified one."}
+          retry_after_ms: {type: integer, minimum: 1, description: "How long to wait before retrying, in milliseconds. Present for `rate_limited` and `busy`."}
       examples:
-        - payload: {type: error, code: bad_request, message: unknown type}
-        - payload: {type: error, code: not_member, message: not a member of this room, room_id: "18236051738700"}
-        - payload: {type: error, code: not_allowed, message: only admins send events here, room_id: "18236051738700", name: price}
+        - payload: {type: error, code: bad_request, message: Unknown frame type.}
+        - payload: {type: error, code: not_member, message: You are not a member of this room., room_id: "18236051738700"}
+        - payload:
+            type: error
+            code: not_allowed
+            message: You are not allowed to publish events in this room.
+            room_id: "18236051738700"
+            name: price
         - payload:
             type: error
             code: rate_limited
-            message: too many frames
+            message: Too many frames. Try again later.
             client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f
             room_id: "18236051738700"
             retry_after_ms: 40
     message:
-      summary: A new message in one of the user's rooms, to every device of every member, the sender's own too.
+      summary: Delivers a new message in one of the user's rooms. Sent to every device of every member, including the sender's.
       payload:
         type: object
         required: [type, room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
@@ -615,7 +665,7 @@ components:
             message_type: text
             timestamp: "2026-05-01T12:00:00.123Z"
     sync_page:
-      summary: The answer to `sync`, ascending by `seq`, without gaps.
+      summary: Returns the messages requested by `sync`, in ascending `seq` order and without gaps.
       payload:
         type: object
         required: [type, room_id, messages, has_more, rev]
@@ -626,14 +676,14 @@ components:
             type: array
             maxItems: 200
             items: {$ref: "#/components/schemas/Message"}
-          has_more: {type: boolean, description: Whether there are newer ones.}
+          has_more: {type: boolean, description: Whether newer messages exist.}
           rev:
-            description: Up to which change of the room the messages are as they are now.
+            description: The room revision that these messages reflect.
             $ref: "#/components/schemas/Seq"
       examples:
         - payload: {type: sync, room_id: "18236051738700", messages: [], has_more: false, rev: 4}
     changes:
-      summary: What brings a client from one `rev` of a room to another; also the answer to `sync_changes`.
+      summary: Delivers the message changes between two revisions of a room. Also sent in reply to `sync_changes`.
       payload:
         type: object
         required: [type, room_id, after_rev, rev, messages]
@@ -643,17 +693,18 @@ components:
           after_rev: {$ref: "#/components/schemas/Seq"}
           rev: {$ref: "#/components/schemas/Seq"}
           messages:
-            description: The present state of each message, ascending by `rev`.
+            description: The current state of each changed message, in ascending `rev` order.
             type: array
             maxItems: 200
             items: {$ref: "#/components/schemas/Message"}
-          has_more: {type: boolean, description: "In an answer, whether there are more changes; else absent."}
+          has_more: {type: boolean, description: Whether more changes exist. Present only in a reply to `sync_changes`.}
       examples:
         - payload: {type: changes, room_id: "18236051738700", after_rev: 3, rev: 4, messages: []}
     read_moved:
       summary: |
-        A member's read marker moved; to all members, the reader's own devices too. Where the reader had marked messages unread,
-        the others go on with how far that was read before, and only the reader's own devices hear what is read again.
+        Reports that a member's read marker moved. Sent to all members, including the reader's own devices. After the reader marks
+        messages as unread, other members keep the previous position, and only the reader's devices are notified as those messages are
+        read again.
       payload:
         type: object
         required: [type, room_id, user_id, seq]
@@ -666,8 +717,8 @@ components:
         - payload: {type: read, room_id: "18236051738700", user_id: "18236051738625", seq: 12}
     unread:
       summary: |
-        The user marked messages of a room as unread, by HTTP; to the user's own connections whose `hello` said
-        `"changes": true`. The read marker is back at `read_seq`.
+        Reports that the user marked messages as unread over HTTP, which moved the read marker back to `read_seq`. Sent to the user's
+        connections whose `hello` set `"changes": true`.
       payload:
         type: object
         required: [type, room_id, read_seq, unread]
@@ -675,11 +726,11 @@ components:
           type: {const: unread}
           room_id: {$ref: "#/components/schemas/Id"}
           read_seq: {$ref: "#/components/schemas/Seq"}
-          unread: {type: integer, minimum: 0, description: How many messages are not read.}
+          unread: {type: integer, minimum: 0, description: The number of unread messages.}
       examples:
         - payload: {type: unread, room_id: "18236051738700", read_seq: 10, unread: 2}
     state:
-      summary: The user's private state changed. Sent to the user's connections that requested the feature `state`.
+      summary: Reports that the user's private state changed. Sent to the user's connections that requested the `state` feature.
       payload:
         type: object
         required: [type, changed]
@@ -688,20 +739,20 @@ components:
           changed:
             type: string
             description: |
-              What to fetch. Ignore unknown values.
+              The state to fetch again. Ignore unknown values.
 
-              | value | fetch |
+              | Value | Request |
               |---|---|
               | `mentions`, `room_settings` | `GET /rooms/{room_id}` |
               | `threads` | `GET /rooms/{room_id}` and `GET /threads` |
               | `saved` | `GET /saved` |
               | `settings` | `GET /users/me/notifications` |
-              | `all` | everything: the server may have lost frames |
+              | `all` | All of the above, because the server may have lost frames |
           room_id: {$ref: "#/components/schemas/Id"}
       examples:
         - payload: {type: state, changed: mentions, room_id: "18236051738700"}
     typing_told:
-      summary: A member began or stopped typing; to the room's other members, and none of the typist's own devices.
+      summary: Reports that a member started or stopped typing. Sent to the room's other members, but not to that member's own devices.
       payload:
         type: object
         required: [type, room_id, user_id, is_typing]
@@ -713,7 +764,7 @@ components:
       examples:
         - payload: {type: typing, room_id: "18236051738700", user_id: "18236051738625", is_typing: true}
     presence:
-      summary: The state of a user that is watched; a change that comes back before it was told is not.
+      summary: Reports the presence of a watched user. A change that is reversed before it is sent is not reported.
       payload:
         type: object
         required: [type, user_id, status, last_seen]
@@ -722,7 +773,7 @@ components:
           user_id: {$ref: "#/components/schemas/Id"}
           status: {enum: [online, offline]}
           last_seen:
-            description: When the user was last online; null when not known.
+            description: When the user was last online, or null if unknown.
             oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
       examples:
         - payload:
@@ -733,7 +784,7 @@ components:
         - payload: {type: presence, user_id: "18236051738625", status: offline, last_seen: null}
     people:
       summary: |
-        How some users look to others from now on, whole: what is absent is none. The fields are those of `User` in the HTTP API.
+        Delivers the complete updated profiles of one or more users. An absent field is unset. The fields match `User` in the HTTP API.
       payload:
         type: object
         required: [type, users]
@@ -748,11 +799,11 @@ components:
               required: [user_id, username, display_name]
               properties:
                 user_id: {$ref: "#/components/schemas/Id"}
-                username: {type: string, maxLength: 64, description: Empty for somebody who was removed.}
+                username: {type: string, maxLength: 64, description: The username. Empty for a deleted user.}
                 display_name: {type: string, minLength: 1, maxLength: 64}
-                former: {const: true, description: Somebody who was removed; absent otherwise.}
-                deactivated: {const: true, description: The account is deactivated and cannot read messages. Absent for active and removed users.}
-                bot: {const: true, description: A program and no person; absent otherwise.}
+                former: {const: true, description: True for a deleted user. Otherwise absent.}
+                deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
+                bot: {const: true, description: True for a bot. Otherwise absent.}
                 reading: {type: string, minLength: 1, maxLength: 64}
                 picture_url: {type: string, pattern: "^/"}
                 status:
@@ -780,7 +831,8 @@ components:
         - payload: {type: people, users: [{user_id: "18236051738626", username: "", display_name: —, former: true}]}
     event_told:
       summary: |
-        A live event of a room that this connection watches. `watchers` is the server's own: how many connections watch the room.
+        Delivers a live event from a watched room. The server itself publishes `watchers`, the number of connections that watch the
+        room.
       payload:
         type: object
         required: [type, room_id, name, data]
@@ -792,15 +844,15 @@ components:
           keep: {$ref: "#/components/schemas/Keep"}
           user_id:
             $ref: "#/components/schemas/Id"
-            description: Who sent it; absent when the application's backend or the server did.
-          from: {type: string, minLength: 1, description: "The `session_id` that the sender's connection was told in its `welcome`."}
+            description: The sender. Absent for events from an application backend or from the server.
+          from: {type: string, minLength: 1, description: The `session_id` that the sender's connection received in `welcome`.}
           timestamp:
             $ref: "#/components/schemas/Timestamp"
-            description: Absent for `watchers` alone.
+            description: When the event was published. Absent only for `watchers`.
           missed:
             type: integer
             minimum: 1
-            description: How many events were left out right before this one, because the connection reads slowly.
+            description: The number of events dropped immediately before this one because the client reads too slowly.
       examples:
         - payload:
             type: event
@@ -815,9 +867,9 @@ components:
         - payload: {type: event, room_id: "18236051738700", name: watchers, data: 12034}
     room:
       summary: |
-        Membership or room data changed for this user. `added`: the user is in the room from now on, with its data.
-        `updated`: either its data changed, or the role of a member (`user_id`, `role`), which may be this user.
-        `removed` and `deleted`: nothing more of the room is heard or taken.
+        Reports a change to a room or its membership. `added`: the user is now a member, and the frame includes the room's data.
+        `updated`: the room's data changed, or a member's role changed (`user_id`, `role`), possibly this user's. `removed` and
+        `deleted`: the server no longer sends or accepts frames for the room.
       payload:
         oneOf:
           - type: object
@@ -831,7 +883,7 @@ components:
               members_count: {type: integer, minimum: 0}
               last_seq: {$ref: "#/components/schemas/Seq"}
               last_rev: {$ref: "#/components/schemas/Seq"}
-              archived: {const: true, description: There when nobody writes in the room any more.}
+              archived: {const: true, description: Present if the room is archived (read-only).}
           - type: object
             required: [type, room_id, change, user_id, role]
             properties:
@@ -865,7 +917,7 @@ components:
         - payload: {type: room, room_id: "18236051738700", change: removed}
         - payload: {type: room, room_id: "18236051738700", change: deleted}
     reconnect:
-      summary: The server is about to go away. Jitter is in the time already.
+      summary: Announces that the server is shutting down. Reconnect after the given delay, which already includes jitter.
       payload:
         type: object
         required: [type, after_ms]
@@ -875,7 +927,7 @@ components:
       examples:
         - payload: {type: reconnect, after_ms: 1200}
     pong:
-      summary: The answer to `ping`.
+      summary: Replies to `ping`.
       payload:
         type: object
         required: [type, timestamp]
@@ -889,7 +941,7 @@ components:
     Id:
       type: string
       pattern: ^[1-9][0-9]{0,18}$
-      description: A decimal 64-bit number.
+      description: A 64-bit decimal number encoded as a string.
     Seq:
       type: integer
       format: int64
@@ -902,35 +954,35 @@ components:
       type: string
       minLength: 1
       maxLength: 128
-      description: The client's own name for the device it runs on; no control characters.
+      description: A device identifier chosen by the client. It must contain no control characters.
     ClientId:
       type: string
       format: uuid
       pattern: ^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$
-      description: A UUID in its canonical text form, made by the client.
+      description: A client-generated UUID in canonical text form, used as an idempotency key.
     MessageType:
       type: string
-      description: Programs may have their own; `deleted` and `file` are the server's.
+      description: The content type. Applications can define their own types. `deleted` and `file` are reserved for the server.
       pattern: ^[a-z0-9][a-z0-9_.-]{0,31}$
     EventName:
       type: string
-      description: Programs have their own; `watchers` is the server's.
+      description: An application-defined event name. `watchers` is reserved for the server.
       pattern: ^[a-z0-9][a-z0-9_.-]{0,63}$
     EventData:
-      description: |
-        Any JSON of at most 4 KiB. `null` only with `keep`: the value is taken away.
+      description: Any JSON value of at most 4 KiB. `null` is allowed only with `keep`, and removes the retained value.
     Keep:
       enum: [last, here]
       description: |
-        Absent: it passes. `last`: the room keeps the newest of this name for a day. `here`: the same for each connection until it ends.
+        How the event is retained. If omitted, it is not retained. `last` retains the latest event of this name for a day. `here`
+        retains the latest event of this name for each connection until that connection closes.
     Content:
       type: string
       minLength: 1
       maxLength: 32768
       description: |
-        Any text without NUL characters: 4,000 code points in a message of the type `text`, 32,768 bytes of UTF-8 in others;
-        `welcome` says the numbers. A longer one is `too_large`, an empty one `bad_request`, and so is one of the type
-        `text` that shows nothing: white space and invisible characters alone.
+        Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768 bytes of UTF-8 for other types.
+        `welcome` reports both limits. Longer content produces `too_large`. Empty content produces `bad_request`, as does a `text`
+        message that has only whitespace and invisible characters.
     Message:
       type: object
       required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
@@ -959,30 +1011,30 @@ components:
       type: integer
       format: int64
       minimum: 1
-      description: The message of this room that it answers.
+      description: The `seq` of the quoted message in this room.
     ThreadSeq:
       type: integer
       format: int64
       minimum: 1
-      description: The message that begins the thread in which it stands.
+      description: The `seq` of the thread's root message, if this message is a reply.
     InRoom:
       const: true
-      description: The room shows it too, and not only its thread.
+      description: True if this thread reply also appears in the room's main timeline.
     Quiet:
       const: true
-      description: It is not unread and rings no phone.
+      description: "If true, the message is silent: it does not count as unread and triggers no notification."
     Mentions:
       type: array
-      description: Who is named where in the text.
+      description: The mentions in the text, with their positions.
       items:
         type: object
         required: [from, to]
         properties:
-          from: {type: integer, minimum: 0, description: "Where `@` stands, in Unicode code points."}
-          to: {type: integer, minimum: 2, description: What follows the name.}
+          from: {type: integer, minimum: 0, description: "The offset of the `@`, in Unicode code points."}
+          to: {type: integer, minimum: 2, description: "The offset just past the end of the name, in Unicode code points."}
           user_id:
             $ref: "#/components/schemas/Id"
-            description: Absent for `@all`, which is everybody but the sender.
+            description: The mentioned user. Absent for `@all`, which mentions all members except the sender.
     Files:
       type: array
       maxItems: 10
@@ -992,16 +1044,17 @@ components:
         properties:
           file_id: {$ref: "#/components/schemas/Id"}
           name: {type: string, minLength: 1, maxLength: 255}
-          content_type: {type: string, description: What its bytes are.}
-          size: {type: integer, format: int64, minimum: 0, description: In bytes.}
-          width: {type: integer, minimum: 1, description: "In pixels, as shown; of what can be looked at."}
+          content_type: {type: string, description: "The media type, detected from the file's content."}
+          size: {type: integer, format: int64, minimum: 0, description: The file size in bytes.}
+          width: {type: integer, minimum: 1, description: "The display width in pixels, for visual media."}
           height: {type: integer, minimum: 1}
-          duration_ms: {type: integer, format: int64, minimum: 1, description: How long it plays.}
-          preview: {type: array, description: How wide the smaller pictures of it are., items: {type: integer, minimum: 1}}
+          duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration of audio or video, in milliseconds."}
+          preview: {type: array, description: "The widths of the available thumbnails, in pixels.", items: {type: integer, minimum: 1}}
     Buttons:
       type: array
       maxItems: 5
-      description: What members can press below it; the program that sent it hears who did.
+      description: |
+        The interactive buttons shown below the message. The bot or integration that sent it receives a callback for each press.
       items:
         type: object
         required: [id, label]
@@ -1011,40 +1064,48 @@ components:
           style: {enum: [primary, danger]}
     Replies:
       type: object
-      description: What was answered in the thread that the message begins, without what was deleted.
+      description: A summary of the replies in this message's thread, excluding deleted replies.
       required: [count, last_seq, last_at, user_ids]
       properties:
         count: {type: integer, minimum: 1}
         last_seq: {type: integer, format: int64, minimum: 1}
         last_at: {$ref: "#/components/schemas/Timestamp"}
-        user_ids: {type: array, maxItems: 3, description: "The last three who answered, the last first.", items: {$ref: "#/components/schemas/Id"}}
+        user_ids: {type: array, maxItems: 3, description: "The last three users who replied, most recent first.", items: {$ref: "#/components/schemas/Id"}}
     Rev:
       type: integer
       format: int64
       minimum: 1
-      description: Of the message's last change; absent when there was none.
+      description: The revision of the message's latest change. Absent if it has never changed.
     Reactions:
       type: array
       maxItems: 20
-      description: In the order of their first use.
+      description: The reactions, in order of first use.
       items:
         type: object
         required: [reaction, count, user_ids]
         properties:
           reaction: {type: string, minLength: 1, maxLength: 32}
           count: {type: integer, minimum: 1}
-          user_ids: {type: array, maxItems: 3, description: "The last three, the last first.", items: {$ref: "#/components/schemas/Id"}}
+          user_ids: {type: array, maxItems: 3, description: "The last three users who reacted, most recent first.", items: {$ref: "#/components/schemas/Id"}}
           mine:
             type: boolean
             description: |
-              Whether the reader is one of them. `message` says it only to those whose own reactions are among these, and unasked
-              `changes` to those whose own are changed: where it is absent, a client keeps what it knew, and `false` for a
-              reaction that is new to it.
+              Whether the receiving user added this reaction. A `message` frame includes the field only for users who have reacted to
+              the message. A pushed `changes` frame includes it only for users whose own reactions changed. If it is absent, keep the
+              previous value, or assume `false` for a new reaction.
     ErrorCode:
       enum: [bad_request, not_member, too_large, rate_limited, busy, not_found, not_allowed, unknown_rev, internal]
       description: |
-        `bad_request`: not what is described here. `not_member`: not a member of that room, or there is none.
-        `too_large`: the content is too long. `rate_limited`, `busy`: repeat later. `not_found`: no such room to `watch`, or to
-        send an `event` to, or not visible to the user. `not_allowed`: that may be done by others in this room.
-        `unknown_rev`: the room has no such change, read it anew.
-        `internal`: the server's fault.
+        A machine-readable error code.
+
+        | Code | Meaning |
+        |---|---|
+        | `bad_request` | The frame does not match this specification. |
+        | `not_member` | The user is not a member of the room, or the room does not exist. |
+        | `too_large` | The content exceeds the size limit. |
+        | `rate_limited` | A rate limit was exceeded. Retry later. |
+        | `busy` | The server is temporarily unavailable. Retry later. |
+        | `not_found` | The room of a `watch` or `event` frame does not exist or is not visible to the user. |
+        | `not_allowed` | The user lacks permission for this action in the room. |
+        | `unknown_rev` | The room has no such revision. Reload the room. |
+        | `internal` | An internal server error occurred. |

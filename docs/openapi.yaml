@@ -2,157 +2,192 @@ openapi: 3.1.0
 info:
   title: Kodama HTTP API
   version: "1"
-  summary: Accounts, rooms, members and messages of a Kodama chat server.
+  summary: Manage the accounts, rooms, members and messages of a Kodama chat server.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
   description: |
-    Everything a chat client needs besides its live connection, which is described in `docs/asyncapi.yaml`, and what an
-    application's own backend needs that embeds chat.
+    Use this API to build a chat client or to embed chat in your application's backend. Clients receive messages in real time through
+    the WebSocket API, which is described in `docs/asyncapi.yaml`.
 
-    This description is tested against the running server both ways: each call of the server is in it and each call in
-    it is answered; each answer of the tests fits its schema and has a status that is listed.
+    This specification is tested against a running server. Every route is documented, every documented operation exists, and every
+    response in the tests has a listed status and matches its schema.
 
-    ## Names and values
+    ## Conventions
 
-    Names are `snake_case`. Ids are decimal 64-bit numbers in strings, in their one canonical form: no sign, no leading
-    zero. An id that nothing can have, such as `007`, is the id of nothing: 404 in a path, 422 in a body. Times are
-    RFC 3339 in UTC with milliseconds. Lengths are in Unicode code points. Bodies are JSON in UTF-8 whatever
-    `Content-Type` says; unknown fields are ignored, also in answers, where new ones may appear; an optional field that
-    is `null` counts as absent; no value is converted from one type into another. A text with a NUL character or half a
-    surrogate pair is 422, since it cannot be stored.
+    - Field names are `snake_case`.
+    - IDs are 64-bit decimal numbers encoded as strings, with no sign and no leading zero. A malformed ID such as `007` returns 404 in a
+      path and 422 in a body.
+    - Timestamps are RFC 3339 in UTC, with milliseconds.
+    - String lengths are measured in Unicode code points.
+    - Request bodies are parsed as UTF-8 JSON, regardless of `Content-Type`. Values are never converted between types.
+    - The server ignores unknown fields. Clients must do the same, because responses can gain new fields.
+    - An optional field that is `null` is treated as omitted.
+    - A string that contains a NUL character or an unpaired surrogate cannot be stored and returns 422.
+    - `seq` is a message's sequence number in its room: 1, 2, 3 and so on, without gaps. `rev` is the room's revision number, which
+      increases whenever an existing message changes.
+    - The *caller* is the user or bot that the request is authenticated as. An *administrator* is a server administrator; a *room admin*
+      has rights in one room only.
 
     ## Errors
 
-    Errors are `application/problem+json` (RFC 9457) with a stable machine word in `code`:
+    Errors use `application/problem+json` (RFC 9457). The `code` field is stable and machine-readable.
 
-    | status | `code` | what to do |
+    | Status | `code` | Meaning and solution |
     |---|---|---|
-    | 401 | `unauthenticated` | send a valid token, or sign in |
-    | 401 | `token_expired` | refresh, then repeat |
-    | 401 | `wrong_credentials` | no user has this name and this password; which of the two is not told |
-    | 401 | `second_step_required` | the password is right: send `ticket` with a code to `POST /auth/two-factor/sign-in` |
-    | 401 | `invalid_refresh_token` | sign in again |
-    | 403 | `not_allowed` | visible to the caller, but not the caller's to do |
-    | 403 | `wrong_password` | the password that was to be changed is another |
-    | 403 | `wrong_code` | type the code that the authenticator app shows now |
-    | 403 | `passkey_refused` | begin again, or sign in otherwise |
-    | 403 | `invite_invalid` | ask for another invitation |
-    | 403 | `registration_closed` | ask for an invitation; on a server that lets nobody in, ask its administrator |
-    | 403 | `reset_invalid` | ask for another link |
-    | 403 | `identity_invalid` | sign in at the provider again |
-    | 403 | `identity_refused` | use an account there that belongs to the company |
-    | 403 | `deactivated` | ask an administrator |
-    | 404 | `not_found` | absent, or not visible to the caller; the two cannot be told apart |
-    | 405 | `method_not_allowed` | `Allow` says what the path takes |
-    | 408 | `request_timeout` | the body did not arrive within 30 s |
-    | 409 | `username_taken` | choose another name |
-    | 409 | `already_set_up` | sign in, or make an account as others do |
-    | 409 | `identity_taken` | sign in with it, or end the link there first |
-    | 409 | `only_way_in` | choose a password first |
-    | 409 | `last_admin` | make somebody else administrator first |
-    | 409 | `taken` | delete the message that has the file |
-    | 409 | `other_offset` | ask with `HEAD` how much of the file has arrived, and go on from there |
-    | 412 | `other_version` | send `Tus-Resumable: 1.0.0` |
-    | 415 | `other_type` | send `Content-Type: application/offset+octet-stream` |
-    | 416 | `range_not_satisfiable` | ask for a part that the file has |
-    | 409 | `changed` | somebody changed the message first; `message` is what it is now |
-    | 409 | `deleted` | nothing is left of the message |
-    | 413 | `too_large` | the body, or the content of a message, is longer than allowed |
-    | 413 | `over_quota` | send a smaller file, or delete some: `quota` says whose room is short and how much is left |
-    | 422 | `invalid` | `detail` names what is wrong |
-    | 422 | `unknown_rev` | read the room anew: a backup was restored |
-    | 422 | `common_password` | choose another password: this one is among the first that anybody would try |
-    | 429 | `rate_limited` | repeat after `Retry-After` seconds |
-    | 500 | `internal` | the server's fault; its log says more |
-    | 502 | `bot_failed` | `detail` says what is wrong with the program that was asked |
-    | 503 | `busy` | repeat after `Retry-After` seconds |
+    | 401 | `unauthenticated` | The token is missing or invalid. Send a valid token or sign in. |
+    | 401 | `token_expired` | The access token has expired. Refresh it and retry. |
+    | 401 | `wrong_credentials` | The username or password is incorrect. The response does not reveal which. |
+    | 401 | `second_step_required` | A two-factor code is required. Send it with `ticket` to `POST /auth/two-factor/sign-in`. |
+    | 401 | `invalid_refresh_token` | The refresh token is invalid. Sign in again. |
+    | 403 | `not_allowed` | The caller can see the resource but lacks permission for this action. |
+    | 403 | `wrong_password` | The current password is incorrect. |
+    | 403 | `wrong_code` | The two-factor code is incorrect. Enter the current code from the authenticator app. |
+    | 403 | `passkey_refused` | The passkey was rejected. Start again or use another sign-in method. |
+    | 403 | `invite_invalid` | The invitation is invalid. Request a new one. |
+    | 403 | `registration_closed` | Registration needs an invitation or is disabled. Get an invitation or contact an administrator. |
+    | 403 | `reset_invalid` | The password reset link is invalid. Request a new one. |
+    | 403 | `identity_invalid` | The sign-in was not confirmed or has expired. Sign in at the identity provider again. |
+    | 403 | `identity_refused` | The external account does not belong to the organization. Use one that does. |
+    | 403 | `deactivated` | The account is deactivated. Contact an administrator. |
+    | 404 | `not_found` | The resource does not exist or is not visible to the caller. The two cases are indistinguishable. |
+    | 405 | `method_not_allowed` | The path does not support this method. `Allow` lists the supported methods. |
+    | 408 | `request_timeout` | The request body did not arrive within 30 seconds. |
+    | 409 | `username_taken` | The username is in use. Choose another. |
+    | 409 | `already_set_up` | The server is already set up. Sign in or register. |
+    | 409 | `identity_taken` | The identity is linked to another account. Sign in with it, or unlink it from that account first. |
+    | 409 | `only_way_in` | This is the account's only sign-in method. Set a password first. |
+    | 409 | `last_admin` | This is the last administrator. Make another user an administrator first. |
+    | 409 | `taken` | The file is attached to a message. Delete the message instead. |
+    | 409 | `other_offset` | The upload offset is wrong. Get the current offset with `HEAD` and resume from there. |
+    | 409 | `changed` | The message was changed concurrently. `message` contains its current state. |
+    | 409 | `deleted` | The message has been deleted. |
+    | 412 | `other_version` | The tus version is not supported. Send `Tus-Resumable: 1.0.0`. |
+    | 413 | `too_large` | The request body or message content exceeds the size limit. |
+    | 413 | `over_quota` | The file exceeds the storage quota described in `quota`. Upload a smaller file or delete files. |
+    | 415 | `other_type` | The content type is wrong. Send `Content-Type: application/offset+octet-stream`. |
+    | 416 | `range_not_satisfiable` | The requested range is outside the file. |
+    | 422 | `invalid` | The request failed validation. `detail` explains why. |
+    | 422 | `unknown_rev` | The revision is unknown because a backup was restored. Reload the room. |
+    | 422 | `common_password` | The password is too common. Choose another. |
+    | 429 | `rate_limited` | A rate limit was exceeded. Retry after `Retry-After` seconds. |
+    | 500 | `internal` | An internal error occurred. The server log has details. |
+    | 502 | `bot_failed` | The request to the bot or integration failed. `detail` explains why. |
+    | 503 | `busy` | The server is temporarily unavailable. Retry after `Retry-After` seconds. |
 
-    An unknown path is 404 `not_found`, a known path with another method 405. `HEAD` is answered as `GET` without the
-    body, `OPTIONS` by 204 with `Allow`. What is no HTTP/1.1 is answered by 400, a
-    request line of more than 4,096 bytes by 414 and headers of more than 16 KiB by 431, these three without a problem
-    document.
+    An unknown path returns 404 `not_found`, and an unsupported method on a known path returns 405. `HEAD` behaves like `GET` without
+    the body. `OPTIONS` returns 204 with `Allow`.
 
-    ## From a web page
+    Three errors have no problem document: 400 for a request that is not valid HTTP/1.1, 414 for a request line longer than 4,096 bytes,
+    and 431 for headers larger than 16 KiB.
 
-    Pages of other origins may call the API from a browser (CORS), all of them by default; `http.allowed-origins` in
-    `docs/configuration.md` narrows it, for the WebSocket too. The token goes into `Authorization`; there are no cookies.
+    ## Cross-origin requests (CORS)
+
+    By default, browsers can call the API from any origin. The `http.allowed-origins` setting (see `docs/reference/settings.md`)
+    restricts origins for both HTTP and WebSocket. Send the token in the `Authorization` header. The API does not use cookies.
 
     ## Permissions
 
-    Each operation declares its permission in `x-permission`. Users have all rights; API keys and bots have those that they were
-    created with. A missing right is 403.
+    Each operation declares its permission in `x-permission`. Users have all rights. API keys and bots have the rights that they were
+    created with. A request without the required right returns 403.
 
-    | `x-permission` | callers | rights of an API key or a bot |
+    | `x-permission` | Allowed callers | Rights required of an API key or bot |
     |---|---|---|
-    | `public` | anyone; the request may need its own link, ticket or secret | none |
-    | `read`, `write` | users and bots, and API keys that act for one with `Kodama-User` | the right of that name |
-    | `user_read`, `user_write` | the same without bots | `read`, `write` |
-    | `user_read_write` | the same without bots; creates something that can read messages later | `read` and `write` |
-    | `admin_read`, `admin_manage` | server administrators and API keys | `read`, `manage` |
+    | `public` | Anyone. The request may need its own link, ticket or secret. | None |
+    | `read`, `write` | Users, bots, and API keys that act for one with `Kodama-User` | The right of the same name |
+    | `user_read`, `user_write` | Users, and API keys that act for a user | `read` or `write`, respectively |
+    | `user_read_write` | As above. The operation creates something that can read messages later. | `read` and `write` |
+    | `admin_read`, `admin_manage` | Server administrators and API keys | `read` or `manage`, respectively |
 
     `manage` includes issuing tokens and exporting all rooms, so it gives access to everything. MCP tokens work only at `POST /mcp`.
 
-    ## Who may do what in a room
+    ## Room roles
 
-    Whoever is not a member of a room does not learn that it exists: every call about it is 404. A channel is public:
-    anyone may look at it and join it, for every other call it is as absent as any room.
+    Direct rooms and groups are private: every request about one returns 404 to non-members. Channels are public: any user can get a
+    channel's details and join it, but all other operations return 404 until the user joins.
 
-    | call | member | room admin | owner |
+    | Action | Member | Room admin | Owner |
     |---|---|---|---|
-    | look, read, write, react, mark as read or unread, list members, leave | yes | yes | yes |
-    | edit one's own messages | yes | yes | yes |
-    | delete a message | one's own | yes | yes |
-    | pin a message | yes, in a channel 403 | yes | yes |
-    | rename; add and remove members | 403 | yes | yes |
-    | make admins, end that, remove admins | 403 | 403 | yes |
-    | delete the room | 403 | 403 | yes |
+    | View the room, read, send, react, mark as read or unread, list members, leave | Yes | Yes | Yes |
+    | Edit own messages | Yes | Yes | Yes |
+    | Delete a message | Own messages only | Yes | Yes |
+    | Pin a message | Yes, except in channels (403) | Yes | Yes |
+    | Rename the room, add and remove members | 403 | Yes | Yes |
+    | Promote, demote and remove room admins | 403 | 403 | Yes |
+    | Delete the room | 403 | 403 | Yes |
 
-    Nobody changes or removes the owner, who can only leave; then the longest-standing admin, else member, owns the
-    room. A direct room has no owner and stays as it is: to rename or delete it, to leave it or to change its members
-    is 403. A server administrator may delete any group or channel, and has no other rights in rooms than anybody.
+    Other members cannot demote or remove the owner. When the owner leaves, ownership passes to the longest-standing room admin or, if
+    there is none, to the longest-standing member.
 
-    ## Limits
+    A direct room has no owner. Renaming, deleting or leaving it, or changing its members, returns 403.
 
-    Bodies have at most 256 KiB, in `/admin` calls 16 MiB. Sign-ins and registrations are limited for each network
-    (an IPv4 address, or the first 64 bits of an IPv6 address) and for each user name, by default to 10 a minute with a
-    burst of 20. Devices and networks that the user has signed in on and from before have an allowance of their own,
-    and a few tries are left from anywhere else, so that strangers cannot lock anybody out. Rooms made by one user are limited to 200 a day, messages sent over HTTP by one user to 100 a second with a burst
-    of 500, and so are changes of messages and what is saved. An API key is not held to the limits by network. While 256 requests are in progress, the next is rejected with 503.
+    A server administrator can delete any group or channel, but otherwise has the same rights in a room as any other user.
 
-    One user can have at most 192 requests, 100 file uploads, 4 image uploads for profiles and emoji, 100 downloads of files that the server
-    relays from S3, and 2 exports or archives in progress on a server; more are rejected with 429. Administrators' exports have separate capacity.
+    ## Rate and size limits
 
-    ## What is consistent with what
+    | Resource | Limit |
+    |---|---|
+    | Request body | 256 KiB, or 16 MiB for `/admin` operations |
+    | Sign-ins and registrations | By default 10 per minute with a burst of 20, per network and per username |
+    | Rooms created | 200 per day per user |
+    | Messages sent over HTTP | 100 per second per user, with a burst of 500 |
+    | Changes to messages and saved messages | 100 per second per user, with a burst of 500 |
+    | Concurrent requests | 256 per server. Further requests return 503. |
 
-    A call that changes something is answered after it was stored, so the caller's next call sees it; changes of rooms
-    and members are also in effect on open connections by then. A message is different: 202 means that it can no longer
-    be lost and will be in the history, in a cluster usually some milliseconds later. A removed member is shut out at
-    once. An access token ends with the sign-in that it came of, everywhere within about a second, and so do all tokens of
-    who is deactivated. Who becomes administrator, or is none any more, has other rights as soon, with the same token.
+    A network is an IPv4 address or the first 64 bits of an IPv6 address. API keys are exempt from per-network limits. To prevent an
+    attacker from locking a user out, devices and networks that the user has signed in from have a separate rate limit, and a few
+    attempts remain available from anywhere else.
+
+    On each server, one user can have at most 192 requests, 100 file uploads, 4 avatar or emoji uploads, 100 downloads proxied from S3,
+    and 2 exports or archives in progress. Further requests return 429. Administrators' exports have separate capacity.
+
+    ## Consistency
+
+    - The server responds to a write after storing it, so the caller's next request sees the change. By then, room and membership
+      changes also apply to open WebSocket connections. A removed member loses access immediately.
+    - Sending a message is the exception. A 202 response means that the message is durable and will appear in the history. In a cluster,
+      that usually takes a few more milliseconds.
+    - Revoking a session invalidates its access tokens on all servers within about a second. Deactivating a user does the same for all
+      of the user's tokens.
+    - Granting or removing the administrator role takes effect just as quickly and applies to existing tokens.
   contact:
     name: Kodama
 servers:
   - url: /api/v1
 tags:
   - name: accounts
-    description: Signing up, in, on and out.
+    x-displayName: Accounts and authentication
+    description: Registration, sign-in, sessions, passwords, passkeys, two-factor authentication, single sign-on and MCP tokens.
   - name: users
+    x-displayName: Users
+    description: Profiles, avatars, presence and user search.
   - name: people
-    description: Inviting people.
+    x-displayName: Invitations
+    description: Invite users to the server and to rooms.
   - name: rooms
+    x-displayName: Rooms
+    description: Direct rooms, groups and channels, with their retention policies, webhooks and slash commands.
   - name: members
+    x-displayName: Room members
+    description: List, add and remove the members of a room, and change their roles.
   - name: messages
+    x-displayName: Messages
+    description: Send, read, edit and search messages. Includes threads, reactions, pins, mentions and the MCP endpoint.
   - name: files
-    description: Files and pictures, sent before the message that has them.
+    x-displayName: Files and custom emoji
+    description: File attachments and custom emoji. Upload a file first, then attach it to a message.
   - name: sync
-    description: How far each device has got, for clients that keep no state of their own.
+    x-displayName: Synchronization
+    description: Fetch message changes and store per-device sync cursors for clients that keep no state of their own.
   - name: notifications
-    description: What tells of messages while no client is open.
+    x-displayName: Notifications
+    description: Push notifications and notification settings.
   - name: administration
-    description: For administrators, and for the backend of an application with an API key.
+    x-displayName: Administration
+    description: Operations for server administrators and for application backends that use an API key.
   - name: operation
-    description: For whoever runs the server; outside `/api/v1`, without a token.
+    x-displayName: Health and monitoring
+    description: Health checks, metrics and other endpoints for operators. They are outside `/api/v1` and need no token.
 security:
   - access_token: []
 
@@ -162,14 +197,14 @@ paths:
       operationId: getServer
       x-permission: public
       tags: [accounts]
-      summary: How to come in
+      summary: Get server information
       description: |
-        For everybody, before they have an account. `first` says that nobody administers the server yet: whoever comes does,
-        by `POST /server`.
+        Returns the server's name and registration policy. No account is required. If `first` is true, the server has no administrator
+        yet, and anyone can create one with `POST /server`.
       security: [{}]
       responses:
         "200":
-          description: What the server is called, and who may make an account.
+          description: The server's name and registration policy.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Server"}
@@ -180,10 +215,10 @@ paths:
       operationId: setUpServer
       x-permission: public
       tags: [accounts]
-      summary: Set a new server up
+      summary: Set up a new server
       description: |
-        Makes the first account, which administers the server, and chooses what the team is called and who may join it. Of
-        several who do this at once one is let in; the others hear 409 `already_set_up`, and nothing is made for them.
+        Creates the first account, makes it an administrator, and sets the team name and registration policy. If several requests arrive
+        concurrently, one succeeds. The others return 409 `already_set_up` and create nothing.
       security: [{}, {api_key: []}]
       requestBody:
         required: true
@@ -197,7 +232,7 @@ paths:
                 value: {username: sakura, password: correct horse battery}
       responses:
         "201":
-          description: Set up, and signed in.
+          description: The server is set up and the administrator is signed in.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -215,17 +250,18 @@ paths:
       operationId: register
       x-permission: public
       tags: [accounts]
-      summary: Sign up
+      summary: Register a user
       description: |
-        Makes a user and signs in. The first user to register on an empty server is its administrator. A user name is
-        kept in Unicode normal form NFKC and is unique without regard to case; the display name is the user name unless
-        given. The password has 8 to 256 characters, any, but is none that guessing begins with: 422 `common_password`.
+        Creates a user and signs them in. The first user to register on an empty server becomes its administrator.
 
-        Who may do so is a setting (`registration` under `/admin/settings`). `invite` is the code of an invitation, which
-        leads into its rooms and costs a use only when the account is made. Whatever is set, the first user of a server
-        that has no administrator is let in.
+        The username is stored in Unicode NFKC and must be unique, ignoring case. The display name defaults to the username. The
+        password must have 8 to 256 characters of any kind. A commonly used password returns 422 `common_password`.
 
-        With an API key the network limit does not apply.
+        The `registration` setting in `/admin/settings` controls who can register. On a server without an administrator, the first user
+        can register regardless of that setting. To use an invitation, pass its code as `invite`. The user joins the invitation's rooms,
+        and a use is counted only if the account is created.
+
+        Requests with an API key are exempt from the per-network rate limit.
       security: [{}, {api_key: []}]
       requestBody:
         required: true
@@ -241,7 +277,7 @@ paths:
                 value: {username: sakura, password: correct horse battery}
       responses:
         "201":
-          description: Signed up and in.
+          description: The user is registered and signed in.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -260,11 +296,13 @@ paths:
       operationId: login
       x-permission: public
       tags: [accounts]
-      summary: Sign in
+      summary: Sign in with a password
       description: |
-        Begins a family of refresh tokens for one device. Without `device_id` the device is given a name. A name nobody
-        has and a wrong password are answered alike, after the same time. A device that keeps its `device_id` is let in
-        even while others guess at the password and everybody else hears 429.
+        Starts a session for one device and returns an access token and a refresh token. If `device_id` is omitted, the server generates
+        one.
+
+        An unknown username and a wrong password produce the same response and take the same time. A device that reuses its `device_id`
+        can still sign in during a password-guessing attack, while other clients receive 429.
       security: [{}, {api_key: []}]
       requestBody:
         required: true
@@ -276,7 +314,7 @@ paths:
                 value: {username: sakura, password: correct horse battery, device_id: phone-1}
       responses:
         "200":
-          description: Signed in.
+          description: The user is signed in.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -294,10 +332,11 @@ paths:
       operationId: resetPassword
       x-permission: public
       tags: [accounts]
-      summary: Choose a new password by a code
+      summary: Reset a password
       description: |
-        The code comes from `POST /admin/users/{user_id}/reset` or `./kodama user reset NAME`, is good once and for a day. All other
-        sign-ins of the user end, and so do all other codes of this kind. A refusal leaves the code as it is.
+        Sets a new password with a reset code from `POST /admin/users/{user_id}/reset` or `./kodama user reset NAME`. The code is valid
+        for one use within a day. All of the user's other sessions and reset codes are revoked. A rejected request does not consume the
+        code.
       security: [{}]
       requestBody:
         required: true
@@ -309,7 +348,7 @@ paths:
                 value: {code: 4bxl0k3w8qk1t9z5, password: staple in the rain, device_id: phone-1}
       responses:
         "200":
-          description: Signed in with the new password.
+          description: The password is reset and the user is signed in.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -328,12 +367,13 @@ paths:
       operationId: askForReset
       x-permission: public
       tags: [accounts]
-      summary: Have a link for a new password sent
+      summary: Request a password reset email
       description: |
-        Sends a letter to the address of whoever has this user name or address. The answer is the same, after the same time,
-        whether somebody does or not. An account receives at most three reset emails in any hour, whether it is requested by username
-        or by address. 403 `not_allowed` on a server that sends no
-        e-mail, where `email` is absent in `GET /server`: there an administrator makes a link.
+        Emails a password reset link to the user with this username or email address. The response and its timing are the same whether
+        or not the user exists. An account receives at most three reset emails in any hour, whether requested by username or by address.
+
+        Returns 403 `not_allowed` if email is not configured, in which case `email` is absent from `GET /server`. An administrator can
+        create a reset link instead.
       security: [{}]
       requestBody:
         required: true
@@ -344,7 +384,7 @@ paths:
               address:
                 value: {name: sakura@hanami.example, language: ja}
       responses:
-        "204": {description: Somebody is written to if there is somebody.}
+        "204": {description: The request is accepted. An email is sent if a matching user exists.}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
@@ -359,11 +399,14 @@ paths:
       tags: [accounts]
       summary: Request a registration email
       description: |
-        For servers that require a verified email address to register. `email_domains` in `GET /server` lists the allowed domains; any other
-        domain gets 422. The email links to a page like that of an invitation. Its code is the `invite` of `POST /auth/register`, is valid for
-        one use within a day, and gives the new account that address. If the address already has an account, the server sends a password reset
-        link instead; the response is the same. One address receives at most three emails at once, then one every 20 minutes.
-        403 `registration_closed` if registration by email is not enabled.
+        Starts registration on a server that requires a verified email address. `email_domains` in `GET /server` lists the allowed
+        domains. Any other domain returns 422. Returns 403 `registration_closed` if registration by email is not enabled.
+
+        The email contains a link like that of an invitation. Pass its code as `invite` to `POST /auth/register`. The code is valid for
+        one use within a day and assigns the address to the new account.
+
+        If the address already has an account, the server sends a password reset link instead, and the response is the same. One address
+        receives a burst of at most three emails, then one every 20 minutes.
       security: [{}]
       requestBody:
         required: true
@@ -393,12 +436,13 @@ paths:
       operationId: refresh
       x-permission: public
       tags: [accounts]
-      summary: Exchange a refresh token
+      summary: Refresh an access token
       description: |
-        Each refresh token is good once; the answer holds the next. When no answer came, send the same token again: for a
-        minute it is exchanged anew, until a token that came of it is used. Using it again at any other time means that
-        somebody has a copy, and revokes its whole family: all refresh tokens that came of the same sign-in. A refresh
-        token that is not used lasts 30 days by default.
+        Exchanges a refresh token for a new access token and a new refresh token. Each refresh token is valid for one use. An unused
+        refresh token expires after 30 days by default.
+
+        If the response is lost, retry with the same token. Retries are accepted for one minute, or until a token issued in exchange is
+        used. Any other reuse is treated as token theft and revokes all refresh tokens of the session.
       security: [{}]
       requestBody:
         required: true
@@ -410,7 +454,7 @@ paths:
                 value: {refresh_token: kdr_2Zq5mJ1yO7eXwZp0aWv4sNc3bLh9tRf8uKd6gQi0oPs}
       responses:
         "200":
-          description: The next tokens.
+          description: The new tokens.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -429,8 +473,8 @@ paths:
       tags: [accounts]
       summary: Sign out
       description: |
-        Revokes the family of the refresh token, and with it all access tokens of that sign-in. One that is not known is
-        answered alike.
+        Revokes the session that the refresh token belongs to, including all of its refresh and access tokens. An unknown token produces
+        the same response.
       requestBody:
         required: true
         content:
@@ -440,7 +484,7 @@ paths:
               token:
                 value: {refresh_token: kdr_2Zq5mJ1yO7eXwZp0aWv4sNc3bLh9tRf8uKd6gQi0oPs}
       responses:
-        "204": {description: Signed out.}
+        "204": {description: The session is revoked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -454,11 +498,11 @@ paths:
       operationId: listSignIns
       x-permission: user_read
       tags: [accounts]
-      summary: Where the caller is signed in
-      description: The sign-ins that last, at most 200, the one used last first.
+      summary: List sessions
+      description: Returns up to 200 of the caller's active sessions, most recently used first.
       responses:
         "200":
-          description: The sign-ins.
+          description: The sessions.
           content:
             application/json:
               schema:
@@ -479,12 +523,12 @@ paths:
       operationId: endOtherSignIns
       x-permission: user_write
       tags: [accounts]
-      summary: Sign out everywhere else
+      summary: Revoke all other sessions
       description: |
         Revokes all of the caller's sessions, tokens, links and invitations, except the session or token of this request.
         Their WebSocket connections are closed within about a second.
       responses:
-        "204": {description: Done.}
+        "204": {description: The other credentials are revoked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -501,10 +545,11 @@ paths:
       operationId: endSignIn
       x-permission: user_write
       tags: [accounts]
-      summary: End one of the caller's sign-ins
-      description: As `DELETE /auth/sign-ins` does. It may be the caller's own.
+      summary: Revoke a session
+      description: |
+        Revokes one of the caller's sessions and closes its WebSocket connections within about a second. It can be the current session.
       responses:
-        "204": {description: Ended.}
+        "204": {description: The session is revoked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -517,14 +562,14 @@ paths:
       operationId: getPasskeyOptions
       x-permission: public
       tags: [accounts]
-      summary: Begin to sign in with a passkey
+      summary: Start a passkey sign-in
       description: |
-        `options` is for `PublicKeyCredential.parseRequestOptionsFromJSON` and `navigator.credentials.get`. Nobody is named: the person
-        chooses a passkey, and that says who they are.
+        Pass `options` to `PublicKeyCredential.parseRequestOptionsFromJSON` and the result to `navigator.credentials.get`. No username
+        is needed, because the selected passkey identifies the user.
       security: [{}]
       responses:
         "200":
-          description: For the browser.
+          description: The WebAuthn options and a ticket.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PasskeyOptions"}
@@ -540,8 +585,8 @@ paths:
       tags: [accounts]
       summary: Sign in with a passkey
       description: |
-        `credential` is what the browser gave, `JSON.stringify(credential.toJSON())`. No password and no code is needed besides: the device has
-        recognised its person.
+        Set `credential` to the browser's result, serialized with `JSON.stringify(credential.toJSON())`. No password or two-factor code
+        is needed, because the device has verified the user.
       security: [{}]
       requestBody:
         required: true
@@ -553,7 +598,7 @@ paths:
                 value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", credential: '{"id":"Zk3v","type":"public-key"}', device_id: phone-1}
       responses:
         "200":
-          description: Signed in.
+          description: The user is signed in.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -571,9 +616,8 @@ paths:
       operationId: listPasskeys
       x-permission: user_read
       tags: [accounts]
-      summary: The caller's passkeys
-      description: |
-        The oldest first.
+      summary: List passkeys
+      description: Returns the caller's passkeys, oldest first.
       responses:
         "200":
           description: The passkeys.
@@ -590,9 +634,10 @@ paths:
       operationId: addPasskey
       x-permission: user_write
       tags: [accounts]
-      summary: Keep a new passkey
+      summary: Add a passkey
       description: |
-        `credential` is what `navigator.credentials.create` gave, as text. At most 20.
+        Set `credential` to the result of `navigator.credentials.create`, serialized as a JSON string. A user can have at most 20
+        passkeys.
       requestBody:
         required: true
         content:
@@ -602,7 +647,7 @@ paths:
               full:
                 value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", credential: '{"id":"Zk3v","type":"public-key"}'}
       responses:
-        "204": {description: Kept.}
+        "204": {description: The passkey is added.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/PasskeyRefused"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -616,10 +661,12 @@ paths:
       operationId: preparePasskey
       x-permission: user_write
       tags: [accounts]
-      summary: Begin to make a passkey
+      summary: Start adding a passkey
       description: |
-        `options` is for `PublicKeyCredential.parseCreationOptionsFromJSON` and `navigator.credentials.create`. `password` is the caller's. Who
-        has none shows a passkey, if there is one; who came through a provider and has neither says so by an empty password.
+        Pass `options` to `PublicKeyCredential.parseCreationOptionsFromJSON` and the result to `navigator.credentials.create`.
+
+        The caller must reauthenticate with `password`. A caller without a password uses an existing passkey instead. A single sign-on
+        user who has neither sends an empty password.
       requestBody:
         required: true
         content:
@@ -630,7 +677,7 @@ paths:
                 value: {password: correct horse battery}
       responses:
         "200":
-          description: For the browser.
+          description: The WebAuthn options and a ticket.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PasskeyOptions"}
@@ -647,10 +694,11 @@ paths:
       operationId: preparePasskeyAccount
       x-permission: public
       tags: [accounts]
-      summary: Begin to sign up with a passkey
+      summary: Start a passkey registration
       description: |
-        Instead of a password. `options` is for `PublicKeyCredential.parseCreationOptionsFromJSON` and `navigator.credentials.create`. Names
-        are as for `POST /auth/register`.
+        Starts creating an account that uses a passkey instead of a password. Pass `options` to
+        `PublicKeyCredential.parseCreationOptionsFromJSON` and the result to `navigator.credentials.create`. Names follow the rules of
+        `POST /auth/register`.
       security: [{}]
       requestBody:
         required: true
@@ -662,7 +710,7 @@ paths:
                 value: {username: sakura, display_name: さくら, invite: 4bxl0k3w8qk1t9z5}
       responses:
         "200":
-          description: For the browser.
+          description: The WebAuthn options and a ticket.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PasskeyOptions"}
@@ -679,9 +727,8 @@ paths:
       operationId: registerByPasskey
       x-permission: public
       tags: [accounts]
-      summary: Sign up with a passkey
-      description: |
-        Makes the user that `ticket` names, with this passkey and without a password, and signs in.
+      summary: Register with a passkey
+      description: Creates the user specified in `ticket`, with this passkey and no password, and signs them in.
       security: [{}]
       requestBody:
         required: true
@@ -693,7 +740,7 @@ paths:
                 value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", credential: '{"id":"Zk3v","type":"public-key"}', device_id: phone-1, invite: 4bxl0k3w8qk1t9z5}
       responses:
         "201":
-          description: Signed up and in.
+          description: The user is registered and signed in.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -717,11 +764,10 @@ paths:
       operationId: removePasskey
       x-permission: user_write
       tags: [accounts]
-      summary: Have a passkey open the account no more
-      description: |
-        409 when the caller could not sign in any more.
+      summary: Remove a passkey
+      description: Returns 409 if the passkey is the caller's only sign-in method.
       responses:
-        "204": {description: Done.}
+        "204": {description: The passkey is removed.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -751,7 +797,7 @@ paths:
                 value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", code: "287082"}
       responses:
         "200":
-          description: Signed in.
+          description: The user is signed in.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -775,10 +821,10 @@ paths:
       operationId: getTwoFactor
       x-permission: user_read
       tags: [accounts]
-      summary: Get the status of two-factor authentication
+      summary: Get two-factor authentication status
       responses:
         "200":
-          description: The status.
+          description: The two-factor authentication status.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/SecondStep"}
@@ -898,13 +944,12 @@ paths:
       operationId: listProviders
       x-permission: public
       tags: [accounts]
-      summary: Where people can sign in besides here
-      description: |
-        Companies' providers that the settings name (`openid.…`).
+      summary: List identity providers
+      description: Returns the single sign-on (OpenID Connect) providers configured in the `openid.*` settings.
       security: [{}]
       responses:
         "200":
-          description: The providers.
+          description: The identity providers.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Providers"}
@@ -921,14 +966,14 @@ paths:
       operationId: leaveForProvider
       x-permission: public
       tags: [accounts]
-      summary: Go to sign in at a provider
+      summary: Start single sign-on
       description: |
-        Answers the address of the provider's page. The browser that goes there keeps `ticket`: without it nothing that comes
-        back is worth anything. The provider sends it to `/sign-in/{provider_id}` on this server, with `code` and `state`.
+        Returns the identity provider's authorization URL and a `ticket`. The browser must keep the ticket, because it is required to
+        complete the sign-in. The provider redirects the browser to `/sign-in/{provider_id}` on this server with `code` and `state`.
       security: [{}]
       responses:
         "200":
-          description: The way there.
+          description: The authorization URL and a ticket.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/WayToProvider"}
@@ -948,13 +993,16 @@ paths:
       operationId: returnFromProvider
       x-permission: public
       tags: [accounts]
-      summary: Come back from a provider
+      summary: Verify a single sign-on callback
       description: |
-        Finds out who somebody is there. `identity` says so to this server for ten minutes: to sign in (`POST /auth/identity`), to
-        make an account (`POST /auth/identity/account`) or to have it open the account of whoever is signed in
-        (`POST /auth/identities`). `known` says whether it opens an account; if not, the names are suggestions for one, and may be
-        empty. The same name or address on both sides never opens an account by itself. 403 `identity_refused`: the provider
-        does not say that this person belongs to the company.
+        Verifies the identity provider's response and returns `identity`, a proof of the external identity that is valid for ten
+        minutes. Use it to sign in (`POST /auth/identity`), to register (`POST /auth/identity/account`) or to link the identity to the
+        signed-in user (`POST /auth/identities`).
+
+        `known` indicates whether the identity is linked to an account. If it is not, the returned names are suggestions for a new
+        account and can be empty. A matching name or email address never links an account automatically.
+
+        Returns 403 `identity_refused` if the provider does not confirm that the user belongs to the organization.
       security: [{}]
       requestBody:
         required: true
@@ -966,7 +1014,7 @@ paths:
                 value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", state: Zk3v, code: SplxlOBeZQQYbYS6WxSbIA, issuer: "https://login.example.com"}
       responses:
         "200":
-          description: Who it is.
+          description: The verified identity.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ConfirmedIdentity"}
@@ -983,10 +1031,12 @@ paths:
       operationId: signInByIdentity
       x-permission: public
       tags: [accounts]
-      summary: Sign in as whom a provider confirmed
+      summary: Sign in with an external identity
       description: |
-        `identity` is good once. 404 when it opens no account. What groups at the provider lead to (`openid.….rooms` and
-        `admin-group`) holds from then on, and what they gave before ends for who has left them.
+        `identity` is valid for one use. Returns 404 if it is not linked to an account.
+
+        Signing in applies the provider's group mappings (`openid.<provider>.rooms` and `admin-group`). Access that was granted through
+        a group is removed if the user has left that group.
       security: [{}]
       requestBody:
         required: true
@@ -998,7 +1048,7 @@ paths:
                 value: {identity: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", device_id: phone-1}
       responses:
         "200":
-          description: Signed in.
+          description: The user is signed in.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -1016,9 +1066,8 @@ paths:
       operationId: registerByIdentity
       x-permission: public
       tags: [accounts]
-      summary: Sign up as whom a provider confirmed
-      description: |
-        As `POST /auth/register`, without a password: the same settings and invitations say who may come.
+      summary: Register with an external identity
+      description: Works like `POST /auth/register`, without a password. The same registration policy and invitations apply.
       security: [{}]
       requestBody:
         required: true
@@ -1030,7 +1079,7 @@ paths:
                 value: {identity: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", username: sakura, display_name: さくら, device_id: phone-1, invite: 4bxl0k3w8qk1t9z5}
       responses:
         "201":
-          description: Signed up and in.
+          description: The user is registered and signed in.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
@@ -1049,12 +1098,11 @@ paths:
       operationId: listIdentities
       x-permission: user_read
       tags: [accounts]
-      summary: What opens the caller's account besides
-      description: |
-        Accounts at providers, the oldest first.
+      summary: List external identities
+      description: Returns the identity provider accounts linked to the caller, oldest first.
       responses:
         "200":
-          description: The identities.
+          description: The external identities.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Identities"}
@@ -1068,9 +1116,10 @@ paths:
       operationId: linkIdentity
       x-permission: user_write
       tags: [accounts]
-      summary: Have an account at a provider open the caller's
+      summary: Link an external identity
       description: |
-        Repeating it changes nothing. 409 when it opens another account. Who has a passkey and no password shows that one.
+        Links an identity provider account to the caller. The operation is idempotent. Returns 409 if the identity is linked to another
+        account. A caller who has a passkey but no password reauthenticates with the passkey.
       requestBody:
         required: true
         content:
@@ -1080,7 +1129,7 @@ paths:
               full:
                 value: {identity: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", password: correct horse battery}
       responses:
-        "204": {description: Done.}
+        "204": {description: The identity is linked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/LinkRefused"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -1100,11 +1149,10 @@ paths:
       operationId: unlinkIdentity
       x-permission: user_write
       tags: [accounts]
-      summary: Have it open the account no more
-      description: |
-        409 when the caller could not sign in any more.
+      summary: Unlink an external identity
+      description: Returns 409 if the identity is the caller's only sign-in method.
       responses:
-        "204": {description: Done.}
+        "204": {description: The identity is unlinked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -1118,11 +1166,11 @@ paths:
       operationId: listAssistants
       x-permission: user_read
       tags: [accounts]
-      summary: Assistants that the caller let in
-      description: Without their tokens.
+      summary: List MCP tokens
+      description: Returns the AI assistants that the caller has authorized. The token values are not included.
       responses:
         "200":
-          description: The assistants.
+          description: The authorized assistants.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Assistants"}
@@ -1136,11 +1184,13 @@ paths:
       operationId: addAssistant
       x-permission: user_read_write
       tags: [accounts]
-      summary: Let an assistant in
+      summary: Create an MCP token
       description: |
-        Creates a token that acts for the caller at `POST /mcp` and nowhere else. It is returned only once. It ends when it is removed or
-        the user's credentials are revoked. If the caller used an API key or a token from `POST /admin/tokens`, it also ends when that key
-        is revoked or that token expires. A user can have at most 20.
+        Authorizes an AI assistant by creating a token that acts for the caller at `POST /mcp` only. The token is returned only once. A
+        user can have at most 20.
+
+        The token is valid until it is revoked, by itself or with all of the user's credentials. If it was created with an API key or
+        with a token from `POST /admin/tokens`, it also becomes invalid when that key is revoked or that token expires.
       requestBody:
         required: true
         content:
@@ -1173,10 +1223,10 @@ paths:
       operationId: removeAssistant
       x-permission: user_write
       tags: [accounts]
-      summary: Shut an assistant out
-      description: Its token is good for nothing any more.
+      summary: Revoke an MCP token
+      description: Removes the AI assistant and invalidates its token.
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The token is revoked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -1189,12 +1239,16 @@ paths:
       operationId: askAsAssistant
       x-permission: public
       tags: [messages]
-      summary: Where assistants ask
+      summary: Send an MCP request
       description: |
-        The Model Context Protocol over streamable HTTP: revision 2026-07-28, in which each request stands alone, and those from
-        2024-11-05 to 2025-11-25, without sessions. The tools find and read messages, list conversations and people, and send messages, each as the call
-        of this API that does the same, with what its person may. `Authorization: Bearer` has the token of `POST /auth/assistants`, and no other.
-        OAuth is not supported. A request with an `Origin` that `http.allowed-origins` does not allow is refused with 403.
+        Implements the Model Context Protocol (MCP) over streamable HTTP. The server supports the stateless revision 2026-07-28, and
+        revisions 2024-11-05 through 2025-11-25 without sessions.
+
+        The tools search and read messages, list conversations and users, and send messages. Each tool behaves like the corresponding
+        operation of this API and has the permissions of the token's user.
+
+        Send a token from `POST /auth/assistants` in `Authorization: Bearer`. Other tokens and OAuth are not supported. An `Origin` that
+        `http.allowed-origins` does not allow returns 403.
       security: []
       requestBody:
         required: true
@@ -1206,11 +1260,11 @@ paths:
                 value: {jsonrpc: "2.0", id: 1, method: tools/list}
       responses:
         "200":
-          description: An answer of the protocol.
+          description: A JSON-RPC response.
           content:
             application/json:
               schema: {type: object}
-        "202": {description: Taken; there is nothing to answer.}
+        "202": {description: The message is accepted and needs no response.}
         "400":
           description: A JSON-RPC error for a malformed message, or for headers that contradict the body.
           content:
@@ -1219,7 +1273,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404":
-          description: No such method.
+          description: The JSON-RPC method does not exist.
           content:
             application/json:
               schema: {type: object}
@@ -1233,10 +1287,10 @@ paths:
       operationId: changePassword
       x-permission: user_write
       tags: [accounts]
-      summary: Change the caller's password
+      summary: Change the password
       description: |
-        Takes the current password, 403 if it is wrong. Revokes all other credentials, like `DELETE /auth/sign-ins`. Attempts are
-        rate-limited like sign-ins.
+        Requires the current password and returns 403 if it is incorrect. Revokes all other credentials, like `DELETE /auth/sign-ins`.
+        Attempts are rate-limited like sign-ins.
       requestBody:
         required: true
         content:
@@ -1246,7 +1300,7 @@ paths:
               change:
                 value: {password: correct horse battery, new_password: staple in the rain}
       responses:
-        "204": {description: Changed.}
+        "204": {description: The password is changed.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/WrongPassword"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -1261,11 +1315,11 @@ paths:
       operationId: getSelf
       x-permission: read
       tags: [users]
-      summary: The caller
-      description: 401 `unauthenticated` as well when the user of the token is no more.
+      summary: Get the current user
+      description: Returns 401 `unauthenticated` if the token's user has been deleted.
       responses:
         "200":
-          description: The caller, with what only the caller sees.
+          description: The current user, including private fields.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Self"}
@@ -1281,11 +1335,13 @@ paths:
       operationId: changeSelf
       x-permission: write
       tags: [users]
-      summary: Change the caller's name and profile
+      summary: Update the current user
       description: |
-        White space around texts is dropped. What is absent stays as it is; the user name never changes. An empty text takes the
-        `reading` away, an empty object `status` and `working_hours`. Everybody who is online hears of it. A status is gone
-        when its time is over. Up to 30 changes at once, and one every two seconds.
+        Updates the caller's display name and profile. Omitted fields are unchanged, and the username cannot be changed. Leading and
+        trailing whitespace is trimmed. Send an empty string to clear `reading`, or an empty object to clear `status` or
+        `working_hours`. A status is cleared automatically when it expires.
+
+        The server sends the change to all online users. The rate limit is one update every two seconds, with a burst of 30.
       requestBody:
         required: true
         content:
@@ -1298,7 +1354,7 @@ paths:
                 value: {status: {emoji: 🍱, text: 昼休み, until: "2026-05-01T04:00:00.000Z"}}
       responses:
         "200":
-          description: The caller as changed.
+          description: The updated user.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Self"}
@@ -1317,11 +1373,11 @@ paths:
       operationId: putPicture
       x-permission: write
       tags: [users]
-      summary: Give the caller a picture
+      summary: Upload an avatar
       description: |
-        The bytes of a PNG, JPEG, WebP or GIF; which of them is seen by the bytes, whatever `Content-Type` says. The server keeps the
-        middle of it, as a small square with nothing of the original but its colours. At most 12 MiB (413 `too_large`) and 25
-        megapixels (also 413).
+        Send a PNG, JPEG, WebP or GIF image as the request body. The server detects the format from the content and ignores
+        `Content-Type`. It crops the image to a centered square, scales it down and removes all metadata. An image larger than 12 MiB or
+        25 megapixels returns 413 `too_large`.
       requestBody:
         required: true
         content:
@@ -1329,7 +1385,7 @@ paths:
             schema: {type: string, format: binary}
       responses:
         "200":
-          description: The caller as changed.
+          description: The updated user.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Self"}
@@ -1347,10 +1403,10 @@ paths:
       operationId: deletePicture
       x-permission: write
       tags: [users]
-      summary: Take the caller's picture away
+      summary: Delete the avatar
       responses:
         "200":
-          description: The caller as changed.
+          description: The updated user.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Self"}
@@ -1367,11 +1423,11 @@ paths:
       operationId: countOwnFiles
       x-permission: user_read
       tags: [users]
-      summary: How much room the caller's files take
-      description: Those that the caller sent, in all rooms.
+      summary: Get the current user's storage usage
+      description: Counts the files that the caller has uploaded to all rooms.
       responses:
         "200":
-          description: As of this moment.
+          description: The current storage usage.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/StoredFiles"}
@@ -1391,19 +1447,19 @@ paths:
       operationId: getPicture
       x-permission: public
       tags: [users]
-      summary: The picture of a user
+      summary: Get an avatar
       description: |
-        A square JPEG for `img`, without a token: its address stands in `picture_url`, cannot be guessed and is another one for
-        another picture, so that browsers may keep it. 404 once somebody has another.
+        Returns a square JPEG for use in an `img` element. No token is required. The URL comes from the user's `picture_url`. It is
+        unguessable and changes with each new avatar, so browsers can cache it. Returns 404 after the avatar is replaced.
       security: []
       parameters:
         - name: size
           in: query
-          description: "`small` has 96 pixels on a side, for lists; `large` 384. A smaller original stays as small as it is."
+          description: "`small` is 96 × 96 pixels, for lists. `large` is 384 × 384 pixels. Smaller originals are not scaled up."
           schema: {enum: [small, large], default: large}
       responses:
         "200":
-          description: The picture.
+          description: The avatar image.
           headers:
             Cache-Control: {schema: {const: "private, max-age=31536000, immutable"}}
           content:
@@ -1418,15 +1474,20 @@ paths:
       operationId: getArchive
       x-permission: user_read
       tags: [users]
-      summary: All that the server has of the caller, as one file
+      summary: Export the current user's data
       description: |
-        A ZIP with `account.json`, `sign-ins.json`, `picture.jpg` if there is one, and lists with one item a line: `rooms.json`,
-        `messages.json` with what the caller wrote, `reactions.json` and `saved.json`; and under `files/` what the caller sent. It is made
-        while it is sent, so its size is not told; a few are sent at a time (503). A room that the caller has left has the name it had
-        then, and its messages have no `reactions`, `replies` or `pinned_at`.
+        Returns a ZIP archive that contains:
+
+        - `account.json`, `sign-ins.json` and, if the caller has an avatar, `picture.jpg`.
+        - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json` and `saved.json`, each with one item per line.
+        - `files/`, with the files that the caller uploaded.
+
+        The archive is streamed, so its size is not known in advance. The server streams only a few archives at a time and returns 503
+        beyond that. A room that the caller has left appears under its name at that time, and its messages have no `reactions`,
+        `replies` or `pinned_at`.
       responses:
         "200":
-          description: The archive. A connection that ends before its time means that it is not whole.
+          description: The ZIP archive. If the connection closes early, the archive is incomplete.
           headers:
             Content-Disposition: {schema: {type: string}}
           content:
@@ -1443,11 +1504,13 @@ paths:
       operationId: findUsers
       x-permission: read
       tags: [users]
-      summary: Find users
+      summary: Search users
       description: |
-        Users with the text anywhere in their user name, display name or its reading. Width, case, accents, hiragana and katakana make no
-        difference. Names that begin with it come first, then those with a word that does; by user name otherwise. Without a
-        text, the first of all people; programs (`bot`) are found by name.
+        Returns users whose username, display name or phonetic name (`reading`) contains the query. Matching ignores case, accents,
+        character width and the difference between hiragana and katakana.
+
+        Names that start with the query come first, then names with a word that starts with it. Ties are sorted by username. Without a
+        query, the first users are returned and bots are excluded. Search for a bot by name.
       parameters:
         - $ref: "#/components/parameters/Query"
         - name: limit
@@ -1455,7 +1518,7 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 100, default: 20}
       responses:
         "200":
-          description: At most `limit` users.
+          description: Up to `limit` users.
           content:
             application/json:
               schema:
@@ -1482,7 +1545,7 @@ paths:
       operationId: getUser
       x-permission: read
       tags: [users]
-      summary: One user
+      summary: Get a user
       responses:
         "200":
           description: The user.
@@ -1506,10 +1569,10 @@ paths:
       operationId: getPresence
       x-permission: read
       tags: [users]
-      summary: Whether a user is online
+      summary: Get a user's presence
       description: |
-        A user is online while a device is connected, and for a short grace (10 s by default) after the last one left.
-        To hear of changes, watch on the live connection instead of asking again.
+        A user is online while any device is connected, and for a grace period (10 seconds by default) after the last one disconnects.
+        To receive changes without polling, send `watch_presence` on the WebSocket connection.
       responses:
         "200":
           description: The user's presence.
@@ -1534,11 +1597,13 @@ paths:
       operationId: invite
       x-permission: user_write
       tags: [people]
-      summary: Invite people
+      summary: Create an invitation
       description: |
-        Makes a code, and a link with it, that lets people make an account and brings them into rooms. Both are told this
-        once. To a room, only those may invite who could add members to it: others hear of it what they would hear then. On a
-        server whose `invites` is `admins`, members hear 403. A person may have 1,000 invitations at a time.
+        Creates an invitation code and link that let users register and join the specified rooms. The code and link are returned only
+        once. A user can have at most 1,000 active invitations.
+
+        The caller must be allowed to add members to each room. Otherwise, the response is the same error as for adding a member. If the
+        `invites` setting is `admins`, other users receive 403.
       requestBody:
         required: true
         content:
@@ -1568,9 +1633,10 @@ paths:
       operationId: listInvites
       x-permission: user_read
       tags: [people]
-      summary: Invitations that are good
+      summary: List invitations
       description: |
-        The caller's own, an administrator everybody's; the newest first, at most 1,000, without their codes.
+        Returns up to 1,000 active invitations, newest first, without their codes. Administrators see all invitations. Other users see
+        their own.
       responses:
         "200":
           description: The invitations.
@@ -1590,12 +1656,17 @@ paths:
       tags: [people]
       summary: Invite users by email
       description: |
-        Emails a single-use invitation to each of 1 to 200 addresses. The code appears only in the email, so an account created
-        with it gets that address. Permissions are the same as for `POST /invites`. The request is atomic: after an error, no
-        invitation exists and no email is sent. A user who is not an administrator can send 100 invitations in any 24 hours: 422
-        for more than 100 addresses, otherwise 429 with `Retry-After`. 422 if the user would have more than 1,000 active
-        invitations, 503 `busy` if the email queue is full, 403 `not_allowed` if email is not configured. A permanent rejection
-        by the SMTP server is reported later in the invitation's `undeliverable` field.
+        Emails a single-use invitation to each of 1 to 200 addresses. The code appears only in the email, so an account created with it
+        is assigned that address. Permissions are the same as for `POST /invites`. The request is atomic: after an error, no invitation
+        exists and no email is sent.
+
+        - A user who is not an administrator can send 100 invitations in any 24 hours. A request with more than 100 addresses returns
+          422. Any other request over the limit returns 429 with `Retry-After`.
+        - Returns 422 if the user would have more than 1,000 active invitations.
+        - Returns 503 `busy` if the email queue is full.
+        - Returns 403 `not_allowed` if email is not configured.
+
+        A permanent rejection by the SMTP server is reported later in the invitation's `undeliverable` field.
       requestBody:
         required: true
         content:
@@ -1608,7 +1679,7 @@ paths:
                 value: {emails: [sakura@hanami.example]}
       responses:
         "201":
-          description: The invitations, in the order given.
+          description: The invitations, in request order.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Invites"}
@@ -1632,20 +1703,20 @@ paths:
       - name: invite
         in: path
         required: true
-        description: The code of an invitation; to end one, its `invite_id`.
+        description: The invitation code for `GET`, or the `invite_id` for `DELETE`.
         schema: {type: string, example: 4bxl0k3w8qk1t9z5}
     get:
       operationId: getInvitation
       x-permission: public
       tags: [people]
-      summary: What an invitation is for
+      summary: Get an invitation
       description: |
-        For whoever has the code. 404 when it is unknown, used up, ended or expired. Rooms that the inviter could add nobody to
-        any more are left out.
+        Available to anyone who has the code. Returns 404 if the invitation is unknown, used up, revoked or expired. Rooms to which the
+        inviter can no longer add members are omitted.
       security: [{}]
       responses:
         "200":
-          description: Who invites to what.
+          description: The inviter and the invitation's rooms.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Invitation"}
@@ -1657,10 +1728,10 @@ paths:
       operationId: endInvite
       x-permission: user_write
       tags: [people]
-      summary: End an invitation
-      description: The caller's own; an administrator any. To end it again changes nothing.
+      summary: Revoke an invitation
+      description: Users can revoke their own invitations, and administrators can revoke any. The operation is idempotent.
       responses:
-        "204": {description: Ended.}
+        "204": {description: The invitation is revoked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -1673,17 +1744,17 @@ paths:
       - name: invite
         in: path
         required: true
-        description: The code.
+        description: The invitation code.
         schema: {type: string, example: 4bxl0k3w8qk1t9z5}
     post:
       operationId: acceptInvite
       x-permission: user_write
       tags: [people]
-      summary: Join the rooms of an invitation
+      summary: Accept an invitation
       description: |
-        For who has an account. It costs a use only where there is a room to join, and only once for each person.
+        Adds an existing user to the invitation's rooms. A use is counted only if there is a room to join, and at most once per user.
       responses:
-        "204": {description: The caller is in its rooms.}
+        "204": {description: The caller is a member of the invitation's rooms.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -1699,13 +1770,14 @@ paths:
       operationId: createRoom
       x-permission: user_write
       tags: [rooms]
-      summary: Make a room
+      summary: Create a room
       description: |
-        The caller is a member without being listed, and owns a group or channel. Users listed twice count once.
+        The caller becomes a member automatically and is the owner of a new group or channel. Duplicate members are ignored.
 
-        `direct` takes exactly one other member; the same pair always gets the same room, whoever asks, and a name is
-        ignored. Coming back to a direct room does not count as making one. A group may have a name; a channel
-        without one is called "channel". White space around names is dropped. Names need not be unique.
+        A `direct` room takes exactly one other member and ignores `name`. The same two users always get the same room, regardless of
+        who sends the request. Returning an existing direct room does not count toward the rate limit.
+
+        A group's name is optional. A channel's name defaults to "channel". Names are trimmed and do not have to be unique.
       requestBody:
         required: true
         content:
@@ -1720,7 +1792,7 @@ paths:
                 value: {room_type: channel, name: announcements}
       responses:
         "200":
-          description: The direct room that this pair has already.
+          description: The existing direct room of the two users.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Room"}
@@ -1745,13 +1817,14 @@ paths:
       operationId: listRooms
       x-permission: read
       tags: [rooms]
-      summary: The caller's rooms
+      summary: List rooms
       description: |
-        By the time of the newest message, else of making, newest first. A room that gets a message while pages are
-        read moves to the front: it may then come twice, or not at all on the pages that follow.
+        Returns the caller's rooms, most recently active first. Activity is the time of the latest message, or the creation time of an
+        empty room. A room that receives a message during pagination moves to the front, so it can appear twice or be missing from later
+        pages.
 
-        With a text, those that have it anywhere in their name, a direct room in the names of the other one; compared as in
-        `GET /users`.
+        With a query, returns the rooms whose name contains it. Direct rooms match on the other user's names. Matching follows the rules
+        of `GET /users`.
       parameters:
         - $ref: "#/components/parameters/Query"
         - name: limit
@@ -1760,7 +1833,7 @@ paths:
         - $ref: "#/components/parameters/Cursor"
       responses:
         "200":
-          description: A page.
+          description: A page of rooms.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/RoomPage"}
@@ -1801,10 +1874,10 @@ paths:
       operationId: getRoom
       x-permission: read
       tags: [rooms]
-      summary: One room
+      summary: Get a room
       description: |
-        For a member as in the list. A channel is shown to anyone: to who is no member with `role` null, nothing read
-        and nothing unread, and without its newest message.
+        Members receive the same fields as in `GET /rooms`. Any user can get a channel. For a non-member, `role` is null, the read
+        marker and unread count are 0, and the latest message is omitted.
       responses:
         "200":
           description: The room.
@@ -1825,11 +1898,13 @@ paths:
       operationId: changeRoom
       x-permission: user_write
       tags: [rooms]
-      summary: Rename or archive a group or channel
+      summary: Update a room
       description: |
-        For its owner and admins; the owner alone archives it. An archived room can be read and searched as before, but nobody writes
-        in it: a message, and a change of one, is answered with 403. `archived: false` brings it back. `events_from` says who may send
-        live events (`docs/asyncapi.yaml`) to the room. What is absent stays as it is.
+        Renames, archives or configures a group or channel. Requires the room owner or a room admin. Only the owner can archive a room.
+        Omitted fields are unchanged.
+
+        An archived room can still be read and searched, but sending or changing a message returns 403. Set `archived: false` to
+        unarchive it. `events_from` controls who can publish live events to the room (see `docs/asyncapi.yaml`).
       requestBody:
         required: true
         content:
@@ -1844,7 +1919,7 @@ paths:
                 value: {events_from: backend}
       responses:
         "200":
-          description: The room as changed.
+          description: The updated room.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Room"}
@@ -1863,10 +1938,12 @@ paths:
       operationId: deleteRoom
       x-permission: user_write
       tags: [rooms]
-      summary: Delete a group or channel with its messages
-      description: For its owner, and for server administrators. Gone for everyone at once; it cannot be undone.
+      summary: Delete a room
+      description: |
+        Permanently deletes a group or channel and its messages. It disappears for all members immediately. Requires the room owner or a
+        server administrator.
       responses:
-        "204": {description: Deleted.}
+        "204": {description: The room is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -1879,11 +1956,11 @@ paths:
       operationId: findChannels
       x-permission: user_read
       tags: [rooms]
-      summary: Find public channels
+      summary: Search public channels
       description: |
-        Channels with the text anywhere in their name, compared and ordered as in `GET /users`; alphabetically otherwise. Archived ones
-        come last, and without a text not at all.
-        There are no further pages: a longer text finds the others.
+        Returns channels whose name contains the query. Matching and ranking follow the rules of `GET /users`, and ties are sorted
+        alphabetically. Archived channels come last and are omitted if there is no query. Results are not paginated, so refine the query
+        to find other channels.
       parameters:
         - $ref: "#/components/parameters/Query"
         - name: limit
@@ -1891,7 +1968,7 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 200, default: 50}
       responses:
         "200":
-          description: At most `limit` channels.
+          description: Up to `limit` channels.
           content:
             application/json:
               schema:
@@ -1927,8 +2004,8 @@ paths:
       tags: [rooms]
       summary: Join a channel
       description: |
-        Nothing that was said before is unread, also to those whom others add. A member who joins again stays one. A body
-        is ignored.
+        Earlier messages do not count as unread. The same applies to members who are added by someone else. Joining again has no effect.
+        The request body is ignored.
       responses:
         "204": {description: The caller is a member.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -1949,10 +2026,11 @@ paths:
       tags: [rooms]
       summary: Leave a group or channel
       description: |
-        An owner who leaves hands the room on, but never to a bot. A room that all people have left stays, without owner, until a server
-        administrator hands it over or deletes it. Whoever comes back finds the read marker where it was. A body is ignored.
+        If the owner leaves, ownership passes to another member, but never to a bot. When all human members have left, the room remains
+        without an owner until a server administrator transfers or deletes it. A user who rejoins keeps their previous read marker. The
+        request body is ignored.
       responses:
-        "204": {description: The caller is no member any more.}
+        "204": {description: The caller is no longer a member.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -1970,8 +2048,8 @@ paths:
       operationId: listMembers
       x-permission: read
       tags: [members]
-      summary: Who is in a room
-      description: By user id, which is the order in which the users were made.
+      summary: List room members
+      description: Members are sorted by user ID, which is the order in which the accounts were created.
       parameters:
         - name: limit
           in: query
@@ -1979,7 +2057,7 @@ paths:
         - $ref: "#/components/parameters/Cursor"
       responses:
         "200":
-          description: A page.
+          description: A page of members.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/MemberPage"}
@@ -2008,29 +2086,29 @@ paths:
       operationId: listEvents
       x-permission: read
       tags: [rooms]
-      summary: Who joined and left, and the room's names
+      summary: List room events
       description: |
-        What happened in the room besides its messages, the oldest first. Events have no `seq` and are never unread: each
-        stands after the message that was the newest when it happened. Making a room is none. The newest 500 of each room
-        are kept.
+        Returns joins, leaves and renames, oldest first. Creating a room is not an event. The server keeps the latest 500 events of each
+        room. Events have no `seq` and never count as unread. Each event is positioned after the message that was the latest when it
+        occurred.
 
-        In rooms of up to 1,000 members the others hear `room` with `updated` on their live connection when somebody came or
-        went; when many do, once for all of them. A new name is told in every room.
+        In rooms with up to 1,000 members, the other members receive a `room` frame with `updated` over WebSocket when a user joins or
+        leaves. Many changes at once produce a single frame. A rename is sent in rooms of any size.
       parameters:
         - name: from_seq
           in: query
-          description: The first message whose events are wanted; 0, the default, stands before all messages.
+          description: The first message whose events to return. The default, 0, is the position before the first message.
           schema: {type: integer, format: int64, minimum: 0, default: 0}
         - name: to_seq
           in: query
-          description: The last message whose events are wanted; without it, up to now.
+          description: The last message whose events to return. By default, there is no upper bound.
           schema: {type: integer, format: int64, minimum: 0}
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 500, default: 100}
       responses:
         "200":
-          description: The newest of them.
+          description: The latest events in the range.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/EventPage"}
@@ -2067,10 +2145,11 @@ paths:
       operationId: putMember
       x-permission: user_write
       tags: [members]
-      summary: Add a member, or change a role
+      summary: Add a member or change a role
       description: |
-        The owner and admins add members; the owner alone makes admins or ends that. With `owner` the owner hands the room over to
-        somebody who is in it, and becomes an admin. Setting the role that somebody has is 204 and changes nothing.
+        The owner and room admins can add members. Only the owner can promote or demote room admins. Setting the role `owner` transfers
+        ownership to an existing member, and the previous owner becomes a room admin. Setting a member's current role has no effect and
+        returns 204.
       requestBody:
         required: true
         content:
@@ -2080,7 +2159,7 @@ paths:
               member:
                 value: {role: member}
       responses:
-        "204": {description: The user is a member with that role.}
+        "204": {description: The user is a member with the requested role.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2096,10 +2175,11 @@ paths:
       tags: [members]
       summary: Remove a member
       description: |
-        For the owner and admins, an admin for the owner alone; anyone may remove themselves, which is leaving. It is in
-        effect on the open connections of the user when it is answered. 404 when the user is no member.
+        The owner and room admins can remove members. Only the owner can remove a room admin. Any member can remove themselves, which is
+        the same as leaving. The removal applies to the user's open connections before the response is sent. Returns 404 if the user is
+        not a member.
       responses:
-        "204": {description: The user is no member any more.}
+        "204": {description: The user is no longer a member.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2117,19 +2197,24 @@ paths:
       tags: [messages]
       summary: Send a message
       description: |
-        Repeat it with the same `client_id` until it is answered 202: the message appears once, with one `seq`, and each
-        repeat is answered 202. It is known by room, sender and `client_id`, for ever; a repeat with another content is
-        the same message, with the content that came first. 503 leaves open whether it was kept. After 202 it is as safe
-        as after a WebSocket `ack`.
+        A 202 response gives the same durability guarantee as a WebSocket `ack`. After a 503, the message may or may not have been
+        stored.
 
-        A `client_id` in capital letters is the same UUID, and is answered in small ones. `timestamp` is when this
-        request was accepted; the message in the history has that of the first.
+        **Retries.** Retry with the same `client_id` until you receive 202. The room, sender and `client_id` identify the message
+        permanently, so it is stored once, with one `seq`. Every retry of an accepted message returns 202, regardless of the message
+        that it quotes or replies to. If the content differs, the first version is kept.
 
-        What it answers must be in the room: else 422. What is deleted by the time it is stored is answered without being
-        quoted; the thread of a deleted message goes on. `@username` names the member with the longest user name that stands
-        there, without regard to case and width; no ASCII letter or digit stands before `@`, and the name does not end within
-        ASCII letters, digits and `_`. `@all` names everybody; where that is more than 500 others, only the room's admins may:
-        else 403. A repeat of a message that was accepted is answered 202 whatever it answers.
+        `client_id` is case-insensitive and is returned in lowercase. `timestamp` is the time at which this request was accepted. The
+        stored message has the timestamp of the first request.
+
+        **Quotes and threads.** The message referenced by `quote_seq` or `thread_seq` must exist in the room, or the request returns
+        422. If the quoted message is deleted before the reply is stored, the reply is stored without the quote. The thread of a deleted
+        message still accepts replies.
+
+        **Mentions.** `@username` mentions the member with the longest matching username, ignoring case and character width. The `@`
+        must not follow an ASCII letter or digit, and the name must not end in the middle of a run of ASCII letters, digits and `_`.
+        `@all` mentions all members. In a room with more than 500 other members, only room admins can use `@all`, and other users
+        receive 403.
       requestBody:
         required: true
         content:
@@ -2144,7 +2229,7 @@ paths:
                 value: {client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f, content: 見頃です, quote_seq: 12, thread_seq: 7, in_room: true}
       responses:
         "202":
-          description: It can no longer be lost, and will be in the history.
+          description: The message is durable and will appear in the history.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Accepted"}
@@ -2167,17 +2252,24 @@ paths:
       operationId: listMessages
       x-permission: read
       tags: [messages]
-      summary: History
+      summary: List messages
       description: |
-        With `after_seq` the oldest messages after that one, with `before_seq` the newest before that one, with both the
-        oldest between the two, without either the newest of all. Always ascending by `seq`, without gaps. `has_more` is
-        about the direction asked for: newer ones after `after_seq`, up to `before_seq` if given, else older ones.
+        Returns a page of the room's history in ascending `seq` order, without gaps.
 
-        With `around_seq` and no other the messages around that one; 404 when the room has none such. A page ends after 256 KiB,
-        with at least one message, and `has_more` tells.
+        | Parameters | Messages returned | `has_more` refers to |
+        |---|---|---|
+        | None | The latest messages | Older messages |
+        | `before_seq` | The latest messages before it | Older messages |
+        | `after_seq` | The oldest messages after it | Newer messages |
+        | `after_seq` and `before_seq` | The oldest messages between them | Newer messages before `before_seq` |
 
-        `in_room` leaves out what only its thread shows, `thread_seq` all but the answers in that thread; `limit` and
-        `has_more` count what is left.
+        `around_seq` returns the messages around the given one, or 404 if it does not exist. It cannot be combined with `after_seq` or
+        `before_seq`.
+
+        A page ends after 256 KiB but includes at least one message. Check `has_more` to see whether more are available.
+
+        `in_room` excludes replies that appear only in their thread. `thread_seq` returns only the replies in that thread. `limit` and
+        `has_more` apply after these filters.
       parameters:
         - name: after_seq
           in: query
@@ -2190,7 +2282,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - name: thread_seq
           in: query
-          description: The message that begins the thread, or an answer in it.
+          description: The `seq` of the thread's root message or of any reply in the thread.
           schema: {type: integer, format: int64, minimum: 0}
         - name: in_room
           in: query
@@ -2200,7 +2292,7 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 200, default: 50}
       responses:
         "200":
-          description: A page.
+          description: A page of messages.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/MessagePage"}
@@ -2233,10 +2325,10 @@ paths:
       operationId: getMessage
       x-permission: read
       tags: [messages]
-      summary: One message
+      summary: Get a message
       responses:
         "200":
-          description: The message as it is now.
+          description: The current state of the message.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Message"}
@@ -2264,13 +2356,19 @@ paths:
       operationId: editMessage
       x-permission: write
       tags: [messages]
-      summary: Write a message anew
+      summary: Edit a message
       description: |
-        For its author. With `rev`, the state that was edited (0: never changed), it is 409 `changed` when the message was
-        changed since; the problem has it as `message`. 409 `deleted` when it is gone. The same text again changes nothing.
-        Without `content` a message of files keeps nothing but them, and has the `message_type` `file`; any other is 422.
-        Changes of messages are limited to 100 a second from a person, with bursts of 500. They are answered after the commit:
-        while the database is away, 503, and it is not known whether anything was changed.
+        Only the author can edit a message. Sending the same content again has no effect. Returns 409 `deleted` if the message has been
+        deleted.
+
+        To detect conflicts, set `rev` to the revision that you edited, or to 0 if the message has never changed. If it has changed
+        since, the response is 409 `changed`, with the current state in `message`.
+
+        Omit `content` to remove the text from a message with attachments. Its `message_type` becomes `file`. For a message without
+        attachments, this returns 422.
+
+        Changes to messages are limited to 100 per second per user, with a burst of 500. The server responds after the commit. If the
+        database is unavailable, it returns 503, and the change may or may not have been applied.
       requestBody:
         required: true
         content:
@@ -2281,7 +2379,7 @@ paths:
                 value: {content: 満開でした, rev: 0}
       responses:
         "200":
-          description: The message as it is now.
+          description: The updated message.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Message"}
@@ -2314,10 +2412,11 @@ paths:
       tags: [messages]
       summary: Delete a message
       description: |
-        For its author, and for the owner and admins of the room, but of a direct one. What it said, its reactions and earlier
-        wordings are gone for everybody; it keeps its place, with `message_type` `deleted` and `content` `—`.
+        The author can delete a message. In groups and channels, so can the owner and room admins. The content, reactions and earlier
+        versions are removed for all members. A placeholder keeps the message's `seq`, with `message_type` set to `deleted` and
+        `content` set to `—`.
       responses:
-        "204": {description: It is deleted.}
+        "204": {description: The message is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2333,22 +2432,24 @@ paths:
       operationId: listReactions
       x-permission: read
       tags: [messages]
-      summary: Who reacted
-      description: The first users of each reaction, the last who reacted first; with `reaction` and `cursor` more of one.
+      summary: List reactions
+      description: |
+        Returns the first page of users for each reaction, most recent first. To get more users for one reaction, pass `reaction` and
+        `cursor`.
       parameters:
         - name: reaction
           in: query
           schema: {$ref: "#/components/schemas/Reaction"}
         - name: cursor
           in: query
-          description: The `next_cursor` of the page before.
+          description: The `next_cursor` from the previous page.
           schema: {type: string}
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 200, default: 100}
       responses:
         "200":
-          description: The reactions in the order of their first use.
+          description: The reactions, in order of first use.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ReactorPage"}
@@ -2374,10 +2475,10 @@ paths:
       operationId: addReaction
       x-permission: write
       tags: [messages]
-      summary: React to a message
-      description: At most 20 different reactions to a message. 409 `deleted` when it is gone.
+      summary: Add a reaction
+      description: A message can have at most 20 different reactions. Returns 409 `deleted` if the message has been deleted.
       responses:
-        "204": {description: The caller's reaction is there.}
+        "204": {description: The reaction is added.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2391,9 +2492,9 @@ paths:
       operationId: removeReaction
       x-permission: write
       tags: [messages]
-      summary: Take a reaction back
+      summary: Remove a reaction
       responses:
-        "204": {description: The caller's reaction is not there.}
+        "204": {description: The reaction is removed.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2413,15 +2514,21 @@ paths:
       operationId: pressButton
       x-permission: write
       tags: [messages]
-      summary: Press a button of a message
+      summary: Press a message button
       description: |
-        The program that sent the message is called as for a command, with `{"type": "button", "timestamp", "data": {room_id, seq, message_id, button,
-        label, content, user_id, username, display_name}}`. It answers with nothing, or with `{text?, message?: {content?, buttons?}}`: `text` is for the
-        caller alone, `message` is what its message is from now on; without `content` the text stays, and buttons that it does not name are gone. Each press is a
-        call of its own. 404 where the button is gone.
+        Sends a request to the bot or integration that posted the message, in the same way as for a slash command. Each press sends a
+        separate request with this body:
+
+        `{"type": "button", "timestamp", "data": {room_id, seq, message_id, button, label, content, user_id, username, display_name}}`
+
+        The integration responds with an empty body or with `{text?, message?: {content?, buttons?}}`. `text` is shown only to the
+        caller. `message` updates the original message: the text is kept if `content` is omitted, and buttons that are not listed are
+        removed.
+
+        Returns 404 if the button no longer exists.
       responses:
         "200":
-          description: What the program tells the caller.
+          description: The integration's reply to the caller.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/BotAnswer"}
@@ -2444,9 +2551,11 @@ paths:
       x-permission: write
       tags: [messages]
       summary: Pin a message
-      description: For members, in a channel for its owner and admins. At most 100 in a room. 409 `deleted` when it is gone.
+      description: |
+        Any member can pin a message, except in channels, where only the owner and room admins can. A room can have at most 100 pinned
+        messages. Returns 409 `deleted` if the message has been deleted.
       responses:
-        "204": {description: It is pinned.}
+        "204": {description: The message is pinned.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2460,9 +2569,9 @@ paths:
       operationId: unpinMessage
       x-permission: write
       tags: [messages]
-      summary: Take a pin away
+      summary: Unpin a message
       responses:
-        "204": {description: It is not pinned.}
+        "204": {description: The message is unpinned.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2477,10 +2586,10 @@ paths:
       operationId: listPins
       x-permission: read
       tags: [messages]
-      summary: The pinned messages
+      summary: List pinned messages
       responses:
         "200":
-          description: Pinned last first.
+          description: The pinned messages, most recently pinned first.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Pins"}
@@ -2501,11 +2610,13 @@ paths:
       operationId: listChanges
       x-permission: read
       tags: [sync]
-      summary: What was changed since
+      summary: List message changes
       description: |
-        Each room has a counter `rev` beside `seq`, which grows with each change of a message. Whoever holds messages as they
-        were at one `rev`, and takes all changes after it, has what a fresh read gives. 422 `unknown_rev` when the room never
-        was there: a backup was restored, and the client reads anew.
+        Each room has a revision number, `rev`, that increases whenever a message changes. A client that has messages at one `rev` and
+        applies all later changes gets the same result as a fresh read.
+
+        Returns 422 `unknown_rev` if the room has not reached that revision. This happens after a backup is restored, and the client
+        must reload the room.
       parameters:
         - name: after_rev
           in: query
@@ -2513,14 +2624,14 @@ paths:
           schema: {$ref: "#/components/schemas/Seq"}
         - name: min_seq
           in: query
-          description: Leaves out older messages.
+          description: Excludes messages with a lower `seq`.
           schema: {$ref: "#/components/schemas/Seq"}
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 200, default: 50}
       responses:
         "200":
-          description: The present state of each message that was changed, ascending by `rev`.
+          description: The current state of each changed message, in ascending `rev` order.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ChangePage"}
@@ -2541,10 +2652,10 @@ paths:
       operationId: markRead
       x-permission: write
       tags: [messages]
-      summary: Move the caller's read marker
+      summary: Mark a room as read
       description: |
-        Forward only, and not past the newest message: a lower `seq` is 204 and changes nothing, a higher one is taken
-        for the newest. The other members hear of it on their live connections.
+        Moves the caller's read marker forward to `seq`. A lower `seq` has no effect and returns 204. A `seq` beyond the latest message
+        is treated as the latest message. The other members receive the new marker over WebSocket.
       requestBody:
         required: true
         content:
@@ -2554,7 +2665,7 @@ paths:
               mark:
                 value: {seq: 12}
       responses:
-        "204": {description: The marker is there, or was further.}
+        "204": {description: The read marker is at or past this message.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2571,11 +2682,13 @@ paths:
       operationId: markUnread
       x-permission: write
       tags: [messages]
-      summary: Mark as unread, from a message on
+      summary: Mark messages as unread
       description: |
-        Moves the caller's read marker back to just before `seq`; where that message is not read yet, nothing changes. The other
-        members go on seeing how far the caller had read. The caller's own devices hear of it on their live connections, as far
-        as they hear of changes. Mentions from `seq` on become unread again, except those that only a thread shows.
+        Moves the caller's read marker back to just before `seq`. Has no effect if that message is already unread. Mentions from `seq`
+        onward become unread again, except those that appear only in a thread.
+
+        Other members still see the caller's previous read position. The caller's own WebSocket connections are notified if they
+        subscribed to `changes`.
       requestBody:
         required: true
         content:
@@ -2585,7 +2698,7 @@ paths:
               mark:
                 value: {seq: 12}
       responses:
-        "204": {description: The message is unread.}
+        "204": {description: The message is marked as unread.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2604,9 +2717,10 @@ paths:
       tags: [messages]
       summary: Mark mentions as read
       description: |
-        Call this when a message that mentions the caller has been on screen. A mention stays unread until then, or until it is
-        deleted or edited away: moving the read marker of the room or of a thread does not affect it, and this call moves no
-        marker. Send either `seqs` or `all`. Messages without an unread mention are ignored.
+        Call this operation when a message that mentions the caller has been displayed. A mention stays unread until then, or until it
+        is removed by an edit or a deletion. Room and thread read markers do not affect mentions, and this operation does not move them.
+
+        Send either `seqs` or `all`. Messages without an unread mention are ignored.
       requestBody:
         required: true
         content:
@@ -2616,7 +2730,7 @@ paths:
               seen:
                 value: {seqs: [12, 15]}
       responses:
-        "204": {description: The mentions are read.}
+        "204": {description: The mentions are marked as read.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2633,25 +2747,32 @@ paths:
       operationId: sendFile
       x-permission: write
       tags: [files]
-      summary: Send a file to a room
+      summary: Upload a file
       description: |
-        The bytes as they are, or a form (`multipart/form-data`) with one part that is a file. It waits for its message, which
-        names it in `file_ids`; until then only its sender sees it, and after a day without one it is removed. No limit in time, but
-        30 seconds without a byte end it (408). `max_file_size` of the settings says how large a file may be,
-        and `file_quota` and `file_quota_per_person` how much there is room for, files on their way included (413).
+        Send the raw bytes, or a `multipart/form-data` form with one file part. Then attach the file to a message with `file_ids`. Until
+        it is attached, only the uploader can access it. An unattached file is deleted after a day.
 
-        What it is, the server finds out from its bytes. GPS locations are removed from the Exif and XMP metadata of images (in any XMP
-        namespace) and from the metadata of MP4 and QuickTime videos. GPS tracks inside a video stream, tags of other video formats and
-        place names in captions are not removed. `size` is that of the stored file.
-        With `Content-Digest: sha-256=:…:` (RFC 9530) the server compares what arrived (422).
+        An upload has no overall time limit, but 30 seconds without data returns 408. The `max_file_size` setting limits the file size.
+        `file_quota` and `file_quota_per_person` limit total storage, including uploads in progress. Exceeding any of them returns 413.
+
+        The server detects the file type from the content. It removes GPS locations from the Exif and XMP metadata of images (in any XMP
+        namespace) and from the metadata of MP4 and QuickTime videos. It does not remove GPS tracks inside a video stream, tags of other
+        video formats, or place names in captions. `size` is the size of the stored file.
+
+        To verify the upload, send `Content-Digest: sha-256=:…:` (RFC 9530). A mismatch returns 422.
       parameters:
         - name: name
           in: query
           description: |
-            The file name; by default the `filename` of a multipart form. The server stores it as sent, in Unicode NFC, with these
-            exceptions. Only the last segment of a path is kept. Control characters, including bidirectional controls, are removed.
-            A name of more than 255 characters is shortened before its extension. A blank name, `.` and `..` become `file`.
-            A name can contain characters such as `:` or `?`, so sanitize it before you write it to a disk.
+            The file name. Defaults to the `filename` of a multipart form. The server stores the name in Unicode NFC, with these
+            changes:
+
+            - Only the last segment of a path is kept.
+            - Control characters, including bidirectional controls, are removed.
+            - A name longer than 255 characters is shortened before its extension.
+            - A blank name, `.` and `..` become `file`.
+
+            A name can contain characters such as `:` or `?`, so sanitize it before you write it to disk.
           schema: {type: string}
       requestBody:
         required: true
@@ -2660,7 +2781,7 @@ paths:
             schema: {type: string, format: binary}
       responses:
         "201":
-          description: It can no longer be lost.
+          description: The file is stored durably.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/File"}
@@ -2680,8 +2801,8 @@ paths:
       operationId: listFiles
       x-permission: read
       tags: [files]
-      summary: The files of a room
-      description: Those of the newest message first.
+      summary: List a room's files
+      description: Files are sorted by message, newest first.
       parameters:
         - $ref: "#/components/parameters/Cursor"
         - name: limit
@@ -2689,7 +2810,7 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 200, default: 50}
       responses:
         "200":
-          description: At most `limit` files.
+          description: Up to `limit` files.
           content:
             application/json:
               schema:
@@ -2728,20 +2849,24 @@ paths:
       operationId: beginUpload
       x-permission: write
       tags: [files]
-      summary: Begin to send a file that may take several connections
+      summary: Start a resumable upload
       description: |
-        [tus 1.0](https://tus.io/protocols/resumable-upload): core, creation (with the first bytes too), expiration and termination, so that
-        its clients work as they are, given a token as a header. `Upload-Length` is needed; of `Upload-Metadata` the server uses `filename`.
-        `Location` is where to go on, at any server of a cluster. The file is ready with the answer that has `Kodama-File-Id`, and then
-        like one of `POST /rooms/{room_id}/files`. An upload to which nothing is added for a day is over; of one person's, the 200 newest
-        are kept.
+        Implements [tus 1.0](https://tus.io/protocols/resumable-upload) with the creation, creation-with-upload, expiration and
+        termination extensions. Standard tus clients work unchanged if they send the token in a header. `Upload-Length` is required. The
+        server reads only `filename` from `Upload-Metadata`.
+
+        Continue the upload at the URL in `Location`, on any server of a cluster. The upload is complete when a response includes
+        `Kodama-File-Id`. The file then behaves like one from `POST /rooms/{room_id}/files`.
+
+        An upload expires after a day without new data. The server keeps each user's 200 most recent uploads.
       requestBody:
         content:
           application/offset+octet-stream:
             schema: {type: string, format: binary}
       responses:
         "201":
-          description: It has begun; with `Kodama-File-Id`, which an empty file has at once, it is complete.
+          description: |
+            The upload is created. If `Kodama-File-Id` is present, it is already complete, as is always the case for an empty file.
           headers:
             Location: {schema: {type: string}}
             Upload-Offset: {schema: {type: string}}
@@ -2763,37 +2888,39 @@ paths:
       - name: upload_id
         in: path
         required: true
-        description: Of `Location`; there is none for anybody but who began it.
+        description: The upload ID from the `Location` header. Only the user who started the upload can access it.
         schema: {type: string, example: "18236051738911"}
     head:
       operationId: resumeUpload
       x-permission: write
       tags: [files]
-      summary: How much of a file has arrived
+      summary: Get the offset of a resumable upload
       description: |
-        `Upload-Offset` says from which byte to go on. A request that is still adding to the file ends: this is asked after a break, and the
-        old connection may not know of it yet.
+        `Upload-Offset` is the byte position at which to resume. This request cancels any request that is still writing to the upload,
+        because an interrupted connection may not have closed yet.
       responses:
         "200":
-          description: More is to come, or, with `Kodama-File-Id`, the file is complete.
+          description: The current offset. If `Kodama-File-Id` is present, the upload is complete.
           headers:
             Upload-Length: {schema: {type: string}}
             Upload-Offset: {schema: {type: string}}
             Upload-Expires: {schema: {type: string}}
-        "401": {description: As for the other methods; no answer to HEAD has a body.}
-        "403": {description: The same.}
-        "404": {description: The same.}
-        "412": {description: The same.}
-        "422": {description: The same.}
+        "401": {description: The token is missing or invalid. Responses to `HEAD` have no body.}
+        "403": {description: The caller lacks permission.}
+        "404": {description: The upload does not exist or is not visible to the caller.}
+        "412": {description: The tus version is not supported.}
+        "422": {description: The request is invalid.}
         "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {description: The same.}
-        "503": {description: The same.}
+        "500": {description: An internal server error occurred.}
+        "503": {description: The server is temporarily unavailable.}
     get:
       operationId: getUploadedFile
       x-permission: read
       tags: [files]
-      summary: What became of a file that was sent in parts
-      description: The same that `POST /rooms/{room_id}/files` answers; 404 until the file is complete. For a day after that.
+      summary: Get the result of a resumable upload
+      description: |
+        Returns the same response as `POST /rooms/{room_id}/files`. Returns 404 until the upload is complete. The result is then
+        available for a day.
       responses:
         "200":
           description: The file.
@@ -2815,17 +2942,17 @@ paths:
       operationId: continueUpload
       x-permission: write
       tags: [files]
-      summary: Send more of a file
+      summary: Continue a resumable upload
       description: |
-        From the byte in `Upload-Offset` on, which must be the next one (409). However the request ends, what arrived counts; 30 seconds
-        without a byte end it (408). A newer request takes over from an older one that hangs.
+        Appends data at `Upload-Offset`, which must equal the current offset (otherwise 409). Received data is kept even if the request
+        is interrupted. After 30 seconds without data, the request returns 408. A newer request replaces an older one that has stalled.
       requestBody:
         content:
           application/offset+octet-stream:
             schema: {type: string, format: binary}
       responses:
         "204":
-          description: More is to come, or, with `Kodama-File-Id`, the file is complete.
+          description: The data is stored. If `Kodama-File-Id` is present, the upload is complete.
           headers:
             Upload-Offset: {schema: {type: string}}
             Upload-Expires: {schema: {type: string}}
@@ -2845,15 +2972,15 @@ paths:
       operationId: continueUploadByPost
       x-permission: write
       tags: [files]
-      summary: The same as another method
-      description: For clients whose proxies let no `PATCH` through; `X-HTTP-Method-Override` says which is meant.
+      summary: Send an upload request with a method override
+      description: For clients behind a proxy that blocks `PATCH`. Set `X-HTTP-Method-Override` to the intended method.
       requestBody:
         content:
           application/offset+octet-stream:
             schema: {type: string, format: binary}
       responses:
-        "200": {description: As for `HEAD`.}
-        "204": {description: As for `PATCH` or `DELETE`.}
+        "200": {description: The response to `HEAD`.}
+        "204": {description: The response to `PATCH` or `DELETE`.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2870,10 +2997,10 @@ paths:
       operationId: endUpload
       x-permission: write
       tags: [files]
-      summary: Give an upload up
-      description: What arrived of it is removed. A file that it has become stays.
+      summary: Cancel a resumable upload
+      description: Deletes the data received so far. If the upload is already complete, the resulting file is kept.
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The upload is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2887,10 +3014,11 @@ paths:
       operationId: linkFiles
       x-permission: read
       tags: [files]
-      summary: Addresses for pages that show files
+      summary: Create signed file URLs
       description: |
-        For `img`, `video` and downloads, which send no token. Each is the caller's own and good for an hour at least; asked again
-        within the hour it is the same, so that browsers keep what they have. What the caller may not see is left out.
+        Returns URLs that work without a token, for `img` and `video` elements and for downloads. Each URL is specific to the caller and
+        is valid for at least an hour. Requests within the same hour return the same URL, so browsers can cache the file. Files that the
+        caller cannot access are omitted.
       requestBody:
         required: true
         content:
@@ -2904,7 +3032,7 @@ paths:
               one: {value: {file_ids: ["18236051738900"]}}
       responses:
         "200":
-          description: The addresses, on this server.
+          description: The signed URLs on this server.
           content:
             application/json:
               schema:
@@ -2920,7 +3048,7 @@ paths:
                       properties:
                         file_id: {$ref: "#/components/schemas/Id"}
                         url: {type: string}
-                        preview_url: {type: string, description: The smallest preview; `preview` in it can be any of the file's.}
+                        preview_url: {type: string, description: The URL of the smallest thumbnail. Its `preview` parameter can be changed to any width in the file's `preview` list.}
                         expires_at: {$ref: "#/components/schemas/Timestamp"}
               examples:
                 one:
@@ -2942,30 +3070,36 @@ paths:
       - name: file_id
         in: path
         required: true
-        description: What no file can have as id is answered as any file that is absent.
+        description: The file ID. A malformed ID returns 404.
         schema: {type: string, example: "18236051738900"}
     get:
       operationId: getFile
       x-permission: public
       tags: [files]
-      summary: A file
+      summary: Download a file
       description: |
-        With a token, or by an address of `POST /files/links`. Whole, or the one part that `Range` asks for. Pictures, sound, film, PDF
-        and plain text open in a browser, by what the bytes are and never by what they were said to be, with a policy that runs
-        nothing; all else is for saving.
+        Authenticate with a token, or use a signed URL from `POST /files/links`. Returns the whole file, or a single range if `Range` is
+        set.
+
+        Images, audio, video, PDF and plain text are served inline, with a content security policy that blocks scripts. All other types
+        are served as downloads. The type is detected from the content, never taken from the uploader.
       security: [{}, {access_token: []}]
       parameters:
         - name: key
           in: query
-          description: Stands in an address of `POST /files/links`; 403 once it has expired or the credential that requested it is revoked.
+          description: |
+            The signature from a URL returned by `POST /files/links`. Returns 403 after it expires or after the credential that
+            requested it is revoked.
           schema: {type: string}
         - name: preview
           in: query
-          description: How wide a smaller picture of it is to be, one of the file's `preview`; a JPEG, turned as the camera was held. Of a PDF it is the first page.
+          description: |
+            Returns a thumbnail of this width, which must be in the file's `preview` list. The thumbnail is a JPEG, rotated according to
+            the camera orientation. For a PDF, it shows the first page.
           schema: {type: integer, format: int64, minimum: 0}
       responses:
         "200":
-          description: All of it.
+          description: The whole file.
           headers:
             ETag: {schema: {type: string}}
             Accept-Ranges: {schema: {const: bytes}}
@@ -2973,14 +3107,16 @@ paths:
             "*/*":
               schema: {type: string, format: binary}
         "206":
-          description: A part of it.
+          description: The requested range.
           headers:
             Content-Range: {schema: {type: string}}
           content:
             "*/*":
               schema: {type: string, format: binary}
         "302":
-          description: Where it lies, for who came by a link and can reach that; the address is good for half an hour at least.
+          description: |
+            A redirect to the file's storage location, for signed URL requests from clients that can reach it. The target URL is valid
+            for at least 30 minutes.
           headers:
             Location: {schema: {type: string, format: uri}}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -2995,9 +3131,9 @@ paths:
       operationId: deleteFile
       x-permission: write
       tags: [files]
-      summary: Take back a file that has no message yet
+      summary: Delete an unattached file
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The file is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3011,12 +3147,13 @@ paths:
       operationId: listEmoji
       x-permission: read
       tags: [files]
-      summary: The server's own emoji
+      summary: List custom emoji
       description: |
-        By name. People write one as `:name:`, in messages and as a reaction. Where there is none of that name any more, the word stands.
+        Returns custom emoji sorted by name. Users write `:name:` in messages and reactions. If the emoji is deleted, the text `:name:`
+        is shown instead.
       responses:
         "200":
-          description: All of them.
+          description: All custom emoji.
           content:
             application/json:
               schema:
@@ -3026,7 +3163,7 @@ paths:
                   emoji:
                     type: array
                     items: {$ref: "#/components/schemas/Emoji"}
-                  may_add: {const: true, description: There when the caller may add some.}
+                  may_add: {const: true, description: Present if the caller can add custom emoji.}
               examples:
                 one:
                   value: {emoji: [{name: 了解です, url: /api/v1/emoji/pictures/q83vEjRWeJCrze8SNFZ4kA, user_id: "18236051738624"}]}
@@ -3042,18 +3179,21 @@ paths:
         in: path
         required: true
         description: |
-          2 to 30 letters, digits, `_`, `+` and `-` in any script, with one letter at least. Capital and wide letters become small and
-          narrow ones.
+          The emoji name: 2 to 30 letters or digits of any script, `_`, `+` or `-`, including at least one letter. Uppercase letters are
+          converted to lowercase, and full-width characters to half-width.
         schema: {type: string}
     put:
       operationId: putEmoji
       x-permission: user_write
       tags: [files]
-      summary: Add an emoji, or give it another picture
+      summary: Add or replace a custom emoji
       description: |
-        The bytes of a PNG, JPEG, WebP or GIF, at most 256 KiB; which of them is seen by the bytes. The server keeps it small and with
-        nothing in it but what is seen; one that moves goes on moving, and has at most 512 pixels on a side (413). `emoji` of the settings
-        says whether members may; they change what they added themselves, administrators everything (403). There are at most 2,000.
+        Send a PNG, JPEG, WebP or GIF image of at most 256 KiB as the request body. The server detects the format from the content,
+        scales the image down and removes its metadata. Animation is preserved. An animated image larger than 512 pixels on a side
+        returns 413.
+
+        The `emoji` setting controls whether users other than administrators can add emoji. Users can change only their own emoji
+        (otherwise 403), and administrators can change any. A server can have at most 2,000 custom emoji.
       requestBody:
         required: true
         content:
@@ -3061,7 +3201,7 @@ paths:
             schema: {type: string, format: binary}
       responses:
         "200":
-          description: The emoji.
+          description: The custom emoji.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Emoji"}
@@ -3077,9 +3217,9 @@ paths:
       operationId: deleteEmoji
       x-permission: user_write
       tags: [files]
-      summary: Remove an emoji
+      summary: Delete a custom emoji
       responses:
-        "204": {description: There is none of this name.}
+        "204": {description: The emoji is deleted or did not exist.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -3096,12 +3236,12 @@ paths:
       operationId: getEmojiPicture
       x-permission: public
       tags: [files]
-      summary: The picture of an emoji
-      description: For `img`, without a token. 404 once the emoji has another.
+      summary: Get a custom emoji image
+      description: Returns the image for use in an `img` element. No token is required. Returns 404 after the image is replaced.
       security: []
       responses:
         "200":
-          description: The picture.
+          description: The emoji image.
           headers:
             Cache-Control: {schema: {const: "private, max-age=31536000, immutable"}}
           content:
@@ -3116,16 +3256,16 @@ paths:
       operationId: listMentions
       x-permission: read
       tags: [messages]
-      summary: Where the caller is named
+      summary: List mentions
       description: |
-        Messages that name the caller, or everybody but their writer as `@all`, newest first; in the caller's rooms only. A
-        message that is edited or deleted so that it names the caller no more is gone from here at once.
+        Returns messages in the caller's rooms that mention the caller, newest first. This includes `@all` mentions by other users. A
+        message leaves the list as soon as an edit or deletion removes the mention.
       parameters:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
       responses:
         "200":
-          description: A page of messages as they are now.
+          description: A page of messages in their current state.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/MessageList"}
@@ -3143,34 +3283,47 @@ paths:
       operationId: searchMessages
       x-permission: read
       tags: [messages]
-      summary: Find messages by what they say
+      summary: Search messages
       description: |
-        In the caller's rooms of this moment only. All words must be there, in the text or in the name of a file: where a script
-        puts blanks between words, from the beginning of a word, elsewhere anywhere. `"In quotes"` only as it stands, `-without`.
-        Filters: `from:` a user name or display name, `in:` a room's name (with blanks in quotes: `in:"spring party"`; a
-        group without one is called after the others in it: `in:"Ken, Mei"`), `before:2026-12-01` (without that day) and `after:` (with it), `has:file`, `has:image`, `has:link`; `-` before a filter
-        turns it round. Several names of one kind mean any of them. An unknown filter is a word.
+        Searches the rooms that the caller is currently a member of. A message matches if every word occurs in its text or in the name
+        of an attached file. In scripts that separate words with spaces, matches start at the beginning of a word. In other scripts,
+        they can start anywhere.
+
+        | Syntax | Matches |
+        |---|---|
+        | `"exact phrase"` | The exact phrase, as whole words |
+        | `-word` | Messages without the word. `--force` is a word, not an exclusion. |
+        | `from:name` | Messages from the user with this username or display name |
+        | `in:name`, `in:"spring party"` | Messages in this room. For an unnamed group, list the other members: `in:"Ken, Mei"`. |
+        | `before:2026-12-01` | Messages before this day |
+        | `after:2026-12-01` | Messages on or after this day |
+        | `has:file`, `has:image`, `has:link` | Messages with a file, an image or a link |
+
+        Prefix a filter with `-` to negate it. Several filters of the same kind match any of their names. An unknown filter is treated
+        as a word.
 
         A word also matches from the start of a part of an identifier: `2.14` finds `v2.14.1`, and `Pointer` finds
-        `NullPointerException`. Words in quotes match whole words only. `--force` is a word, not an exclusion.
+        `NullPointerException`.
 
-        A message that contains the query as typed, from the start of a word, is also found: `tar -xzf seeds.tgz` finds that command.
-        Filters before and after such a text still apply. `sort=best` returns these messages first.
+        A message also matches if it contains the query exactly as typed, starting at the beginning of a word: `tar -xzf seeds.tgz`
+        finds that command. Filters before and after such text still apply. `sort=best` returns these messages first.
 
-        Width, case, accents, hiragana or katakana, old or new forms of a kanji make no difference; in quotes accents and kana do.
-        A message is found within two seconds of its ack, and never again once it is deleted.
+        Matching ignores case, character width, accents, the difference between hiragana and katakana, and old and new kanji forms.
+        Inside quotes, accents and kana must match.
+
+        A message is searchable within two seconds of being acknowledged. Deleted messages are never returned.
       parameters:
-        - {name: q, in: query, required: true, description: "At most 1,000 Unicode code points. Every word and filter applies.", schema: {type: string, maxLength: 1000}}
+        - {name: q, in: query, required: true, description: "The search query, at most 1,000 Unicode code points. Every word and filter applies.", schema: {type: string, maxLength: 1000}}
         - {name: sort, in: query, schema: {type: string, enum: [newest, best], default: newest}}
         - name: time_zone
           in: query
-          description: In which days begin and end, as IANA calls it.
+          description: The IANA time zone used for date filters.
           schema: {type: string, default: UTC}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
       responses:
         "200":
-          description: A page of messages as they are now.
+          description: A page of messages in their current state.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/FoundMessages"}
@@ -3191,8 +3344,10 @@ paths:
       operationId: markThreadRead
       x-permission: write
       tags: [messages]
-      summary: Mark a thread as read up to an answer
-      description: The caller's marker moves forward, never back. Given an answer, its thread is meant.
+      summary: Mark a thread as read
+      description: |
+        Moves the caller's read marker in the thread forward to the given reply. The marker never moves back. The path can identify the
+        thread's root message or any reply.
       requestBody:
         required: true
         content:
@@ -3202,7 +3357,7 @@ paths:
               read:
                 value: {seq: 14}
       responses:
-        "204": {description: It stands there or further on.}
+        "204": {description: The thread's read marker is at or past this reply.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3222,10 +3377,10 @@ paths:
       tags: [messages]
       summary: Follow a thread
       description: |
-        Whoever answers in a thread follows it by that, and so does who began it, from its first answer on. Given an answer, its
-        thread is meant.
+        The path can identify the thread's root message or any reply. Users automatically follow threads that they reply to. The author
+        of the root message follows the thread from its first reply.
       responses:
-        "204": {description: The caller follows it.}
+        "204": {description: The caller follows the thread.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3238,9 +3393,9 @@ paths:
       operationId: unfollowThread
       x-permission: write
       tags: [messages]
-      summary: Follow a thread no more
+      summary: Unfollow a thread
       responses:
-        "204": {description: The caller does not follow it.}
+        "204": {description: The caller no longer follows the thread.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3253,15 +3408,16 @@ paths:
       operationId: listThreads
       x-permission: read
       tags: [messages]
-      summary: The threads that the caller follows
+      summary: List followed threads
       description: |
-        Answered last first. Left out are those that nobody has answered yet, and those of rooms that the caller has left.
+        Threads are sorted by latest reply, newest first. Threads without replies and threads in rooms that the caller has left are
+        omitted.
       parameters:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
       responses:
         "200":
-          description: A page.
+          description: A page of threads.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ThreadPage"}
@@ -3279,14 +3435,16 @@ paths:
       operationId: listSaved
       x-permission: read
       tags: [messages]
-      summary: What the caller saved
-      description: Saved last first. What was deleted, and what stands in rooms that the caller has left, is left out.
+      summary: List saved messages
+      description: |
+        Returns the caller's saved messages, most recently saved first. Deleted messages and messages in rooms that the caller has left
+        are omitted.
       parameters:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
       responses:
         "200":
-          description: A page of messages as they are now.
+          description: A page of messages in their current state.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/MessageList"}
@@ -3306,11 +3464,12 @@ paths:
       operationId: saveMessage
       x-permission: write
       tags: [messages]
-      summary: Save a message for later
+      summary: Save a message
       description: |
-        Nobody else learns of it. One that is saved already keeps its place in the list. 409 `deleted` when it is gone.
+        Saved messages are private to the caller. Saving a message again does not change its position in the list. Returns 409 `deleted`
+        if the message has been deleted.
       responses:
-        "204": {description: It is saved.}
+        "204": {description: The message is saved.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3324,9 +3483,9 @@ paths:
       operationId: unsaveMessage
       x-permission: write
       tags: [messages]
-      summary: Save a message no more
+      summary: Remove a saved message
       responses:
-        "204": {description: It is not saved.}
+        "204": {description: The message is no longer saved.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3340,16 +3499,18 @@ paths:
       operationId: getCursors
       x-permission: read
       tags: [sync]
-      summary: What a device has acknowledged
-      description: Every room of the caller, by room id, with what exists and what this device has acknowledged.
+      summary: Get sync cursors
+      description: |
+        For each of the caller's rooms, returns the latest `seq` and the highest `seq` that the device has acknowledged. Rooms are
+        sorted by ID.
       parameters:
         - name: device_id
           in: query
-          description: The token's own device unless given; required with a token that is good for any device.
+          description: The device ID. Defaults to the token's device. Required if the token is not bound to a device.
           schema: {$ref: "#/components/schemas/DeviceId"}
       responses:
         "200":
-          description: The device's cursors.
+          description: The device's sync cursors.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Cursors"}
@@ -3366,10 +3527,10 @@ paths:
       operationId: putCursors
       x-permission: write
       tags: [sync]
-      summary: Acknowledge for a device
+      summary: Update sync cursors
       description: |
-        Moves cursors forward, never back, never past the newest message. Rooms that the caller is not in are ignored.
-        What does not fit into 256 KiB, some 8,000 rooms, goes in several calls.
+        Records the messages that a device has acknowledged. Cursors move only forward and never past the latest message. Rooms that the
+        caller is not a member of are ignored. Split updates larger than 256 KiB (about 8,000 rooms) into several requests.
       requestBody:
         required: true
         content:
@@ -3379,7 +3540,7 @@ paths:
               cursors:
                 value: {device_id: phone-1, cursors: {"18236051738700": 12}}
       responses:
-        "204": {description: The cursors are there, or were further.}
+        "204": {description: The cursors are at or past the requested positions.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -3394,10 +3555,10 @@ paths:
       operationId: getPush
       x-permission: user_read
       tags: [notifications]
-      summary: How this server can notify
+      summary: Get the push notification configuration
       responses:
         "200":
-          description: The kinds of subscription that it takes, and its key for browsers.
+          description: The supported subscription types and the VAPID public key for Web Push.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PushOffer"}
@@ -3418,8 +3579,8 @@ paths:
       operationId: listDevices
       x-permission: user_read
       tags: [notifications]
-      summary: The caller's devices
-      description: Those that are signed in and those that are notified, by id.
+      summary: List devices
+      description: Returns the caller's devices that are signed in or subscribed to push notifications, sorted by ID.
       responses:
         "200":
           description: The devices.
@@ -3446,15 +3607,17 @@ paths:
       operationId: subscribeDevice
       x-permission: user_read_write
       tags: [notifications]
-      summary: Have a device notified
+      summary: Subscribe a device to push notifications
       description: |
-        Of messages that no device of the user has shown within some seconds, in place of what was said before. The same
-        address of another device or user is taken from it. Of one user's devices 20 are notified: those that asked
-        last. It ends with the sign-in of the device, when the caller
-        ends it, and when the service says that the device is gone.
+        Creates or replaces the device's push subscription. The device is notified of messages that none of the user's devices has
+        displayed within a few seconds. If another device or user has the same push endpoint or token, that subscription is removed.
+        Only a user's 20 most recently subscribed devices are notified.
 
-        A browser's push service is called only if its address is public and by `https`, unless the server's settings
-        allow more; through any other the device hears nothing.
+        The subscription ends when the device's session ends, when the caller unsubscribes, or when the push service reports that the
+        device no longer exists.
+
+        A Web Push endpoint must use `https` and have a public address, unless the server's settings allow others. Any other endpoint
+        receives no notifications.
       requestBody:
         required: true
         content:
@@ -3473,7 +3636,7 @@ paths:
               android:
                 value: {kind: fcm, subscription: {token: "fMEP0vJqS0:APA91bHqX", payload: data}}
       responses:
-        "204": {description: The device will be notified.}
+        "204": {description: The device is subscribed.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -3486,9 +3649,9 @@ paths:
       operationId: unsubscribeDevice
       x-permission: user_write
       tags: [notifications]
-      summary: Have a device not notified
+      summary: Unsubscribe a device from push notifications
       responses:
-        "204": {description: The device is not notified.}
+        "204": {description: The device is unsubscribed.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -3501,10 +3664,10 @@ paths:
       operationId: getNotificationSettings
       x-permission: user_read
       tags: [notifications]
-      summary: What the caller wants to be notified of
+      summary: Get notification settings
       responses:
         "200":
-          description: What holds for every room that says nothing else.
+          description: The caller's default settings, which apply to rooms without an override.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/NotificationSettings"}
@@ -3521,7 +3684,7 @@ paths:
       operationId: putNotificationSettings
       x-permission: user_write
       tags: [notifications]
-      summary: Say what to be notified of
+      summary: Update notification settings
       requestBody:
         required: true
         content:
@@ -3531,7 +3694,7 @@ paths:
               nights_off:
                 value: {level: mentions, quiet_hours: {from: "22:00", to: "07:00", time_zone: Asia/Tokyo, days: [6, 7]}}
       responses:
-        "204": {description: It holds from now on.}
+        "204": {description: The settings are updated.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -3548,10 +3711,10 @@ paths:
       operationId: getRoomNotificationSettings
       x-permission: user_read
       tags: [notifications]
-      summary: What the caller wants to be notified of in a room
+      summary: Get room notification settings
       responses:
         "200":
-          description: What holds for this room.
+          description: The caller's notification settings for this room.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/RoomNotificationSettings"}
@@ -3569,7 +3732,7 @@ paths:
       operationId: putRoomNotificationSettings
       x-permission: user_write
       tags: [notifications]
-      summary: Say what to be notified of in a room
+      summary: Update room notification settings
       requestBody:
         required: true
         content:
@@ -3581,7 +3744,7 @@ paths:
               mentions:
                 value: {level: mentions}
       responses:
-        "204": {description: It holds from now on.}
+        "204": {description: The settings are updated.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3599,14 +3762,16 @@ paths:
       operationId: getRetention
       x-permission: user_read
       tags: [rooms]
-      summary: How long a room keeps its messages
+      summary: Get a room's retention policy
       description: |
-        For its members, and for administrators. A message that is older is deleted, as if its author had done so: in its place stays what
-        stays of any deleted message, and clients that ask for changes hear of it. It may take a few minutes. Pages of history that go back
-        from the end stop after what has expired; `after_seq` and `sync` still tell of its places.
+        Available to room members and server administrators.
+
+        Messages older than the retention period are deleted as if their author had deleted them, which can take a few minutes. A
+        placeholder remains, and clients that track changes receive the deletion. Paging backward through the history stops at the
+        expired messages, but `after_seq` and `sync` still return their placeholders.
       responses:
         "200":
-          description: What holds for this room.
+          description: The room's retention policy.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Retention"}
@@ -3624,10 +3789,10 @@ paths:
       operationId: putRetention
       x-permission: user_write
       tags: [rooms]
-      summary: Give a room a rule of its own
+      summary: Set a room's retention policy
       description: |
-        For administrators, and for the room's owner where `room_retention` of the server's settings is `owners`. It holds instead of the
-        server's `retention_days`, whichever is longer. What was deleted does not come back.
+        Overrides the server's `retention_days` for this room, with either a longer or a shorter period. Messages that are already
+        deleted are not restored. Requires a server administrator, or the room owner if the `room_retention` setting is `owners`.
       requestBody:
         required: true
         content:
@@ -3638,7 +3803,7 @@ paths:
                 value: {retention_days: 30}
       responses:
         "200":
-          description: What holds for this room now.
+          description: The room's updated retention policy.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Retention"}
@@ -3655,10 +3820,10 @@ paths:
       operationId: deleteRetention
       x-permission: user_write
       tags: [rooms]
-      summary: Have the server's rule hold for a room again
+      summary: Reset a room's retention policy to the server default
       responses:
         "200":
-          description: What holds for this room now.
+          description: The room's updated retention policy.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Retention"}
@@ -3677,15 +3842,16 @@ paths:
       operationId: exportRoom
       x-permission: user_read
       tags: [rooms]
-      summary: Take a room along
+      summary: Export a room
       description: |
-        A ZIP with all messages and files: pages to read without a server, or lines for Mattermost or another Kodama. It is made
-        while it is sent. It contains only what the API shows the caller: no email addresses, administrator roles or deactivation.
+        Streams a ZIP archive with all of the room's messages and files. The format is either HTML pages for offline reading, or JSON
+        Lines for import into Mattermost or another Kodama server. The archive contains only data that the caller can see through the
+        API. It has no email addresses, administrator roles or deactivation status.
       parameters:
         - {name: format, in: query, schema: {type: string, enum: [html, mattermost, kodama], default: html}}
       responses:
         "200":
-          description: The archive. A connection that ends before its time means that it is not whole.
+          description: The ZIP archive. If the connection closes early, the archive is incomplete.
           headers:
             Content-Disposition: {schema: {type: string}}
           content:
@@ -3705,8 +3871,8 @@ paths:
       operationId: listCommands
       x-permission: read
       tags: [rooms]
-      summary: What people can have bots do here
-      description: Commands of the bots that are members of the room.
+      summary: List slash commands
+      description: Returns the commands of the bots that are members of the room.
       responses:
         "200":
           description: The commands.
@@ -3724,13 +3890,19 @@ paths:
       operationId: runCommand
       x-permission: user_write
       tags: [rooms]
-      summary: Have a bot do something
+      summary: Run a slash command
       description: |
-        The bot's `url` is called at once with `{"type": "command", "timestamp", "data": {room_id, user_id, username, display_name, command, text}}`,
-        signed as [Standard Webhooks](https://www.standardwebhooks.com) says. It has 5 s to answer 2xx, with nothing or with
-        `{text?, to?, buttons?}`: `text` is for the caller alone and stored nowhere, or with `"to": "room"` a message of the bot, which may
-        have `buttons`. Anything else is 502. One person may have programs called 5 times a second, with bursts of 30. A server waits for at
-        most 8 calls of one user and 24 calls to one bot at a time; past that the answer is 503.
+        Immediately sends a request to the bot's `url`, signed according to [Standard Webhooks](https://www.standardwebhooks.com), with
+        this body:
+
+        `{"type": "command", "timestamp", "data": {room_id, user_id, username, display_name, command, text}}`
+
+        The bot must respond within 5 seconds with a 2xx status and either an empty body or `{text?, to?, buttons?}`. Any other result
+        returns 502. By default, `text` is shown only to the caller and is not stored. With `"to": "room"`, it is posted as a message
+        from the bot and can have `buttons`.
+
+        A user can trigger 5 requests to bots and integrations per second, with a burst of 30. Each server allows at most 8 pending
+        requests per user and 24 per bot, and returns 503 beyond that.
       requestBody:
         required: true
         content:
@@ -3741,7 +3913,7 @@ paths:
                 value: {name: deploy, text: staging}
       responses:
         "200":
-          description: What the bot tells the caller.
+          description: The bot's reply to the caller.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/BotAnswer"}
@@ -3763,7 +3935,7 @@ paths:
       x-permission: user_read
       tags: [rooms]
       summary: List outgoing webhooks
-      description: For the room's owner and admins. Other members use `GET /rooms/{room_id}/integrations`.
+      description: Requires the room owner or a room admin. Other members can use `GET /rooms/{room_id}/integrations`.
       responses:
         "200":
           description: The outgoing webhooks.
@@ -3783,14 +3955,20 @@ paths:
       tags: [rooms]
       summary: Create an outgoing webhook
       description: |
-        From now on, the server posts each new message and each change of a message to the URL as `{"type", "timestamp", "data"}`. `type` is
-        `message.created` or `message.changed`, `timestamp` is when the message was sent or changed, and `data` is the message as in
-        `GET /rooms/{room_id}/messages`. Events arrive in the order of the room, at least once, signed according to
-        [Standard Webhooks](https://www.standardwebhooks.com) with the `secret`, which is returned only once.
+        The server posts each subsequent new or changed message to the URL as `{"type", "timestamp", "data"}`:
 
-        A status other than 2xx, or no complete response within 10 s and 64 KiB, is retried for a day and blocks later events; then the event
-        is skipped and listed. `Retry-After` is honoured. The webhook pauses when the receiver answers 410 or when its owner, the caller, loses
-        access. An address that is not public must be in `outbound.allowed-networks`. A room has at most 20 outgoing webhooks.
+        - `type` is `message.created` or `message.changed`.
+        - `timestamp` is when the message was sent or changed.
+        - `data` is the message, in the format of `GET /rooms/{room_id}/messages`.
+
+        Events are delivered in room order, at least once. They are signed with `secret` according to [Standard
+        Webhooks](https://www.standardwebhooks.com). The secret is returned only once.
+
+        A delivery fails if the status is not 2xx, or if the response is not complete within 10 seconds and 64 KiB. The server retries
+        for a day and honors `Retry-After`, and later events wait. The event is then skipped and listed as a failed delivery.
+
+        The caller becomes the webhook's owner. The webhook is paused if the receiver returns 410 or the owner loses access. A
+        non-public address must be listed in `outbound.allowed-networks`. A room can have at most 20 outgoing webhooks.
       requestBody:
         required: true
         content:
@@ -3863,9 +4041,9 @@ paths:
       tags: [rooms]
       summary: Confirm an outgoing webhook
       description: |
-        For the room's owner and admins. The caller becomes the webhook's owner. A paused webhook resumes where it stopped, so it also
-        receives the messages that were written during the pause. The URL and the secret stay the same. The audit log records
-        `listener_confirmed`. A body is ignored.
+        Makes the caller the webhook's owner. Requires the room owner or a room admin. A paused webhook resumes where it stopped, so it
+        also receives the messages sent during the pause. The URL and secret are unchanged. The audit log records `listener_confirmed`.
+        The request body is ignored.
       responses:
         "204": {description: The webhook is active and belongs to the caller.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -3891,8 +4069,8 @@ paths:
       operationId: listIntegrations
       x-permission: user_read
       tags: [rooms]
-      summary: Show whether a room has outgoing webhooks
-      description: For every member of the room. The response contains no URL and no secret.
+      summary: List a room's integrations
+      description: Shows any member whether the room has outgoing webhooks. The response contains no URLs or secrets.
       responses:
         "200":
           description: The room's outgoing webhooks.
@@ -3913,8 +4091,7 @@ paths:
       x-permission: user_read
       tags: [rooms]
       summary: List failed deliveries
-      description: |
-        The events that were skipped after a day of retries: the first 1,000 of the last 30 days.
+      description: Returns the events that were skipped after a day of retries, limited to the first 1,000 from the last 30 days.
       responses:
         "200":
           description: The skipped events and their errors.
@@ -3964,10 +4141,10 @@ paths:
       x-permission: user_read
       tags: [rooms]
       summary: List incoming webhooks
-      description: For the room's owner and admins; without the addresses themselves.
+      description: Requires the room owner or a room admin. The secret webhook URLs are not included.
       responses:
         "200":
-          description: The webhooks.
+          description: The incoming webhooks.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Webhooks"}
@@ -3984,8 +4161,11 @@ paths:
       tags: [rooms]
       summary: Create an incoming webhook
       description: |
-        Makes an address that is told this once. Whoever has it can write there, and nothing else. A room has 50 at most. With a `url`,
-        what the program writes may have buttons: `POST /rooms/{room_id}/messages/{seq}/buttons/{button_id}` says how it is called for them.
+        Creates a secret URL that is returned only once. Anyone who has the URL can post messages to the room, but can do nothing else.
+        A room can have at most 50 incoming webhooks.
+
+        If you set a callback `url`, the webhook's messages can have buttons. `POST /rooms/{room_id}/messages/{seq}/buttons/{button_id}`
+        describes the callback.
       requestBody:
         required: true
         content:
@@ -3998,7 +4178,7 @@ paths:
                 value: {name: Alarms, url: "https://alarms.example/chat"}
       responses:
         "201":
-          description: The webhook, with its address.
+          description: The incoming webhook, with its secret URL.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AddedWebhook"}
@@ -4023,9 +4203,9 @@ paths:
       x-permission: user_write
       tags: [rooms]
       summary: Delete an incoming webhook
-      description: Nothing can be written at its address any more. What was written stays.
+      description: The webhook's URL stops working. Its messages are kept.
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The incoming webhook is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -4045,14 +4225,18 @@ paths:
       tags: [messages]
       summary: Post a message through an incoming webhook
       description: |
-        Takes what Slack's incoming webhooks take: `text`, `blocks` and `attachments` in Slack's own marks, which become Markdown, and
-        `username` and `icon_emoji`, by which the program is called. The body is JSON, or a form with JSON in `payload`, with any
-        `Content-Type`; strings may contain raw line breaks and tabs. Other fields,
-        such as `channel`, are ignored. `@name` names people by their user names, `<!channel>` everybody. A text longer than a message becomes
-        several; when one of these is refused, send all of it again within a minute, and nothing comes twice. Buttons with a `url` are links in the
-        text. Those without call the `url` of the webhook, where it has one: the first 5, each known by its `action_id` or `value`.
-        Answers once the messages can no longer be lost; there is no token. Each sender name gets a bot account whose username ends with
-        its id. After 20 names, further ones post under the webhook's own name.
+        Accepts the payload of a Slack incoming webhook. No token is required. The body is JSON, or a form with JSON in `payload`, with
+        any `Content-Type`. Strings can contain raw line breaks and tabs. The server responds when the messages are durable.
+
+        - `text`, `blocks` and `attachments` are converted from Slack formatting to Markdown. `username` and `icon_emoji` set the
+          sender's name. Other fields, such as `channel`, are ignored.
+        - `@name` mentions a user by username, and `<!channel>` mentions all members.
+        - Text that is too long for one message is split into several. If one is rejected, resend the whole request within a minute, and
+          no message is duplicated.
+        - Buttons with a `url` become links in the text. The first 5 buttons without one call the webhook's callback `url`, if it has
+          one. Each is identified by its `action_id` or `value`.
+        - Each sender name gets a bot account whose username ends with its ID. After 20 names, messages from further names are posted
+          under the webhook's own name.
       security: []
       requestBody:
         required: true
@@ -4066,7 +4250,7 @@ paths:
                 value: {attachments: [{title: "Disk full", title_link: "https://grafana.example/d/1", text: "db1 has 2 % left"}]}
       responses:
         "200":
-          description: The word `ok`.
+          description: The plain text `ok`.
           content:
             text/plain:
               schema: {type: string, const: ok}
@@ -4083,11 +4267,11 @@ paths:
       operationId: getStats
       x-permission: admin_read
       tags: [administration]
-      summary: The server in numbers
+      summary: Get server statistics
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: Numbers of the whole system, but `connections` of the process that answers.
+          description: Statistics for the whole installation, except `connections`, which counts only the responding process.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Stats"}
@@ -4112,20 +4296,20 @@ paths:
       operationId: getOperations
       x-permission: admin_read
       tags: [administration]
-      summary: Every process, and what the system did of late
+      summary: Get process status and recent metrics
       description: |
-        One sample for every two seconds of the last quarter of an hour, all processes added up; percentiles come from
-        merged buckets. Ask again with the `timestamp` of the newest sample as `after` to get what came since. A sample
-        appears four seconds after its interval began, at the latest six.
+        Returns one sample for every two seconds of the last 15 minutes, summed over all processes. Percentiles are computed from merged
+        histogram buckets. A sample becomes available four to six seconds after its interval starts. To poll for new samples, pass the
+        `timestamp` of the latest sample as `after`.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - name: after
           in: query
-          description: Only samples after this time; without it, all that are kept.
+          description: Returns only samples after this time. By default, all retained samples are returned.
           schema: {$ref: "#/components/schemas/Timestamp"}
       responses:
         "200":
-          description: The processes that live and the samples, oldest first.
+          description: The running processes, and the samples in chronological order.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Operations"}
@@ -4188,10 +4372,10 @@ paths:
       operationId: listPeople
       x-permission: admin_read
       tags: [administration]
-      summary: People, for who looks after them
+      summary: List all users
       description: |
-        By any part of a user name, display name or e-mail address, without regard to case; the newest first. People who were
-        removed are left out, and so are programs (`bot`), which are found by name.
+        Returns users, newest first. The query matches any part of a username, display name or email address, ignoring case. Deleted
+        users are omitted. Bots are returned only when you search for them by name.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - $ref: "#/components/parameters/Query"
@@ -4199,7 +4383,7 @@ paths:
         - $ref: "#/components/parameters/Cursor"
       responses:
         "200":
-          description: A page of people.
+          description: A page of users.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/People"}
@@ -4213,14 +4397,14 @@ paths:
       operationId: createUsers
       x-permission: admin_manage
       tags: [administration]
-      summary: Make users
+      summary: Create users
       description: |
-        Creates all users or none, without passwords: they get their tokens from `POST /admin/tokens`. The response is in the order of
-        the request. A known `external_id` returns its user.
+        Creates users atomically and returns them in request order. The users have no passwords, so issue their tokens with `POST
+        /admin/tokens`. A known `external_id` returns the existing user.
 
-        Otherwise an existing username (in any letter case) returns that account, and assigns it the `external_id`. **Set `reject_existing`
-        if your users choose their own names**, or one of them can take over another person's account. Even without it, a new `external_id`
-        is never assigned to an administrator or a bot (409), or to an account that has a different one (422).
+        Otherwise, an existing username (ignoring case) returns that account and assigns it the `external_id`. **Set `reject_existing`
+        if your users choose their own names**, or one of them can take over another user's account. Even without it, a new
+        `external_id` is never assigned to an administrator or a bot (409), or to an account that has a different one (422).
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -4232,7 +4416,7 @@ paths:
                 value: {users: [{username: alice}, {username: bob, display_name: Bob}]}
       responses:
         "201":
-          description: The users, new or not.
+          description: The created or existing users.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/CreatedUsers"}
@@ -4254,15 +4438,20 @@ paths:
       operationId: issueTokens
       x-permission: admin_manage
       tags: [administration]
-      summary: Make access tokens
+      summary: Issue access tokens
       description: |
-        The tokens are valid on any device for `expires_in` seconds, by default `auth.access-ttl`, and are returned in the order of the
-        request. 422 if one of the users does not exist. A token for a bot has only the bot's rights. A token for a deactivated user
-        never becomes valid.
+        Returns tokens in request order. Each is valid on any device for `expires_in` seconds, which defaults to `auth.access-ttl`.
+        Returns 422 if any user does not exist. A token for a bot has only the bot's rights. A token for a deactivated user never
+        becomes valid.
 
-        A token ends early when its user's credentials are revoked, when the API key that requested it is revoked, and when the
-        administrator who requested it loses that role or has their own credentials revoked. Tokens are recorded in the audit log and in
-        `GET /admin/users/{user_id}/credentials`, except those that an API key requests for at most `auth.access-ttl`.
+        A token is revoked early when:
+
+        - The user's credentials are revoked.
+        - The API key that requested it is revoked.
+        - The administrator who requested it loses that role or has their own credentials revoked.
+
+        Tokens are recorded in the audit log and in `GET /admin/users/{user_id}/credentials`, except those that an API key requests with
+        a lifetime of at most `auth.access-ttl`.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -4295,11 +4484,11 @@ paths:
       operationId: countFiles
       x-permission: admin_read
       tags: [administration]
-      summary: How much room all files take
+      summary: Get the server's storage usage
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: As of this moment.
+          description: The current storage usage.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/StoredFiles"}
@@ -4314,19 +4503,20 @@ paths:
       operationId: listAllRooms
       x-permission: admin_read
       tags: [administration]
-      summary: Channels and groups, for who looks after them
+      summary: List all groups and channels
       description: |
-        With the text anywhere in their name, compared as in `GET /users`. What is said there is not told, and direct rooms are left out.
+        The query matches any part of a room's name, following the rules of `GET /users`. The response includes no messages and no
+        direct rooms.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - $ref: "#/components/parameters/Query"
         - name: state
           in: query
-          description: "`ownerless`: nobody owns it, or somebody who is deactivated."
+          description: Filters by state. `ownerless` returns rooms whose owner is missing or deactivated.
           schema: {enum: [live, archived, ownerless]}
         - name: sort
           in: query
-          description: "`largest`: those first whose files take most room."
+          description: The sort order. `largest` sorts by file storage, largest first.
           schema: {enum: [newest, largest], default: newest}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
@@ -4346,12 +4536,13 @@ paths:
       operationId: createRooms
       x-permission: admin_manage
       tags: [administration]
-      summary: Make rooms
+      summary: Create rooms
       description: |
-        At most 1,000 rooms with at most 100,000 members in all, each room's own counted once. All are made or none: 422
-        when one of the users does not exist. The first listed member owns a group or channel (if that is a bot, the room has no owner); a channel may
-        begin without members, for those who will join. A direct room takes exactly two members, and is returned as it is
-        when the pair has it. The answer is in the order of the request.
+        Creates up to 1,000 rooms atomically and returns them in request order. A request can have at most 100,000 members in total, not
+        counting duplicates within a room. Returns 422 if any user does not exist.
+
+        The first listed member owns a group or channel. If that member is a bot, the room has no owner. A channel can be created
+        without members. A direct room takes exactly two members, and is returned unchanged if it already exists.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -4366,7 +4557,7 @@ paths:
                     - {room_type: direct, member_ids: ["18236051738624", "18236051738625"]}
       responses:
         "201":
-          description: The rooms, new or not.
+          description: The created or existing rooms.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/CreatedRooms"}
@@ -4388,11 +4579,14 @@ paths:
       operationId: changeKeptRoom
       x-permission: admin_manage
       tags: [administration]
-      summary: Give a room an owner, archive it or bring it back
+      summary: Transfer, archive or unarchive a room
       description: |
-        `owner_id` is somebody who is in the room, as long as anybody is (422), not deactivated, and not a bot (403); who owned it becomes one of its
-        admins. `archived` as in `PATCH /rooms/{room_id}`. What is absent stays as it is. Everybody in the room hears of it, and it
-        stands in the audit log. Direct rooms answer 404.
+        `owner_id` transfers ownership, and the previous owner becomes a room admin. The new owner must be a member unless the room is
+        empty (otherwise 422), and must not be deactivated (404) or a bot (403).
+        `archived` works as in `PATCH /rooms/{room_id}`. Omitted
+        fields are unchanged.
+
+        All members are notified, and the change is recorded in the audit log. Returns 404 for a direct room.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -4404,7 +4598,7 @@ paths:
                 value: {archived: true}
       responses:
         "200":
-          description: The room as changed.
+          description: The updated room.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/KeptRoom"}
@@ -4421,13 +4615,13 @@ paths:
       operationId: deleteKeptRoom
       x-permission: admin_manage
       tags: [administration]
-      summary: Delete a channel or group with all that it holds
+      summary: Delete any group or channel
       description: |
-        Gone for everyone at once; what is stored of it goes in the background, a little at a time. It cannot be undone. Direct rooms
-        answer 404.
+        Permanently deletes the room and all of its content. It disappears for all members immediately, and its data is removed
+        gradually in the background. Returns 404 for a direct room.
       security: [{access_token: []}, {api_key: []}]
       responses:
-        "204": {description: Deleted.}
+        "204": {description: The room is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -4442,17 +4636,17 @@ paths:
       operationId: findSuccessors
       x-permission: admin_read
       tags: [administration]
-      summary: Who can be given a room
+      summary: List candidates for room ownership
       description: |
-        Those in it but for its owner, its admins first and then who has been there longest; anybody when nobody is left in it. With the
-        text anywhere in their names, compared as in `GET /users`.
+        Returns the room's active human members except its owner: room admins first, then the longest-standing. If the room is empty,
+        any user is a candidate. The query matches any part of a name, following the rules of `GET /users`.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - $ref: "#/components/parameters/Query"
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
       responses:
         "200":
-          description: At most `limit` users.
+          description: Up to `limit` users.
           content:
             application/json:
               schema:
@@ -4475,10 +4669,13 @@ paths:
       operationId: sendEvents
       x-permission: admin_manage
       tags: [administration]
-      summary: Tell live events
+      summary: Publish live events
       description: |
-        Prices, positions, results: to every connection that watches the room, in this order, at most once. They are not stored; what
-        must not be lost is a message. At most 1,000, and all are told or none: `detail` names the first room that does not exist.
+        Sends events to every connection that watches their room, in request order and at most once. Live events are not stored, so use
+        them for data such as prices, positions or scores. Use messages for data that must not be lost.
+
+        A request can have at most 1,000 events. If any room does not exist, no event is published, and `detail` identifies the first
+        missing room.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -4493,7 +4690,7 @@ paths:
                     - {room_id: "18236051738700", name: goal, data: [2, 1]}
       responses:
         "202":
-          description: They are on their way.
+          description: The events are accepted for delivery.
           content:
             application/json:
               schema:
@@ -4517,8 +4714,8 @@ paths:
       operationId: nameAdmins
       x-permission: admin_manage
       tags: [administration]
-      summary: Make users administrators
-      description: In effect within a second. Names that nobody has are left out and returned.
+      summary: Grant the administrator role
+      description: Takes effect within a second. Unknown usernames are skipped and returned in the response.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -4530,7 +4727,7 @@ paths:
                 value: {usernames: [alice]}
       responses:
         "200":
-          description: Who of them does not exist.
+          description: The usernames that do not exist.
           content:
             application/json:
               schema:
@@ -4559,12 +4756,15 @@ paths:
       operationId: changePerson
       x-permission: admin_manage
       tags: [administration]
-      summary: Change a person, their rights, or whether they are let in
+      summary: Update a user
       description: |
-        What is absent stays as it is. Who is deactivated is signed out: within a second every token of theirs answers 401 and
-        their live connections are closed with 4401, and signing in is answered as with a wrong password. Their refresh tokens,
-        notifications, invitations and links for a new password are gone for good; their messages stay. `deactivated: false` lets
-        them sign in again. The last administrator can neither be deactivated nor stop being one: 409 `last_admin`.
+        Updates a user's details, administrator role or deactivation status. Omitted fields are unchanged.
+
+        Deactivating a user signs them out. Within a second, their tokens return 401 and their WebSocket connections are closed with
+        code 4401. Sign-in attempts fail as if the password were wrong. Their refresh tokens, notifications, invitations and password
+        reset links are deleted permanently, but their messages are kept. Set `deactivated: false` to let them sign in again.
+
+        Deactivating or demoting the last administrator returns 409 `last_admin`.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -4578,7 +4778,7 @@ paths:
                 value: {deactivated: true}
       responses:
         "200":
-          description: The person as changed.
+          description: The updated user.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Person"}
@@ -4596,20 +4796,23 @@ paths:
       operationId: removePerson
       x-permission: admin_manage
       tags: [administration]
-      summary: Remove a person
+      summary: Delete a user
       description: |
-        The person's data go: name, address, password, devices, sign-ins, places in groups and channels, which pass to others.
-        Nobody can sign in as them, and their user name is free. `GET /users/{user_id}` answers with `former` then. Their
-        messages stay where they are; with `messages=delete` without their texts: `message_type` is `deleted` and `content` `—`.
-        Of many thousands that takes a while; to repeat the call goes on with it. The last administrator cannot be removed: 409
-        `last_admin`.
+        Deletes the user's name, email address, password, devices, sessions, and group and channel memberships. Rooms that the user
+        owned pass to other members. The account can no longer sign in, and the username becomes available. `GET /users/{user_id}` then
+        returns the user with `former` set.
+
+        The user's messages are kept by default. With `messages=delete`, each becomes a placeholder with `message_type` set to `deleted`
+        and `content` set to `—`. Deleting many thousands of messages takes a while. Repeat the request to continue.
+
+        Deleting the last administrator returns 409 `last_admin`.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - name: messages
           in: query
           schema: {enum: [keep, delete], default: keep}
       responses:
-        "204": {description: Removed.}
+        "204": {description: The user is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -4625,11 +4828,11 @@ paths:
       operationId: listIdentitiesOfUser
       x-permission: admin_read
       tags: [administration]
-      summary: Which accounts at companies' providers open somebody's account
+      summary: List a user's external identities
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: Those that do, then those that are expected.
+          description: The linked identities, followed by pending links.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Identities"}
@@ -4644,11 +4847,13 @@ paths:
       operationId: expectIdentity
       x-permission: admin_manage
       tags: [administration]
-      summary: Say whose account somebody at a company's provider opens
+      summary: Add a pending identity link
       description: |
-        The first who comes from there with this `subject` or `email`, one of which is given, opens the user's account from then on. An
-        address counts only when the provider has verified it, and only this once: the account there is known by its subject afterwards.
-        Repeating it changes nothing. 409 when it is meant for another user.
+        Specify either `subject` or `email`. The first identity from this provider that signs in with that value is linked to the user.
+        An email address matches only if the provider has verified it, and only for the first sign-in. After that, the identity is
+        recognized by its subject.
+
+        The operation is idempotent. Returns 409 if the identity is assigned to another user.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -4660,7 +4865,7 @@ paths:
                 value: {provider_id: company, email: hanako@morino.example}
       responses:
         "201":
-          description: All of the user's.
+          description: All of the user's linked and pending identities.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Identities"}
@@ -4685,13 +4890,13 @@ paths:
       operationId: endIdentityOfUser
       x-permission: admin_manage
       tags: [administration]
-      summary: Have it open the account no more
+      summary: Unlink a user's external identity
       description: |
-        Where somebody is signed in already they stay so: `DELETE /admin/users/{user_id}/sign-ins` ends that. 409 when the user could not
-        sign in any more.
+        Existing sessions stay valid. To revoke them, use `DELETE /admin/users/{user_id}/sign-ins`. Returns 409 if the identity is the
+        user's only sign-in method.
       security: [{access_token: []}, {api_key: []}]
       responses:
-        "204": {description: Done.}
+        "204": {description: The identity is unlinked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -4707,19 +4912,20 @@ paths:
       operationId: makeReset
       x-permission: admin_manage
       tags: [administration]
-      summary: A link for a new password
+      summary: Create a password reset link
       description: |
-        For who forgot theirs, or never had one. Good once, for a day; its code and link are told this once. Where the server
-        sends e-mail and the person has an address, a link of its own goes there too.
+        Use this operation for a user who has forgotten their password or never had one. The link is valid for one use within a day. The
+        code and link are returned only once. If email is configured and the user has an email address, the server also emails them a
+        separate link.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - name: language
           in: query
-          description: Of the letter, unless a device of the person says another.
+          description: The language of the email, unless one of the user's devices specifies another.
           schema: {enum: [en, ja], default: en}
       responses:
         "200":
-          description: The link.
+          description: The password reset link.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ResetLink"}
@@ -4740,8 +4946,7 @@ paths:
       x-permission: admin_manage
       tags: [administration]
       summary: Disable a user's two-factor authentication
-      description: |
-        For a user who has lost the authenticator app and the recovery codes.
+      description: Use this operation for a user who has lost both the authenticator app and the recovery codes.
       security: [{access_token: []}, {api_key: []}]
       responses:
         "204": {description: Two-factor authentication is disabled.}
@@ -4767,11 +4972,11 @@ paths:
       operationId: listSignInsOfUser
       x-permission: admin_read
       tags: [administration]
-      summary: Where somebody is signed in
+      summary: List a user's sessions
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: The sign-ins that last, at most 200, the one used last first; `current` is always false.
+          description: Up to 200 active sessions, most recently used first. `current` is always false.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/SignInsOfUser"}
@@ -4785,13 +4990,13 @@ paths:
       operationId: endSignInsOfUser
       x-permission: admin_manage
       tags: [administration]
-      summary: Sign a user out everywhere
+      summary: Revoke all of a user's sessions
       description: |
         Revokes all of the user's sessions, tokens, links, invitations and sign-in tickets, and the tokens and password reset links
         that the user issued as an administrator. Takes effect on all servers within a second.
       security: [{access_token: []}, {api_key: []}]
       responses:
-        "204": {description: Ended.}
+        "204": {description: The user's credentials are revoked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -4809,10 +5014,10 @@ paths:
       operationId: endSignInOfUser
       x-permission: admin_manage
       tags: [administration]
-      summary: Sign somebody out on one device
+      summary: Revoke a user's session
       security: [{access_token: []}, {api_key: []}]
       responses:
-        "204": {description: Ended.}
+        "204": {description: The session is revoked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -4829,8 +5034,9 @@ paths:
       tags: [administration]
       summary: List a user's credentials
       description: |
-        Sessions, access tokens, MCP tokens, the token of a bot, invitations, password reset links, and the webhooks that the user
-        created, without their secrets. The newest come first and password reset links last. A page can be short even if another follows.
+        Returns the user's sessions, access tokens, MCP tokens, bot token, invitations and password reset links, and the webhooks that
+        the user created. Secrets are not included. Credentials are sorted newest first, with password reset links last. A page can be
+        short even if another page follows.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
@@ -4859,11 +5065,11 @@ paths:
       operationId: revokeCredential
       x-permission: admin_manage
       tags: [administration]
-      summary: Revoke one credential
-      description: Takes effect on all servers within a second. A webhook is deleted.
+      summary: Revoke a credential
+      description: Takes effect on all servers within a second. Revoking a webhook deletes it.
       security: [{access_token: []}, {api_key: []}]
       responses:
-        "204": {description: Revoked.}
+        "204": {description: The credential is revoked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -4876,26 +5082,33 @@ paths:
       operationId: beginImport
       x-permission: admin_manage
       tags: [administration]
-      summary: Bring what people wrote in another chat
+      summary: Start an import
       description: |
-        The body is an export of Slack (ZIP), Mattermost (JSON lines, alone or in a ZIP) or another Kodama, a talk that LINE saved, or a
-        table of people; what it is shows in what stands in it. It is brought in the background, one at a time. The same again brings
-        only what is new. `./kodama import` does more: it says who is who, and fetches files that an export only names.
+        Send one of these as the request body. The server detects the format from the content.
 
-        The body has no size limit, but it must fit into the server's temporary directory with 64 MiB to spare; otherwise the response is
-        413 `too_large`. An import that waits for another one has the state `running`.
+        - A Slack export (ZIP)
+        - A Mattermost export (JSON Lines, alone or in a ZIP)
+        - A Kodama export
+        - A LINE chat history
+        - A user list (CSV)
+
+        Imports run in the background, one at a time. An import that is waiting for another has the state `running`. Importing the same
+        file again adds only new data. To map users, or to download files that an export only references, use `./kodama import`.
+
+        The body has no size limit, but it must fit into the server's temporary directory with 64 MiB to spare. Otherwise, the response
+        is 413 `too_large`.
       security: [{access_token: []}, {api_key: []}]
       parameters:
-        - {name: name, in: query, description: What the file is called., schema: {type: string, maxLength: 256}}
-        - {name: dry_run, in: query, description: Only say what would come., schema: {type: boolean, default: false}}
-        - {name: time_zone, in: query, description: "Of times that have none, as IANA calls it.", schema: {type: string, default: Asia/Tokyo}}
+        - {name: name, in: query, description: The file name., schema: {type: string, maxLength: 256}}
+        - {name: dry_run, in: query, description: Reports what would be imported without changing anything., schema: {type: boolean, default: false}}
+        - {name: time_zone, in: query, description: The IANA time zone for timestamps that have none., schema: {type: string, default: Asia/Tokyo}}
       requestBody:
         content:
           "*/*":
             schema: {type: string, format: binary}
       responses:
         "202":
-          description: It has begun.
+          description: The import has started.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Import"}
@@ -4917,11 +5130,11 @@ paths:
       operationId: getImport
       x-permission: admin_read
       tags: [administration]
-      summary: How far an import is
+      summary: Get the status of an import
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: What became of it, for a week.
+          description: The import's status and report, which are kept for a week.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Import"}
@@ -4937,16 +5150,16 @@ paths:
       operationId: beginExport
       x-permission: admin_manage
       tags: [administration]
-      summary: Take all rooms along
+      summary: Create a server export
       description: |
-        Also private rooms and direct conversations, with all messages and files, as `./kodama export` writes them. The log tells of
-        it. What is written is made while somebody fetches it from `url`.
+        Exports all rooms, including private and direct rooms, with all messages and files, in the format of `./kodama export`. The
+        export is recorded in the audit log. The archive is generated while it is downloaded from `url`.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - {name: format, in: query, schema: {type: string, enum: [html, mattermost, kodama], default: kodama}}
       responses:
         "201":
-          description: It waits to be fetched.
+          description: The export is ready to download.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Export"}
@@ -4967,11 +5180,11 @@ paths:
       operationId: getExport
       x-permission: admin_read
       tags: [administration]
-      summary: How far an export is
+      summary: Get the status of an export
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: What became of it, for a week.
+          description: The export's status, which is kept for a week.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Export"}
@@ -4992,14 +5205,16 @@ paths:
       operationId: fetchExport
       x-permission: public
       tags: [administration]
-      summary: Fetch all rooms
-      description: For a browser, without a token. The link works once, for one to two hours, and only while the credential that requested it is valid and belongs to an administrator or an API key.
+      summary: Download a server export
+      description: |
+        No token is required, so the link works in a browser. It can be used once and expires after one to two hours. It works only
+        while the credential that requested it is valid and belongs to an administrator or an API key.
       security: []
       parameters:
         - {name: key, in: query, required: true, schema: {type: string}}
       responses:
         "200":
-          description: The ZIP. A connection that ends before its time means that it is not whole.
+          description: The ZIP archive. If the connection closes early, the archive is incomplete.
           headers:
             Content-Disposition: {schema: {type: string}}
           content:
@@ -5015,16 +5230,16 @@ paths:
       operationId: previewPeople
       x-permission: admin_manage
       tags: [administration]
-      summary: Read a list of people before they are invited
+      summary: Preview a user list
       description: |
-        Takes a CSV as offices save it: in UTF-8, UTF-16 or CP932, with commas, semicolons or tabs, and with titles and empty
-        rows around its heading, which has to name e-mail addresses, names or both. Nothing is changed. A list has 1,000 people and
-        1 MiB at most.
+        Parses a CSV file of users to invite, without changing anything. The file can be encoded in UTF-8, UTF-16 or CP932, and
+        delimited by commas, semicolons or tabs. The header row must have an email column, a name column or both. Title rows and empty
+        rows around the header are allowed. The limits are 1,000 users and 1 MiB.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - name: encoding
           in: query
-          description: Found out unless given.
+          description: The character encoding. Detected automatically by default.
           schema: {enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]}
       requestBody:
         required: true
@@ -5033,7 +5248,7 @@ paths:
             schema: {type: string}
       responses:
         "200":
-          description: Who stands in it, in its order.
+          description: The users, in file order.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/PeoplePreview"}
@@ -5050,11 +5265,11 @@ paths:
       operationId: getSettings
       x-permission: admin_read
       tags: [administration]
-      summary: What holds for everybody
+      summary: Get server settings
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: The settings as they hold now.
+          description: The current settings.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Settings"}
@@ -5068,10 +5283,10 @@ paths:
       operationId: changeSettings
       x-permission: admin_manage
       tags: [administration]
-      summary: Change what holds for everybody
+      summary: Update server settings
       description: |
-        In effect at once on all servers. What is absent stays as it is. A setting that the server's file or environment names
-        (`team.…` and `files.…` in `docs/configuration.md`) holds whatever is chosen here: it stands in `fixed`.
+        Changes take effect on all servers immediately. Omitted fields are unchanged. A value in the configuration file or environment
+        (`team.*` and `files.*` in `docs/reference/settings.md`) takes precedence, and the setting is listed in `fixed`.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -5085,7 +5300,7 @@ paths:
                 value: {name: Hanami, registration: invite, invites: admins, emoji: members, edit_window_s: 86400, max_file_size: 52428800, retention_days: 365, room_retention: owners}
       responses:
         "200":
-          description: The settings as they hold now.
+          description: The updated settings.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Settings"}
@@ -5104,12 +5319,14 @@ paths:
       operationId: getArchiveOfUser
       x-permission: admin_read
       tags: [administration]
-      summary: All that the server has of a person, as one file
-      description: "As `GET /users/me/archive`, for who cannot sign in. The audit log says it: `data_exported`."
+      summary: Export a user's data
+      description: |
+        Returns the same archive as `GET /users/me/archive`, for example for a user who cannot sign in. The audit log records
+        `data_exported`.
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: The archive. A connection that ends before its time means that it is not whole.
+          description: The ZIP archive. If the connection closes early, the archive is incomplete.
           headers:
             Content-Disposition: {schema: {type: string}}
           content:
@@ -5127,11 +5344,11 @@ paths:
       operationId: listBots
       x-permission: admin_read
       tags: [administration]
-      summary: Accounts of programs
+      summary: List bots
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: All of them, by user name.
+          description: All bots, sorted by username.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Bots"}
@@ -5145,11 +5362,13 @@ paths:
       operationId: addBot
       x-permission: admin_manage
       tags: [administration]
-      summary: Make an account for a program
+      summary: Create a bot
       description: |
-        Its `token` is told this once, and is good for HTTP and WebSocket until another one takes its place. The bot is in the rooms that people add it
-        to, and does there what members do; it looks after nothing and invites nobody. `url` is called for its commands and the buttons
-        of its messages, signed with `secret`; addresses that are not public only where `outbound.allowed-networks` has them.
+        Creates a bot account. Its `token` is returned only once and is valid for HTTP and WebSocket until it is rotated. In the rooms
+        that users add it to, the bot has the permissions of a member. It cannot administer anything or create invitations.
+
+        The server sends slash commands and button presses to `url`, signed with `secret`. A non-public address must be listed in
+        `outbound.allowed-networks`.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -5162,7 +5381,7 @@ paths:
                   username: deploy-bot
                   display_name: Deploy
                   url: https://deploy.example/chat
-                  commands: [{name: deploy, hint: "[where]", description: Brings the newest build there}]
+                  commands: [{name: deploy, hint: "[where]", description: Deploys the latest build}]
       responses:
         "201":
           description: The bot, with its token.
@@ -5185,8 +5404,10 @@ paths:
       operationId: changeBot
       x-permission: admin_manage
       tags: [administration]
-      summary: Change a bot
-      description: What is absent stays as it is. An empty `url` takes it away; a first one tells its `secret`.
+      summary: Update a bot
+      description: |
+        Omitted fields are unchanged. An empty `url` removes the callback URL. If you set `url` on a bot that has none, the response
+        includes the signing `secret`.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -5198,7 +5419,7 @@ paths:
                 value: {rights: [read]}
       responses:
         "200":
-          description: The bot.
+          description: The updated bot.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ChangedBot"}
@@ -5215,11 +5436,13 @@ paths:
       operationId: removeBot
       x-permission: admin_manage
       tags: [administration]
-      summary: Remove a bot
-      description: Its token ends, and it leaves its groups and channels. What it wrote stays in its name; its user name is free.
+      summary: Delete a bot
+      description: |
+        Revokes the bot's token and removes it from its groups and channels. Its messages are kept under its name, and its username
+        becomes available.
       security: [{access_token: []}, {api_key: []}]
       responses:
-        "204": {description: It is gone.}
+        "204": {description: The bot is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -5234,12 +5457,12 @@ paths:
       operationId: renewBot
       x-permission: admin_manage
       tags: [administration]
-      summary: Give a bot a new token
-      description: And a new secret, where it has a `url`. The old ones end at once.
+      summary: Rotate a bot's token
+      description: Issues a new token and, if the bot has a `url`, a new signing secret. The previous ones are revoked immediately.
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: Told this once.
+          description: The new credentials, which are returned only once.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/BotKeys"}
@@ -5257,11 +5480,11 @@ paths:
       operationId: listHolds
       x-permission: admin_read
       tags: [administration]
-      summary: The legal holds that stand
+      summary: List legal holds
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: The newest first.
+          description: The active legal holds, newest first.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Holds"}
@@ -5275,10 +5498,11 @@ paths:
       operationId: makeHold
       x-permission: admin_manage
       tags: [administration]
-      summary: Keep what a room has, or what a person writes
+      summary: Create a legal hold
       description: |
-        Nobody notices a hold: messages are edited, deleted and expire as ever. But what they said stays for administrators, in the archive
-        of the hold, also when the room or the person is removed; until it is released.
+        Preserves the messages of a room or a user until the hold is released. Users cannot detect a hold: messages can still be edited
+        and deleted, and they still expire. Their content remains available to administrators in the hold's archive, even if the room or
+        user is deleted.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -5292,7 +5516,7 @@ paths:
                 value: {room_id: "18236051738700", reason: "Case 26-114"}
       responses:
         "201":
-          description: It holds from now on.
+          description: The legal hold is in effect.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Hold"}
@@ -5313,10 +5537,10 @@ paths:
       x-permission: admin_manage
       tags: [administration]
       summary: Release a legal hold
-      description: What only this hold kept is removed soon after.
+      description: Data that only this hold preserved is deleted shortly afterward.
       security: [{access_token: []}, {api_key: []}]
       responses:
-        "204": {description: It is released.}
+        "204": {description: The legal hold is released.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -5331,15 +5555,20 @@ paths:
       operationId: getArchiveOfHold
       x-permission: admin_read
       tags: [administration]
-      summary: What is under a legal hold, as one file
+      summary: Export a legal hold
       description: |
-        A ZIP with `hold.json`, and lists with one item a line: `people.json`, who wrote it; `messages.json`, what is there as people see it;
-        `earlier.json`, what messages said before they were edited, deleted or expired, each until `replaced_at`; `deleted-files.json`; and
-        all files under `files/`. The audit log says it: `hold_exported`.
+        Returns a ZIP archive with the following entries. The lists have one item per line. The audit log records `hold_exported`.
+
+        - `hold.json`: the hold.
+        - `people.json`: the authors of the messages.
+        - `messages.json`: the messages as users currently see them.
+        - `earlier.json`: versions of messages before they were edited, deleted or expired. Each was current until `replaced_at`.
+        - `deleted-files.json`: the deleted files.
+        - `files/`: all files.
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: The archive. A connection that ends before its time means that it is not whole.
+          description: The ZIP archive. If the connection closes early, the archive is incomplete.
           headers:
             Content-Disposition: {schema: {type: string}}
           content:
@@ -5357,22 +5586,24 @@ paths:
       operationId: listAudit
       x-permission: admin_read
       tags: [administration]
-      summary: What administrators did, who came and who was refused
-      description: The newest first. An entry is written together with the change that it tells of.
+      summary: List audit log entries
+      description: |
+        Returns administrative actions, registrations and rejected sign-ins, newest first. Each entry is written atomically with the
+        change that it records.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - name: user_id
           in: query
-          description: What this person did, and what was done to them.
+          description: Returns only entries in which this user is the actor or the target.
           schema: {$ref: "#/components/schemas/Id"}
         - {name: action, in: query, schema: {type: string, example: settings_changed}}
-        - {name: since, in: query, description: The first moment., schema: {type: string, format: date-time}}
-        - {name: until, in: query, description: The first moment that is not wanted any more., schema: {type: string, format: date-time}}
+        - {name: since, in: query, description: "The start of the time range, inclusive.", schema: {type: string, format: date-time}}
+        - {name: until, in: query, description: "The end of the time range, exclusive.", schema: {type: string, format: date-time}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
       responses:
         "200":
-          description: A page of entries.
+          description: A page of audit log entries.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/AuditPage"}
@@ -5389,11 +5620,11 @@ paths:
       operationId: live
       x-permission: public
       tags: [operation]
-      summary: Whether the process runs
+      summary: Check liveness
       security: []
       responses:
         "200":
-          description: It does.
+          description: The process is running.
           content:
             text/plain:
               schema: {type: string}
@@ -5403,12 +5634,14 @@ paths:
       operationId: ready
       x-permission: public
       tags: [operation]
-      summary: Whether the process can do its work
-      description: Does not ask the dependencies, but tells what was last known of each, seconds ago at most.
+      summary: Check readiness
+      description: |
+        Reports the last known state of each dependency, which is at most a few seconds old. The request itself does not contact the
+        dependencies.
       security: []
       responses:
         "200":
-          description: Every dependency answers.
+          description: All dependencies are available.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Health"}
@@ -5416,7 +5649,7 @@ paths:
                 ready:
                   value: {status: ready, checks: {database: true, ingest: true}}
         "503":
-          description: A dependency does not, or the process is about to stop.
+          description: A dependency is unavailable, or the process is shutting down.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Health"}
@@ -5429,10 +5662,11 @@ paths:
       operationId: metrics
       x-permission: public
       tags: [operation]
-      summary: Metrics in the Prometheus text format
+      summary: Get Prometheus metrics
       description: |
-        For this machine and private networks, unless `metrics.allow` in `docs/configuration.md` says otherwise. What a
-        proxy passes on is judged by its client's address, and refused where the proxy is not trusted.
+        Returns metrics in the Prometheus text format. By default, only the local machine and private networks have access. To change
+        that, set `metrics.allow` (see `docs/reference/settings.md`). A request through a trusted proxy is checked against the client's
+        address. A request through an untrusted proxy is rejected.
       security: []
       responses:
         "200":
@@ -5441,7 +5675,7 @@ paths:
             text/plain:
               schema: {type: string}
         "403":
-          description: Not from this address.
+          description: The client's address is not allowed.
           content:
             text/plain:
               schema: {type: string}
@@ -5451,11 +5685,11 @@ paths:
       operationId: describe
       x-permission: public
       tags: [operation]
-      summary: This description
+      summary: Get the OpenAPI specification
       security: []
       responses:
         "200":
-          description: This file.
+          description: This specification in YAML.
           content:
             application/yaml:
               schema: {type: string}
@@ -5465,11 +5699,11 @@ paths:
       operationId: webUi
       x-permission: public
       tags: [operation]
-      summary: The web UI
+      summary: Get the web app
       security: []
       responses:
         "200":
-          description: A page for a browser.
+          description: The web app's HTML page.
           content:
             text/html:
               schema: {type: string}
@@ -5481,36 +5715,40 @@ components:
       scheme: bearer
       bearerFormat: JWT
       description: |
-        What `register`, `login`, `refresh` and `POST /admin/tokens` give out: a JWT signed with HS256, good for
-        `expires_in` seconds, one hour by default.
+        An HS256-signed JWT from `POST /auth/register`, `POST /auth/login`, `POST /auth/refresh` or `POST /admin/tokens`. It is valid
+        for `expires_in` seconds, one hour by default.
     api_key:
       type: http
       scheme: bearer
       bearerFormat: kdm_…
       description: |
-        For an application's own backend: `Authorization: Bearer kdm_…`, made by `./kodama apikey create NAME`, or the
-        one given to the server as `KODAMA_API_KEY`. It stands for no user: besides the `/admin` calls and `/stats` it makes all
-        others in the name of one, whose id stands in the header `Kodama-User`; without it they answer 403. A key can be made
-        with some of the rights `read`, `write` and `manage` only. A revoked key is refused everywhere within two seconds.
+        A key for your application's backend, sent as `Authorization: Bearer kdm_…`. Create one with `./kodama apikey create NAME`, or
+        set `KODAMA_API_KEY` on the server.
+
+        An API key does not belong to a user. It can call `/admin` operations and `/stats` directly. For all other operations, set the
+        `Kodama-User` header to the ID of the user to act for. Without the header, they return 403.
+
+        A key can be limited to a subset of the rights `read`, `write` and `manage`. Revocation takes effect on all servers within two
+        seconds.
 
   parameters:
     RoomId:
       name: room_id
       in: path
       required: true
-      description: What no room can have as id is answered as any room that is absent.
+      description: The room ID. A malformed ID is treated like a room that does not exist.
       schema: {type: string, example: "18236051738700"}
     MessageSeq:
       name: seq
       in: path
       required: true
-      description: What no message can have as place is answered as any message that is absent.
+      description: The message's sequence number in the room. A malformed number is treated like a message that does not exist.
       schema: {type: string, example: "12"}
     MessageId:
       name: message_id
       in: path
       required: true
-      description: What no message can have as id is answered as any message that is absent.
+      description: The message ID. A malformed ID is treated like a message that does not exist.
       schema: {type: string, example: "18236051738799"}
     HoldId:
       name: hold_id
@@ -5521,41 +5759,41 @@ components:
       name: user_id
       in: path
       required: true
-      description: What no user can have as id is answered as any user who is absent.
+      description: The user ID. A malformed ID is treated like a user who does not exist.
       schema: {type: string, example: "18236051738624"}
     DeviceId:
       name: device_id
       in: path
       required: true
-      description: The name that the client gives the device it runs on; one that it cannot have is 422.
+      description: The device ID chosen by the client. An invalid ID returns 422.
       schema: {$ref: "#/components/schemas/DeviceId"}
     Query:
       name: query
       in: query
-      description: The beginning of a name; under `/admin`, any part.
+      description: The text to search for in names.
       schema: {type: string, maxLength: 256, default: ""}
     Cursor:
       name: cursor
       in: query
-      description: The `next_cursor` of the page before; anything else is 422.
+      description: The `next_cursor` from the previous page. Any other value returns 422.
       schema: {type: string, maxLength: 256}
 
   headers:
     RetryAfter:
-      description: Whole seconds to wait before the next try.
+      description: The number of seconds to wait before retrying, as an integer.
       required: true
       schema: {type: integer, minimum: 1}
     WwwAuthenticate:
       required: true
       schema: {type: string, const: Bearer}
     Allow:
-      description: The methods that the path takes.
+      description: The methods that the path supports.
       required: true
       schema: {type: string}
 
   responses:
     Unauthenticated:
-      description: No token, or not a good one.
+      description: The token is missing or invalid.
       headers:
         WWW-Authenticate: {$ref: "#/components/headers/WwwAuthenticate"}
       content:
@@ -5571,10 +5809,10 @@ components:
                 type: about:blank
                 status: 401
                 title: Token expired
-                detail: the access token has expired
+                detail: The access token has expired.
                 code: token_expired
     WrongCredentials:
-      description: No user has this name and this password; or they do, and a code is needed too.
+      description: The username or password is incorrect, or a two-factor code is also required.
       headers:
         WWW-Authenticate: {$ref: "#/components/headers/WwwAuthenticate"}
       content:
@@ -5585,7 +5823,7 @@ components:
               status: {const: 401}
               code: {enum: [wrong_credentials, second_step_required]}
     InvalidRefreshToken:
-      description: Unknown, used before, expired or revoked.
+      description: The refresh token is unknown, already used, expired or revoked.
       headers:
         WWW-Authenticate: {$ref: "#/components/headers/WwwAuthenticate"}
       content:
@@ -5596,7 +5834,7 @@ components:
               status: {const: 401}
               code: {const: invalid_refresh_token}
     NotAllowed:
-      description: Visible to the caller, but not the caller's to do; also an API key in a call that needs a user.
+      description: The caller lacks permission for this action, or an API key was used without a user for an operation that needs one.
       content:
         application/problem+json:
           schema:
@@ -5605,7 +5843,7 @@ components:
               status: {const: 403}
               code: {const: not_allowed}
     WrongPassword:
-      description: The current password is another, or the caller has none; also an API key.
+      description: The current password is incorrect, the caller has no password, or the request used an API key.
       content:
         application/problem+json:
           schema:
@@ -5614,7 +5852,7 @@ components:
               status: {const: 403}
               code: {enum: [wrong_password, passkey_refused, not_allowed]}
     NotAdmitted:
-      description: The invitation is not good, or one is needed, or nobody can make an account now.
+      description: The invitation is invalid, an invitation is required, or registration is closed.
       content:
         application/problem+json:
           schema:
@@ -5623,7 +5861,7 @@ components:
               status: {const: 403}
               code: {enum: [invite_invalid, registration_closed]}
     ResetInvalid:
-      description: The code was used, has expired or never was one.
+      description: The password reset code is unknown, already used or expired.
       content:
         application/problem+json:
           schema:
@@ -5632,7 +5870,7 @@ components:
               status: {const: 403}
               code: {const: reset_invalid}
     IdentityInvalid:
-      description: The provider did not confirm it, or too long ago; it may not come; or the account is deactivated.
+      description: The identity is unconfirmed, expired or not allowed on this server, or the account is deactivated.
       content:
         application/problem+json:
           schema:
@@ -5641,7 +5879,7 @@ components:
               status: {const: 403}
               code: {enum: [identity_invalid, identity_refused, deactivated, not_allowed]}
     LinkRefused:
-      description: The provider did not confirm it, or too long ago; or the password or the passkey is not the caller's.
+      description: The identity is unconfirmed or expired, or the password or passkey is not the caller's.
       content:
         application/problem+json:
           schema:
@@ -5650,7 +5888,8 @@ components:
               status: {const: 403}
               code: {enum: [identity_invalid, wrong_password, passkey_refused, not_allowed]}
     PasskeyNotAdmitted:
-      description: The passkey is none that was asked for, or it took too long; or as for `POST /auth/register`.
+      description: |
+        The passkey does not match the challenge, the challenge has expired, or registration is rejected as for `POST /auth/register`.
       content:
         application/problem+json:
           schema:
@@ -5659,7 +5898,7 @@ components:
               status: {const: 403}
               code: {enum: [passkey_refused, invite_invalid, registration_closed]}
     IdentityNotAdmitted:
-      description: The same, or as for `POST /auth/register`.
+      description: The identity is unconfirmed or expired, or registration is rejected as for `POST /auth/register`.
       content:
         application/problem+json:
           schema:
@@ -5668,7 +5907,7 @@ components:
               status: {const: 403}
               code: {enum: [identity_invalid, deactivated, invite_invalid, registration_closed]}
     IdentityTaken:
-      description: It opens another account, or somebody has the user name.
+      description: The identity is linked to another account, or the username is taken.
       content:
         application/problem+json:
           schema:
@@ -5677,7 +5916,7 @@ components:
               status: {const: 409}
               code: {enum: [identity_taken, username_taken]}
     FileTaken:
-      description: A message has it, and takes it along when it is deleted.
+      description: The file is attached to a message. Delete the message to delete the file.
       content:
         application/problem+json:
           schema:
@@ -5686,7 +5925,7 @@ components:
               status: {const: 409}
               code: {const: taken}
     OtherOffset:
-      description: Other bytes of the file are next, or a newer request goes on with it.
+      description: "`Upload-Offset` does not match the current offset, or a newer request has taken over the upload."
       content:
         application/problem+json:
           schema:
@@ -5695,7 +5934,7 @@ components:
               status: {const: 409}
               code: {const: other_offset}
     OtherVersion:
-      description: The request is none of tus 1.0.
+      description: The request does not use tus 1.0.
       content:
         application/problem+json:
           schema:
@@ -5704,7 +5943,7 @@ components:
               status: {const: 412}
               code: {const: other_version}
     OtherType:
-      description: The bytes of a file have a type of their own here.
+      description: The content type must be `application/offset+octet-stream`.
       content:
         application/problem+json:
           schema:
@@ -5713,7 +5952,7 @@ components:
               status: {const: 415}
               code: {const: other_type}
     RangeNotSatisfiable:
-      description: The file ends before that.
+      description: The requested range starts beyond the end of the file.
       content:
         application/problem+json:
           schema:
@@ -5722,7 +5961,7 @@ components:
               status: {const: 416}
               code: {const: range_not_satisfiable}
     OnlyWayIn:
-      description: Nothing else lets the caller in; a password would.
+      description: This is the account's only sign-in method. Set a password first.
       content:
         application/problem+json:
           schema:
@@ -5731,7 +5970,7 @@ components:
               status: {const: 409}
               code: {const: only_way_in}
     WrongCode:
-      description: No code of now, or one that was used before; or the ticket is not good any more.
+      description: The two-factor code is incorrect or already used, or the ticket is no longer valid.
       content:
         application/problem+json:
           schema:
@@ -5740,7 +5979,7 @@ components:
               status: {const: 403}
               code: {enum: [wrong_code, identity_invalid, not_allowed]}
     PasskeyRefused:
-      description: The passkey is not known here, or it took too long, or the account is deactivated.
+      description: The passkey is unknown, the challenge has expired, or the account is deactivated.
       content:
         application/problem+json:
           schema:
@@ -5749,7 +5988,7 @@ components:
               status: {const: 403}
               code: {enum: [passkey_refused, deactivated, not_allowed]}
     NotFound:
-      description: Absent, or not visible to the caller.
+      description: The resource does not exist or is not visible to the caller.
       content:
         application/problem+json:
           schema:
@@ -5763,10 +6002,10 @@ components:
                 type: about:blank
                 status: 404
                 title: Not found
-                detail: there is no such room
+                detail: No such room.
                 code: not_found
     MethodNotAllowed:
-      description: The path takes other methods.
+      description: The path does not support this method.
       headers:
         Allow: {$ref: "#/components/headers/Allow"}
       content:
@@ -5777,7 +6016,7 @@ components:
               status: {const: 405}
               code: {const: method_not_allowed}
     RequestTimeout:
-      description: The body did not arrive within 30 s.
+      description: The request body did not arrive within 30 seconds.
       content:
         application/problem+json:
           schema:
@@ -5786,7 +6025,7 @@ components:
               status: {const: 408}
               code: {const: request_timeout}
     UsernameTaken:
-      description: Somebody has this user name.
+      description: The username is taken.
       content:
         application/problem+json:
           schema:
@@ -5795,7 +6034,7 @@ components:
               status: {const: 409}
               code: {const: username_taken}
     AlreadySetUp:
-      description: Somebody administers this server, or has the user name.
+      description: The server already has an administrator, or the username is taken.
       content:
         application/problem+json:
           schema:
@@ -5804,7 +6043,7 @@ components:
               status: {const: 409}
               code: {enum: [already_set_up, username_taken]}
     LastAdmin:
-      description: Nobody would administer the server any more.
+      description: The change would leave the server without an administrator.
       content:
         application/problem+json:
           schema:
@@ -5814,7 +6053,8 @@ components:
               code: {const: last_admin}
     Changed:
       description: |
-        `changed`: the message was changed first, and `message` is its current state (omitted without the `read` right). `deleted`: it is gone.
+        `changed`: the message was changed concurrently, and `message` contains its current state (omitted without the `read` right).
+        `deleted`: the message has been deleted.
       content:
         application/problem+json:
           schema:
@@ -5823,7 +6063,7 @@ components:
               status: {const: 409}
               code: {enum: [changed, deleted]}
     TooLarge:
-      description: The body, or the content of the message, is longer than allowed.
+      description: The request body or message content exceeds the size limit.
       content:
         application/problem+json:
           schema:
@@ -5832,7 +6072,7 @@ components:
               status: {const: 413}
               code: {const: too_large}
     FileTooLarge:
-      description: The file is larger than files may be (`too_large`), or than there is room for (`over_quota`).
+      description: The file exceeds the maximum file size (`too_large`) or a storage quota (`over_quota`).
       content:
         application/problem+json:
           schema:
@@ -5841,7 +6081,7 @@ components:
               status: {const: 413}
               code: {enum: [too_large, over_quota]}
     Invalid:
-      description: What was sent cannot be understood or is out of bounds; `detail` names it.
+      description: The request is malformed or a value is out of range. `detail` explains the problem.
       content:
         application/problem+json:
           schema:
@@ -5855,10 +6095,10 @@ components:
                 type: about:blank
                 status: 422
                 title: Invalid request
-                detail: limit must be 1 to 200
+                detail: limit must be between 1 and 200
                 code: invalid
     RateLimited:
-      description: Too many requests of this kind.
+      description: A rate limit was exceeded.
       headers:
         Retry-After: {$ref: "#/components/headers/RetryAfter"}
       content:
@@ -5869,7 +6109,7 @@ components:
               status: {const: 429}
               code: {const: rate_limited}
     Internal:
-      description: The server's fault.
+      description: An internal server error occurred.
       content:
         application/problem+json:
           schema:
@@ -5878,7 +6118,7 @@ components:
               status: {const: 500}
               code: {const: internal}
     BotFailed:
-      description: The program that was asked did not answer, or not well; `detail` says what went wrong.
+      description: The bot or integration did not respond, or its response was invalid. `detail` explains the problem.
       content:
         application/problem+json:
           schema:
@@ -5887,7 +6127,7 @@ components:
               status: {const: 502}
               code: {const: bot_failed}
     Busy:
-      description: Cannot accept now; what it depends on is away, or too much is in work.
+      description: The server is overloaded or a dependency is unavailable. Retry later.
       headers:
         Retry-After: {$ref: "#/components/headers/RetryAfter"}
       content:
@@ -5904,23 +6144,23 @@ components:
       required: [type, status, title, detail, code]
       properties:
         type: {const: about:blank}
-        status: {type: integer, description: The status of the answer.}
-        title: {type: string, description: "What kind of problem, for people."}
-        detail: {type: string, description: "What is wrong this time, for people."}
+        status: {type: integer, description: The HTTP status code.}
+        title: {type: string, description: A human-readable summary of the error type.}
+        detail: {type: string, description: A human-readable explanation of this specific error.}
         message:
           $ref: "#/components/schemas/Message"
-          description: Of `changed`, what the message is now.
-        ticket: {type: string, description: Of `second_step_required`.}
+          description: The current state of the message. Present for `changed`.
+        ticket: {type: string, description: The ticket for completing a two-factor sign-in. Present for `second_step_required`.}
         quota:
-          description: Of `over_quota`, what the file does not fit in.
+          description: The storage quota that the file would exceed. Present for `over_quota`.
           type: object
           required: [of, bytes, left]
           properties:
-            of: {enum: [server, person], description: "`server`: all files together; `person`: those of the caller."}
-            bytes: {type: integer, format: int64, minimum: 1, description: How much may be kept.}
-            left: {type: integer, format: int64, minimum: 0, description: How much of it is free.}
+            of: {enum: [server, person], description: "The quota's scope: `server` for all files, or `person` for the caller's files."}
+            bytes: {type: integer, format: int64, minimum: 1, description: The quota in bytes.}
+            left: {type: integer, format: int64, minimum: 0, description: The remaining space in bytes.}
         code:
-          description: What kind of problem, for programs.
+          description: A stable, machine-readable error code.
           enum:
             - unauthenticated
             - token_expired
@@ -5964,12 +6204,12 @@ components:
     Id:
       type: string
       pattern: ^[1-9][0-9]{0,18}$
-      description: A decimal 64-bit number. Ids of one kind are ordered by time of making.
+      description: A 64-bit decimal number encoded as a string. IDs of the same type are ordered by creation time.
     Seq:
       type: integer
       format: int64
       minimum: 0
-      description: A place in a room's history, which runs 1, 2, 3 … without gaps; 0 is before the first.
+      description: "A sequence number in a room's history: 1, 2, 3 and so on, without gaps. 0 is the position before the first message."
     Timestamp:
       type: string
       format: date-time
@@ -5979,53 +6219,51 @@ components:
       minLength: 1
       maxLength: 64
       x-pattern: ^[\p{L}\p{Nd}][\p{L}\p{Nd}\p{Mn}\p{Mc}._-]*$
-      description: Letters and digits of any script, combining marks, and `.` `_` `-`; begins with a letter or digit.
+      description: Letters and digits of any script, combining marks, `.`, `_` and `-`. Must start with a letter or digit.
     DisplayName:
       type: string
       minLength: 1
       maxLength: 64
       description: |
-        Any text that shows something, without control characters. White space around it, and marks that would turn the
-        direction of the text after it, are taken away.
+        Text with at least one visible character and no control characters. Leading and trailing whitespace and bidirectional formatting
+        characters are removed.
     Password:
       type: string
       minLength: 8
       maxLength: 256
       description: |
-        Compared, and measured, as OpaqueString of RFC 8265: ü is the same from every keyboard, and so are all spaces;
-        width and case are not.
+        Normalized with the OpaqueString profile of RFC 8265 before it is measured or compared. Composed and decomposed characters such
+        as ü are equivalent, and so are all space characters. Case and character width are significant.
     DeviceId:
       type: string
       minLength: 1
       maxLength: 128
-      description: |
-        The client's own name for the device it runs on; unique for one user only. No control characters.
+      description: A device identifier chosen by the client. It must be unique per user and contain no control characters.
     ClientId:
       type: string
       format: uuid
       x-pattern: ^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$
       description: |
-        A UUID in its canonical text form, made by the client. With room and sender it identifies a message. A `send` is
-        answered with it as it was sent; in messages it stands in small letters.
+        A client-generated UUID in canonical text form, used as an idempotency key. Together with the room and sender, it identifies a
+        message. The reply to a `send` frame echoes it unchanged. In messages, it is lowercase.
     MessageType:
       type: string
       pattern: ^[a-z0-9][a-z0-9_.-]{0,31}$
       description: |
-        What the content is, for clients; programs may have types of their own. `deleted` and `file` are the server's, and cannot
-        be sent.
+        The content type, for clients to interpret. Applications can define their own types. `deleted` and `file` are reserved for the
+        server and cannot be sent.
     Content:
       type: string
       minLength: 1
       maxLength: 32768
       description: |
-        Any text without NUL characters: 4,000 code points in a message of the type `text`, 32,768 bytes of UTF-8 in others. A
-        longer one is 413. One of the type `text` has to show something: white space
-        and invisible characters alone are 422.
+        Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768 bytes of UTF-8 for other types.
+        Longer content returns 413. A `text` message that has only whitespace and invisible characters returns 422.
     RoomName:
       type: string
       minLength: 1
       maxLength: 100
-      description: As a display name.
+      description: The room name. It follows the same rules as a display name.
     RoomType:
       enum: [direct, group, channel]
     Role:
@@ -6041,7 +6279,7 @@ components:
           oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
         device_id:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
-        invite: {type: [string, "null"], description: The code of an invitation.}
+        invite: {type: [string, "null"], description: An invitation code.}
     FirstAccount:
       type: object
       required: [username, password]
@@ -6053,7 +6291,7 @@ components:
         device_id:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
         name:
-          description: What the team is called.
+          description: The team name.
           oneOf: [{$ref: "#/components/schemas/RoomName"}, {type: "null"}]
         registration:
           oneOf: [{$ref: "#/components/schemas/Registration"}, {type: "null"}]
@@ -6061,16 +6299,20 @@ components:
       type: object
       required: [name, registration]
       properties:
-        name: {type: string, description: What the team is called.}
+        name: {type: string, description: The team name.}
         registration: {$ref: "#/components/schemas/Registration"}
-        first: {type: boolean, description: Whether nobody administers the server yet; absent when somebody does.}
-        email: {type: boolean, description: Whether the server sends e-mail; absent when it does not.}
+        first: {type: boolean, description: True if the server has no administrator yet. Otherwise absent.}
+        email: {type: boolean, description: True if the server can send email. Otherwise absent.}
         email_domains:
-          description: Whose addresses open an account, by `POST /auth/register/email`; absent when none is asked for.
+          description: |
+            The email domains that can register through `POST /auth/register/email`. Absent if registration does not require an email
+            address.
           type: array
           items: {type: string}
         fixed:
-          description: What need not be chosen for a new server, because its file or environment says it; absent when nothing.
+          description: |
+            The settings that are fixed by the configuration file or environment and need not be chosen during setup. Absent if there
+            are none.
           type: array
           items: {enum: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person]}
     Login:
@@ -6091,14 +6333,14 @@ components:
             type: object
             required: [provider_id, name]
             properties:
-              provider_id: {type: string, description: Its word in the settings.}
-              name: {type: string, description: What people know it by.}
+              provider_id: {type: string, description: The provider's key in the server configuration.}
+              name: {type: string, description: The provider's display name.}
     WayToProvider:
       type: object
       required: [url, ticket]
       properties:
         url: {type: string, format: uri}
-        ticket: {type: string, description: Good for ten minutes and once.}
+        ticket: {type: string, description: Valid for one use within ten minutes.}
     BackFromProvider:
       type: object
       required: [ticket, state, code]
@@ -6106,13 +6348,13 @@ components:
         ticket: {type: string}
         state: {type: string}
         code: {type: string}
-        issuer: {type: [string, "null"], description: "What the provider sent as `iss`, if it did (RFC 9207)."}
+        issuer: {type: [string, "null"], description: "The `iss` parameter from the provider's redirect, if present (RFC 9207)."}
     ConfirmedIdentity:
       type: object
       required: [identity, known, username, display_name]
       properties:
-        identity: {type: string, description: Good for ten minutes.}
-        known: {type: boolean, description: Whether it opens an account.}
+        identity: {type: string, description: "A proof of the external identity, valid for ten minutes."}
+        known: {type: boolean, description: Whether the identity is linked to an account.}
         username: {type: string}
         display_name: {type: string}
     IdentitySignIn:
@@ -6132,21 +6374,21 @@ components:
           oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
         device_id:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
-        invite: {type: [string, "null"], description: The code of an invitation.}
+        invite: {type: [string, "null"], description: An invitation code.}
     IdentityLink:
       type: object
       required: [identity, password]
       properties:
         identity: {type: string}
-        password: {type: string, description: The caller's; empty for none.}
-        ticket: {type: [string, "null"], description: "Of `POST /auth/passkeys/options`, for who has a passkey and no password."}
-        credential: {type: [string, "null"], description: What the passkey made of that.}
+        password: {type: string, description: The caller's password. Empty if the caller has none.}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
+        credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     ExpectedIdentity:
       type: object
       required: [provider_id]
       properties:
-        provider_id: {type: string, description: "As in `GET /auth/providers`."}
-        subject: {type: [string, "null"], minLength: 1, maxLength: 255, description: What the provider calls the person for ever (`sub`).}
+        provider_id: {type: string, description: A provider ID from `GET /auth/providers`.}
+        subject: {type: [string, "null"], minLength: 1, maxLength: 255, description: The user's permanent identifier at the provider (the `sub` claim).}
         email: {type: [string, "null"], maxLength: 254}
     Identities:
       type: object
@@ -6161,9 +6403,9 @@ components:
             properties:
               identity_id: {$ref: "#/components/schemas/Id"}
               provider_id: {type: string}
-              provider: {type: string, description: What people know it by.}
-              label: {type: string, description: What the person is called there.}
-              expected: {const: true, description: "There when nobody has come by it yet; `label` is the address or subject then."}
+              provider: {type: string, description: The provider's display name.}
+              label: {type: string, description: The user's name at the provider.}
+              expected: {const: true, description: Present if the link is pending its first sign-in. `label` is then the expected email address or subject.}
               created_at: {$ref: "#/components/schemas/Timestamp"}
               last_used_at: {$ref: "#/components/schemas/Timestamp"}
     SecondStepCode:
@@ -6171,28 +6413,28 @@ components:
       required: [ticket, code]
       properties:
         ticket: {type: string}
-        code: {type: string, description: Blanks and hyphens do not matter.}
+        code: {type: string, description: The two-factor code. Spaces and hyphens are ignored.}
     CurrentPassword:
       type: object
       required: [password]
       properties:
-        password: {type: string, description: Empty for none.}
-        ticket: {type: [string, "null"], description: "Of `POST /auth/passkeys/options`, for who has a passkey and no password."}
-        credential: {type: [string, "null"], description: What the passkey made of that.}
+        password: {type: string, description: The caller's password. Empty if the caller has none.}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
+        credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     SecondStep:
       type: object
       required: ["on", recovery_codes, password]
       properties:
-        password: {type: boolean, description: "Whether the caller has one; who came through a provider may have none."}
+        password: {type: boolean, description: Whether the caller has a password. Single sign-on users may not have one.}
         "on": {type: boolean}
-        recovery_codes: {type: integer, description: How many are left.}
+        recovery_codes: {type: integer, description: The number of unused recovery codes.}
     SecondStepSetup:
       type: object
       required: [secret, url, ticket]
       properties:
-        secret: {type: string, description: In base 32.}
-        url: {type: string, description: "`otpauth://…`, for a QR code."}
-        ticket: {type: string, description: For `PUT`; good for ten minutes.}
+        secret: {type: string, description: The TOTP secret in Base32.}
+        url: {type: string, description: The `otpauth://` URI to show as a QR code.}
+        ticket: {type: string, description: "The ticket for `PUT /auth/two-factor`, valid for ten minutes."}
     RecoveryCodes:
       type: object
       required: [recovery_codes]
@@ -6204,14 +6446,14 @@ components:
       type: object
       required: [options, ticket]
       properties:
-        options: {type: string, description: JSON as browsers take it.}
-        ticket: {type: string, description: Good for ten minutes and once.}
+        options: {type: string, description: The WebAuthn options as JSON.}
+        ticket: {type: string, description: Valid for one use within ten minutes.}
     PasskeySignIn:
       type: object
       required: [ticket, credential]
       properties:
         ticket: {type: string}
-        credential: {type: string, description: JSON as browsers make it.}
+        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
         device_id:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
     PasskeyPerson:
@@ -6221,22 +6463,22 @@ components:
         username: {$ref: "#/components/schemas/Username"}
         display_name:
           oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
-        invite: {type: [string, "null"], description: The code of an invitation.}
+        invite: {type: [string, "null"], description: An invitation code.}
     PasskeyAccount:
       type: object
       required: [ticket, credential]
       properties:
         ticket: {type: string}
-        credential: {type: string, description: JSON as browsers make it.}
+        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
         device_id:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
-        invite: {type: [string, "null"], description: The code of an invitation.}
+        invite: {type: [string, "null"], description: An invitation code.}
     NewPasskey:
       type: object
       required: [ticket, credential]
       properties:
         ticket: {type: string}
-        credential: {type: string, description: JSON as browsers make it.}
+        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
     Passkeys:
       type: object
       required: [passkeys]
@@ -6249,7 +6491,7 @@ components:
             required: [passkey_id, client, created_at]
             properties:
               passkey_id: {$ref: "#/components/schemas/Id"}
-              client: {type: string, description: What made it, as browsers say in `User-Agent`.}
+              client: {type: string, description: The `User-Agent` of the client that created the passkey.}
               created_at: {$ref: "#/components/schemas/Timestamp"}
               last_used_at: {$ref: "#/components/schemas/Timestamp"}
     RefreshToken:
@@ -6261,10 +6503,10 @@ components:
       type: object
       required: [password, new_password]
       properties:
-        password: {type: string, description: "The current one; empty for none."}
+        password: {type: string, description: The current password. Empty if the caller has none.}
         new_password: {$ref: "#/components/schemas/Password"}
-        ticket: {type: [string, "null"], description: "Of `POST /auth/passkeys/options`, for who has a passkey and no password."}
-        credential: {type: [string, "null"], description: What the passkey made of that.}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
+        credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     PasswordReset:
       type: object
       required: [code, password]
@@ -6279,13 +6521,13 @@ components:
       properties:
         sign_in_id: {$ref: "#/components/schemas/Id"}
         device_id: {$ref: "#/components/schemas/DeviceId"}
-        client: {type: string, maxLength: 200, description: What the client said it was in `User-Agent`; may be empty.}
-        address: {type: string, description: "The network it came from, as limits count it; may be empty."}
+        client: {type: string, maxLength: 200, description: The client's `User-Agent`. Can be empty.}
+        address: {type: string, description: "The client's network, as used for rate limiting. Can be empty."}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         last_used_at:
           $ref: "#/components/schemas/Timestamp"
-          description: When its refresh token was exchanged last.
-        current: {type: boolean, description: Whether the caller's access token came of it.}
+          description: When the session's refresh token was last exchanged.
+        current: {type: boolean, description: Whether the caller's access token belongs to this session.}
     Session:
       type: object
       required: [user, device_id, access_token, refresh_token, expires_in]
@@ -6293,10 +6535,10 @@ components:
         user: {$ref: "#/components/schemas/Account"}
         device_id:
           $ref: "#/components/schemas/DeviceId"
-          description: The device that the tokens are bound to; say it in `hello`.
+          description: The device that the tokens are bound to. Send it in the WebSocket `hello` frame.
         access_token: {type: string}
-        refresh_token: {type: string, description: Good for one exchange.}
-        expires_in: {type: integer, minimum: 1, description: "Seconds that the access token is good for, from now."}
+        refresh_token: {type: string, description: A single-use token for `POST /auth/refresh`.}
+        expires_in: {type: integer, minimum: 1, description: The number of seconds until the access token expires.}
     Account:
       type: object
       required: [user_id, username, display_name]
@@ -6315,8 +6557,8 @@ components:
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
-        bot: {const: true, description: A program and no person; absent otherwise.}
-        deactivated: {const: true, description: The account is deactivated and cannot read messages. Absent for active and removed users.}
+        bot: {const: true, description: True for a bot. Otherwise absent.}
+        deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
     KnownUser:
       type: object
       required: [user_id, username, display_name]
@@ -6325,15 +6567,15 @@ components:
         username:
           type: string
           maxLength: 64
-          description: As of any user; empty for somebody who was removed, and for nobody else.
+          description: The username. Empty only for a deleted user.
         display_name: {$ref: "#/components/schemas/DisplayName"}
         reading: {$ref: "#/components/schemas/Reading"}
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
-        bot: {const: true, description: A program and no person; absent otherwise.}
-        former: {const: true, description: Somebody who was removed; absent otherwise.}
-        deactivated: {const: true, description: The account is deactivated and cannot read messages. Absent for active and removed users.}
+        bot: {const: true, description: True for a bot. Otherwise absent.}
+        former: {const: true, description: True for a deleted user. Otherwise absent.}
+        deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
     Self:
       type: object
       required: [user_id, username, display_name, admin, created_at]
@@ -6345,8 +6587,8 @@ components:
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
-        bot: {const: true, description: A program and no person; absent otherwise.}
-        admin: {type: boolean, description: Whether the user is an administrator of the server.}
+        bot: {const: true, description: True for a bot. Otherwise absent.}
+        admin: {type: boolean, description: Whether the user is a server administrator.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
     SelfChange:
       type: object
@@ -6362,24 +6604,25 @@ components:
       type: string
       minLength: 1
       maxLength: 64
-      description: How the name is said, in kana or Latin letters; people are found by it, and sorted.
+      description: The phonetic spelling of the name in kana or Latin letters, used for searching and sorting.
     PictureUrl:
       type: string
       pattern: "^/"
       description: |
-        The user's picture, as a path on this server for `img`; `?size=small` behind it is for lists. Absent where there is none.
+        The path of the user's avatar on this server, for use in an `img` element. Append `?size=small` for lists. Absent if the user
+        has no avatar.
     Status:
       type: object
-      description: What the user is doing now; has an emoji, a text or both.
+      description: The user's custom status. It has an emoji, text or both.
       properties:
-        emoji: {type: string, minLength: 1, maxLength: 32, description: A single one.}
+        emoji: {type: string, minLength: 1, maxLength: 32, description: A single emoji.}
         text: {type: string, minLength: 1, maxLength: 100}
         until:
           $ref: "#/components/schemas/Timestamp"
-          description: When it is over, within a year; absent for until it is changed.
+          description: When the status expires, at most a year from now. If absent, the status does not expire.
     WorkingHours:
       type: object
-      description: When the user works.
+      description: The user's working hours.
       required: [days, from, to, time_zone]
       properties:
         days:
@@ -6387,11 +6630,11 @@ components:
           minItems: 1
           maxItems: 7
           uniqueItems: true
-          description: Ascending; 1 is Monday.
+          description: The working days in ascending order, where 1 is Monday.
           items: {type: integer, minimum: 1, maximum: 7}
-        from: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$", description: "Such as 09:00, by the clock of the time zone."}
-        to: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$", description: On the next day where it is earlier than `from`.}
-        time_zone: {type: string, maxLength: 64, description: Such as Asia/Tokyo.}
+        from: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$", description: "The start time in `time_zone`, such as 09:00."}
+        to: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$", description: "The end time. If it is earlier than `from`, it falls on the next day."}
+        time_zone: {type: string, maxLength: 64, description: "An IANA time zone, such as Asia/Tokyo."}
     Presence:
       type: object
       required: [user_id, status, last_seen]
@@ -6399,7 +6642,7 @@ components:
         user_id: {$ref: "#/components/schemas/Id"}
         status: {enum: [online, offline]}
         last_seen:
-          description: When the user was last online; null when not known.
+          description: When the user was last online, or null if unknown.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
 
     RoomRequest:
@@ -6419,44 +6662,44 @@ components:
         room_id: {$ref: "#/components/schemas/Id"}
         room_type: {$ref: "#/components/schemas/RoomType"}
         name:
-          description: Null for a direct room, and for a group that was given none.
+          description: The room name. Null for a direct room or an unnamed group.
           oneOf: [{$ref: "#/components/schemas/RoomName"}, {type: "null"}]
         members_count: {type: integer, minimum: 0}
         last_seq:
           $ref: "#/components/schemas/Seq"
-          description: The `seq` of the newest message; 0 when there is none.
+          description: The `seq` of the latest message, or 0 if the room is empty.
         last_rev:
           $ref: "#/components/schemas/Seq"
-          description: The `rev` of the newest change of a message; 0 when there was none.
+          description: The `rev` of the latest message change, or 0 if there is none.
         read_seq:
           $ref: "#/components/schemas/Seq"
-          description: How far the caller has read.
-        unread: {type: integer, minimum: 0, description: "How many messages are after that, but for deleted ones."}
+          description: The `seq` of the last message that the caller has read.
+        unread: {type: integer, minimum: 0, description: "The number of unread messages after `read_seq`, excluding deleted messages."}
         last_message:
           $ref: "#/components/schemas/Message"
-          description: The newest message; absent when there is none.
+          description: The latest message. Absent if there is none.
         role:
-          description: The caller's; null for who is no member of this channel.
+          description: The caller's role. Null if the caller is not a member of this channel.
           oneOf: [{$ref: "#/components/schemas/Role"}, {type: "null"}]
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        archived: {const: true, description: There when nobody writes in it any more.}
+        archived: {const: true, description: Present if the room is archived (read-only).}
         events_from:
           $ref: "#/components/schemas/EventsFrom"
-          description: "Who may send live events there: members, in a channel its admins, unless it was set."
+          description: Who can publish live events to the room. Defaults to members, or to room admins in a channel.
         peer:
           $ref: "#/components/schemas/KnownUser"
-          description: The other one of a direct room; absent in any other.
+          description: The other user in a direct room. Absent for groups and channels.
         unread_mentions:
           type: integer
           minimum: 0
           maximum: 100
           description: |
-            The number of unread messages, in the room and its threads, in which another user mentions the caller or `@all`.
-            100 means 100 or more. This field and the following ones are absent if the caller is not a member.
+            The number of unread messages in the room and its threads in which another user mentions the caller or `@all`. The count is
+            capped at 100. This field, `mentions` and `unread_threads` are absent if the caller is not a member.
         mentions:
           type: array
           maxItems: 100
-          description: These messages, newest first. Absent if there are none.
+          description: The messages with unread mentions, newest first. Absent if there are none.
           items:
             type: object
             required: [seq]
@@ -6467,7 +6710,7 @@ components:
                 description: The author. May be absent for a message that an earlier release moved to Cassandra.
               thread_seq:
                 $ref: "#/components/schemas/Seq"
-                description: The first message of the thread, if the message is a reply.
+                description: The `seq` of the thread's root message, if the message is a reply.
         unread_threads:
           type: integer
           minimum: 0
@@ -6479,9 +6722,9 @@ components:
         seqs:
           type: [array, "null"]
           maxItems: 200
-          description: The messages that were on screen.
+          description: The sequence numbers of the messages that were displayed.
           items: {$ref: "#/components/schemas/Seq"}
-        all: {type: [boolean, "null"], description: True marks all mentions in the room and its threads as read.}
+        all: {type: [boolean, "null"], description: "If true, marks all mentions in the room and its threads as read."}
     RoomPage:
       type: object
       required: [rooms]
@@ -6490,7 +6733,7 @@ components:
           type: array
           maxItems: 500
           items: {$ref: "#/components/schemas/Room"}
-        next_cursor: {type: string, description: Absent on the last page.}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
     RoomChange:
       type: object
       properties:
@@ -6501,7 +6744,7 @@ components:
           oneOf: [{$ref: "#/components/schemas/EventsFrom"}, {type: "null"}]
     EventsFrom:
       enum: [members, admins, backend]
-      description: "Who may send live events to a room; `backend`: only an application's own, by `POST /admin/events`."
+      description: Who can publish live events to a room. `backend` allows only `POST /admin/events`.
     NewEvents:
       type: object
       required: [events]
@@ -6514,10 +6757,10 @@ components:
             required: [room_id, name, data]
             properties:
               room_id: {$ref: "#/components/schemas/Id"}
-              name: {type: string, pattern: "^[a-z0-9][a-z0-9_.-]{0,63}$", description: Any but `watchers`.}
-              data: {description: "Any JSON of at most 4 KiB. `null` only with `keep`: the value is taken away."}
+              name: {type: string, pattern: "^[a-z0-9][a-z0-9_.-]{0,63}$", description: The event name. `watchers` is reserved.}
+              data: {description: "Any JSON value of at most 4 KiB. `null` is allowed only with `keep`, and removes the retained value."}
               keep:
-                description: "`last`: the room keeps the newest of this name for a day, for those who come later."
+                description: With `last`, the room retains the latest event of this name for a day and sends it to new watchers.
                 oneOf: [{const: last}, {type: "null"}]
     KeptRooms:
       type: object
@@ -6527,7 +6770,7 @@ components:
           type: array
           maxItems: 200
           items: {$ref: "#/components/schemas/KeptRoom"}
-        next_cursor: {type: string, description: Absent on the last page.}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
     KeptRoom:
       type: object
       required: [room_id, room_type, members_count, created_at, files_count, files_bytes]
@@ -6537,22 +6780,22 @@ components:
         name: {$ref: "#/components/schemas/RoomName"}
         members_count: {type: integer, minimum: 0}
         owner:
-          description: Absent when nobody owns it.
+          description: The room owner. Absent if the room has no owner.
           type: object
           required: [user_id, username, display_name]
           properties:
             user_id: {$ref: "#/components/schemas/Id"}
             username: {$ref: "#/components/schemas/Username"}
             display_name: {type: string}
-            deactivated: {const: true, description: "There when they are, and nobody looks after the room."}
+            deactivated: {const: true, description: "Present if the owner is deactivated, which leaves the room without an active owner."}
         last_message_at:
           $ref: "#/components/schemas/Timestamp"
-          description: Absent when nothing was written.
+          description: When the latest message was sent. Absent if the room is empty.
         archived_at:
           $ref: "#/components/schemas/Timestamp"
-          description: Absent when people write there.
+          description: When the room was archived. Absent if it is not archived.
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        files_count: {type: integer, format: int64, minimum: 0, description: "Files in it, as of a few seconds ago."}
+        files_count: {type: integer, format: int64, minimum: 0, description: The number of files in the room. The value can be a few seconds old.}
         files_bytes: {type: integer, format: int64, minimum: 0}
     KeptRoomChange:
       type: object
@@ -6570,21 +6813,21 @@ components:
         members_count: {type: integer, minimum: 0}
         joined: {type: boolean, description: Whether the caller is a member.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        archived: {const: true, description: There when nobody writes in it any more.}
+        archived: {const: true, description: Present if the room is archived (read-only).}
 
     Member:
       type: object
       required: [user_id, username, display_name, role, joined_at, read_seq]
       properties:
         user_id: {$ref: "#/components/schemas/Id"}
-        username: {type: string, maxLength: 64, description: As of any user; empty for somebody who was removed.}
+        username: {type: string, maxLength: 64, description: The username. Empty for a deleted user.}
         display_name: {$ref: "#/components/schemas/DisplayName"}
         reading: {$ref: "#/components/schemas/Reading"}
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
-        bot: {const: true, description: A program and no person; absent otherwise.}
-        deactivated: {const: true, description: The account is deactivated and cannot read messages. Absent for active and removed users.}
+        bot: {const: true, description: True for a bot. Otherwise absent.}
+        deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
         role: {$ref: "#/components/schemas/Role"}
         joined_at: {$ref: "#/components/schemas/Timestamp"}
         read_seq: {$ref: "#/components/schemas/Seq"}
@@ -6596,21 +6839,21 @@ components:
           type: array
           maxItems: 500
           items: {$ref: "#/components/schemas/Member"}
-        next_cursor: {type: string, description: Absent on the last page.}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
     Event:
       type: object
       required: [number, after_seq, kind, user_id, timestamp]
       properties:
-        number: {type: integer, format: int64, minimum: 1, description: Grows with each event of the room.}
+        number: {type: integer, format: int64, minimum: 1, description: A number that increases with each event in the room.}
         after_seq:
-          description: The room's newest message when it happened; 0 when there was none.
+          description: The `seq` of the room's latest message when the event occurred, or 0 if the room was empty.
           $ref: "#/components/schemas/Seq"
         kind: {enum: [joined, left, renamed]}
-        user_id: {$ref: "#/components/schemas/Id", description: "Who joined, left or named the room."}
+        user_id: {$ref: "#/components/schemas/Id", description: "The user who joined, left or renamed the room."}
         by_user_id:
-          description: Who added or removed them; absent when they did it themselves.
+          description: The user who added or removed the member. Absent if the member joined or left on their own.
           $ref: "#/components/schemas/Id"
-        name: {type: string, description: The room's name from then on.}
+        name: {type: string, description: The room's new name.}
         timestamp: {$ref: "#/components/schemas/Timestamp"}
     EventPage:
       type: object
@@ -6620,7 +6863,7 @@ components:
           type: array
           maxItems: 500
           items: {$ref: "#/components/schemas/Event"}
-        has_more: {type: boolean, description: Whether there are older ones among the wanted.}
+        has_more: {type: boolean, description: Whether the requested range has older events.}
     MemberRole:
       type: object
       required: [role]
@@ -6633,14 +6876,14 @@ components:
       properties:
         file_id: {$ref: "#/components/schemas/Id"}
         name: {type: string, minLength: 1, maxLength: 255}
-        content_type: {type: string, description: What its bytes are.}
-        size: {type: integer, format: int64, minimum: 0, description: In bytes.}
-        width: {type: integer, minimum: 1, description: "In pixels, as shown; of what can be looked at."}
+        content_type: {type: string, description: "The media type, detected from the file's content."}
+        size: {type: integer, format: int64, minimum: 0, description: The file size in bytes.}
+        width: {type: integer, minimum: 1, description: "The display width in pixels, for visual media."}
         height: {type: integer, minimum: 1}
         duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
         preview:
           type: array
-          description: How wide the smaller pictures of it are, at most.
+          description: The maximum widths of the available thumbnails, in pixels.
           items: {type: integer, minimum: 1}
     SentFile:
       type: object
@@ -6648,16 +6891,16 @@ components:
       properties:
         file_id: {$ref: "#/components/schemas/Id"}
         name: {type: string, minLength: 1, maxLength: 255}
-        content_type: {type: string, description: What its bytes are.}
-        size: {type: integer, format: int64, minimum: 0, description: In bytes.}
-        width: {type: integer, minimum: 1, description: "In pixels, as shown; of what can be looked at."}
+        content_type: {type: string, description: "The media type, detected from the file's content."}
+        size: {type: integer, format: int64, minimum: 0, description: The file size in bytes.}
+        width: {type: integer, minimum: 1, description: "The display width in pixels, for visual media."}
         height: {type: integer, minimum: 1}
         duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
         preview:
           type: array
-          description: How wide the smaller pictures of it are, at most.
+          description: The maximum widths of the available thumbnails, in pixels.
           items: {type: integer, minimum: 1}
-        seq: {type: integer, format: int64, minimum: 1, description: The message that has it.}
+        seq: {type: integer, format: int64, minimum: 1, description: The `seq` of the message that the file is attached to.}
         user_id: {$ref: "#/components/schemas/Id"}
         timestamp: {$ref: "#/components/schemas/Timestamp"}
     MessageRequest:
@@ -6668,31 +6911,31 @@ components:
         content:
           type: string
           maxLength: 32768
-          description: As in `Message`; may be absent or empty where there are files.
+          description: The message content, with the same rules as in `Message`. Can be omitted or empty if files are attached.
         file_ids:
           description: |
-            Files that the caller sent to this room, for no other message. Without `content` the message is of the type `file`, and
-            their names stand for its text.
+            The files to attach. The caller must have uploaded them to this room, and they must not be attached to another message.
+            Without `content`, the message has the type `file`, and the file names are used as its text.
           oneOf: [{type: array, maxItems: 10, items: {$ref: "#/components/schemas/Id"}}, {type: "null"}]
         message_type:
           default: text
           oneOf: [{$ref: "#/components/schemas/MessageType"}, {type: "null"}]
         quote_seq:
-          description: The message of this room that it answers.
+          description: The `seq` of the quoted message in this room.
           oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
         thread_seq:
-          description: The message in whose thread it stands; given an answer, that one's thread.
+          description: The `seq` of the root message of the thread to reply in, or of any reply in that thread.
           oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
         in_room:
           type: [boolean, "null"]
           default: false
-          description: Whether the room shows it too, and not only its thread.
+          description: Whether a thread reply also appears in the room's main timeline.
         quiet:
           type: [boolean, "null"]
           default: false
-          description: It is not unread and rings no phone.
+          description: "If true, the message is silent: it does not count as unread and triggers no notification."
         buttons:
-          description: For bots alone, who hear of who presses them.
+          description: Interactive buttons. Only bots can send them. The bot receives a callback for each press.
           oneOf: [{type: array, maxItems: 5, items: {$ref: "#/components/schemas/Button"}}, {type: "null"}]
     Accepted:
       type: object
@@ -6706,7 +6949,7 @@ components:
       required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
       properties: &message
         room_id: {$ref: "#/components/schemas/Id"}
-        seq: {type: integer, format: int64, minimum: 1, description: "Its place in the room, the same for everyone."}
+        seq: {type: integer, format: int64, minimum: 1, description: The message's sequence number in the room. It is the same for all users.}
         message_id: {$ref: "#/components/schemas/Id"}
         user_id:
           $ref: "#/components/schemas/Id"
@@ -6716,52 +6959,53 @@ components:
         message_type: {$ref: "#/components/schemas/MessageType"}
         timestamp:
           $ref: "#/components/schemas/Timestamp"
-          description: When it was accepted. The order is that of `seq`, never this.
+          description: When the server accepted the message. Always sort by `seq`, not by this field.
         quote_seq:
           type: integer
           format: int64
           minimum: 1
-          description: The message of this room that it answers.
+          description: The `seq` of the quoted message in this room.
         thread_seq:
           type: integer
           format: int64
           minimum: 1
-          description: The message that begins the thread in which it stands.
+          description: The `seq` of the thread's root message, if this message is a reply.
         in_room:
           const: true
-          description: The room shows it too, and not only its thread.
+          description: True if this thread reply also appears in the room's main timeline.
         quiet:
           const: true
-          description: It is not unread and rings no phone.
+          description: "If true, the message is silent: it does not count as unread and triggers no notification."
         mentions:
           type: array
           description: |
-            The mentions in the text. `@username` or `@all` is a mention unless an ASCII letter or digit precedes it, or it is inside code (between
-            matching backticks or in a closed code fence) or an address (a URL, an email address or a package name such as `@scope/package`).
+            The mentions in the text. `@username` or `@all` is not a mention if it follows an ASCII letter or digit, is inside code
+            (matching backticks or a closed code fence), or is part of a URL, an email address or a package name such as
+            `@scope/package`.
           items:
             type: object
             required: [from, to]
             properties:
-              from: {type: integer, minimum: 0, description: "Where `@` stands, in Unicode code points."}
-              to: {type: integer, minimum: 2, description: What follows the name.}
+              from: {type: integer, minimum: 0, description: "The offset of the `@`, in Unicode code points."}
+              to: {type: integer, minimum: 2, description: "The offset just past the end of the name, in Unicode code points."}
               user_id:
                 $ref: "#/components/schemas/Id"
-                description: Absent for `@all`, which is everybody but the sender.
+                description: The mentioned user. Absent for `@all`, which mentions all members except the sender.
         files: {type: array, maxItems: 10, items: {$ref: "#/components/schemas/File"}}
-        buttons: {type: array, maxItems: 5, description: What members can press below it., items: {$ref: "#/components/schemas/Button"}}
+        buttons: {type: array, maxItems: 5, description: The interactive buttons shown below the message., items: {$ref: "#/components/schemas/Button"}}
         rev:
           type: integer
           format: int64
           minimum: 1
           description: |
-            Of its last change; absent when there was none, which counts as 0. Of two states of a message the one with the
-            higher `rev` holds.
+            The revision of the message's latest change. Absent if it has never changed, which counts as 0. Of two versions of a
+            message, the one with the higher `rev` is current.
         edited_at: {$ref: "#/components/schemas/Timestamp"}
         pinned_at: {$ref: "#/components/schemas/Timestamp"}
         reactions:
           type: array
           maxItems: 20
-          description: In the order of their first use.
+          description: The reactions, in order of first use.
           items:
             type: object
             required: [reaction, count, user_ids]
@@ -6771,12 +7015,12 @@ components:
               user_ids:
                 type: array
                 maxItems: 3
-                description: The last three, the last first.
+                description: The last three users who reacted, most recent first.
                 items: {$ref: "#/components/schemas/Id"}
-              mine: {type: boolean, description: Whether the caller is one of them.}
+              mine: {type: boolean, description: Whether the caller added this reaction.}
         replies:
           type: object
-          description: What was answered in the thread that the message begins, without what was deleted.
+          description: A summary of the replies in this message's thread, excluding deleted replies.
           required: [count, last_seq, last_at, user_ids]
           properties:
             count: {type: integer, minimum: 1}
@@ -6785,7 +7029,7 @@ components:
             user_ids:
               type: array
               maxItems: 3
-              description: The last three who answered, the last first.
+              description: The last three users who replied, most recent first.
               items: {$ref: "#/components/schemas/Id"}
     MessagePage:
       type: object
@@ -6799,10 +7043,10 @@ components:
         rev:
           $ref: "#/components/schemas/Seq"
           description: |
-            Up to which change of the room the messages are as they are now. A client that puts pages together stands at the
-            lowest.
-        has_before: {type: boolean, description: "With `around_seq`: whether there are older ones."}
-        has_after: {type: boolean, description: "With `around_seq`: whether there are newer ones."}
+            The room revision that these messages reflect. A client that combines several pages must track changes from the lowest
+            `rev`.
+        has_before: {type: boolean, description: Whether older messages exist. Present with `around_seq`.}
+        has_after: {type: boolean, description: Whether newer messages exist. Present with `around_seq`.}
     ThreadPage:
       type: object
       required: [threads]
@@ -6816,8 +7060,8 @@ components:
             properties:
               message:
                 $ref: "#/components/schemas/Message"
-                description: That begins the thread.
-              unread: {type: integer, minimum: 0, description: Answers that the caller has not read.}
+                description: The thread's root message.
+              unread: {type: integer, minimum: 0, description: The number of replies that the caller has not read.}
               read_seq: {$ref: "#/components/schemas/Seq"}
         next_cursor: {type: string}
     MessageEdit:
@@ -6827,17 +7071,17 @@ components:
           type: string
           maxLength: 32768
           description: |
-            As for a new message. Absent or empty, it takes the text away from a message that has files.
+            The new content, with the same rules as for a new message. Omit it or leave it empty to remove the text from a message with
+            attachments.
         rev:
-          description: The state that was edited.
+          description: The revision that the edit is based on.
           oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
     Reaction:
       type: string
       minLength: 1
       maxLength: 32
       description: |
-        One emoji or a word, without white space, control characters and `/`. An emoji is the same with and without a
-        variation selector.
+        One emoji or a word, without whitespace, control characters or `/`. Variation selectors are ignored when comparing emoji.
     ReactorPage:
       type: object
       required: [reactions]
@@ -6852,7 +7096,7 @@ components:
               reaction: {$ref: "#/components/schemas/Reaction"}
               count: {type: integer, minimum: 1}
               user_ids: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/Id"}}
-        next_cursor: {type: string, description: Of a page of one reaction; absent on the last.}
+        next_cursor: {type: string, description: The cursor for the next page of a single reaction. Absent on the last page.}
     Pins:
       type: object
       required: [messages]
@@ -6863,22 +7107,22 @@ components:
       required: [messages]
       properties:
         messages:
-          description: Of several rooms. A page ends after 256 KiB, with at least one message.
+          description: Messages from any of the caller's rooms. A page ends after 256 KiB but includes at least one message.
           type: array
           maxItems: 200
           items: {$ref: "#/components/schemas/Message"}
-        next_cursor: {type: string, description: Absent on the last page.}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
     FoundMessages:
       type: object
       required: [messages]
       properties:
         messages:
-          description: Of several rooms. A page ends after 256 KiB, with at least one message.
+          description: Messages from any of the caller's rooms. A page ends after 256 KiB but includes at least one message.
           type: array
           maxItems: 200
           items: {$ref: "#/components/schemas/FoundMessage"}
-        next_cursor: {type: string, description: Absent on the last page.}
-        incomplete: {type: boolean, description: "True while the server is building its search index, when messages may be missing. Otherwise absent."}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+        incomplete: {type: boolean, description: True while the server is building its search index and results can be incomplete. Otherwise absent.}
     FoundMessage:
       type: object
       required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
@@ -6886,8 +7130,8 @@ components:
         <<: *message
         matches:
           description: |
-            Where `content` says what was looked for, from the first character to before the last, in Unicode
-            code points, ascending, not overlapping. Absent where only the name of a file does.
+            The matching ranges in `content`, in ascending order and without overlaps. Offsets are in Unicode code points, with an
+            inclusive start and an exclusive end. Absent if only a file name matches.
           type: array
           items:
             type: array
@@ -6901,7 +7145,7 @@ components:
         messages: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/Message"}}
         rev:
           $ref: "#/components/schemas/Seq"
-          description: Where the caller then stands.
+          description: The revision that the client has reached after applying this page.
         has_more: {type: boolean}
     ReadMark:
       type: object
@@ -6911,15 +7155,20 @@ components:
 
     PushKind:
       description: |
-        `webpush` a browser, `fcm` Firebase Cloud Messaging, `apns` Apple's service, `webhook` a server of the
-        operator's that passes notifications on, `log` the server's log.
+        The push service:
+
+        - `webpush`: Web Push in a browser.
+        - `fcm`: Firebase Cloud Messaging.
+        - `apns`: Apple Push Notification service.
+        - `webhook`: the operator's own relay server.
+        - `log`: the server log.
       enum: [webpush, fcm, apns, webhook, log]
     PushOffer:
       type: object
       required: [kinds, vapid_public_key]
       properties:
         kinds: {type: array, items: {$ref: "#/components/schemas/PushKind"}}
-        vapid_public_key: {type: string, description: "The `applicationServerKey` of `PushManager.subscribe`, base64url."}
+        vapid_public_key: {type: string, description: "The `applicationServerKey` for `PushManager.subscribe`, in base64url."}
     Devices:
       type: object
       required: [devices]
@@ -6932,10 +7181,10 @@ components:
             properties:
               device_id: {$ref: "#/components/schemas/DeviceId"}
               signed_in_at:
-                description: Null when an application's backend makes the tokens of this device.
+                description: When the device signed in. Null if an application backend issues its tokens.
                 oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
               push:
-                description: How it is notified; null when it is not.
+                description: The device's push service, or null if it is not subscribed.
                 oneOf: [{$ref: "#/components/schemas/PushKind"}, {type: "null"}]
     PushSubscription:
       type: object
@@ -6944,8 +7193,8 @@ components:
         kind: {$ref: "#/components/schemas/PushKind"}
         subscription:
           description: |
-            For `webpush` what the browser's `PushSubscription` is as JSON; for `fcm`, `apns` and `webhook` the
-            device's token, up to 2,048 ASCII characters; not needed for `log`.
+            For `webpush`, the browser's `PushSubscription` as JSON. For `fcm`, `apns` and `webhook`, the device token, up to 2,048
+            ASCII characters. Not required for `log`.
           type: [object, "null"]
           properties:
             endpoint: {type: [string, "null"], maxLength: 2048}
@@ -6957,17 +7206,17 @@ components:
             token: {type: [string, "null"], maxLength: 2048}
             payload:
               description: |
-                For `fcm`: `data` when the app shows notifications itself, which keeps one for each room while the device
-                is off; `notification`, as unless given, when the system is to.
+                The FCM message type. With `notification` (the default), the operating system displays notifications. With `data`, the
+                app displays them, and one per room is kept while the device is offline.
               enum: [notification, data, null]
         language:
-          description: Of what the notification says besides what people wrote; `en` unless given.
+          description: The language of server-generated text in notifications. Defaults to `en`.
           enum: [en, ja, null]
     Notify:
       description: |
-        `mentions` is direct messages and those that name the user as `@username` or everybody as `@all`, without regard to
-        case and width. The longest user name of a member that stands there counts; in a room with more than 500 others
-        `@all` counts from its admins only.
+        The notification level. `mentions` covers direct messages and messages that contain `@username` or `@all`, ignoring case and
+        character width. The longest matching username of a member is used. In a room with more than 500 other members, `@all` counts
+        only when a room admin sends it.
       enum: [all, mentions, none]
     NotificationSettings:
       type: object
@@ -6975,25 +7224,27 @@ components:
       properties:
         level: {$ref: "#/components/schemas/Notify"}
         quiet_hours:
-          description: Hours of each day in which nothing is told; what is not read by their end is told then.
+          description: |
+            A daily period without notifications. When it ends, the server sends notifications for messages that are still unread.
           type: [object, "null"]
           required: [from, to, time_zone]
           properties:
             from: {type: string, pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$"}
-            to: {type: string, pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$", description: "On the next day when not after `from`."}
-            time_zone: {type: string, description: "Of the IANA database.", examples: [Asia/Tokyo]}
+            to: {type: string, pattern: "^([01][0-9]|2[0-3]):[0-5][0-9]$", description: "The end time. If it is not later than `from`, it falls on the next day."}
+            time_zone: {type: string, description: An IANA time zone., examples: [Asia/Tokyo]}
             days:
-              description: Days of the week, from 1 for Monday, that are quiet from midnight to midnight as well.
+              description: Days of the week that are also quiet from midnight to midnight, where 1 is Monday.
               type: [array, "null"]
               items: {type: integer, minimum: 1, maximum: 7}
     RoomNotificationSettings:
       type: object
       properties:
         level:
-          description: Null for what the user wants in general.
+          description: The notification level for this room. Null uses the user's default.
           oneOf: [{$ref: "#/components/schemas/Notify"}, {type: "null"}]
         muted_until:
-          description: Nothing that is written before is told, also not later; null for not muted.
+          description: |
+            Mutes the room until this time. Messages sent before then never trigger a notification. Null if the room is not muted.
           oneOf: [{type: string, format: date-time}, {type: "null"}]
 
     Cursors:
@@ -7009,16 +7260,16 @@ components:
               room_id: {$ref: "#/components/schemas/Id"}
               cur_max_seq:
                 $ref: "#/components/schemas/Seq"
-                description: What this device has acknowledged.
+                description: The highest `seq` that this device has acknowledged.
               last_seq:
                 $ref: "#/components/schemas/Seq"
-                description: What exists.
+                description: The `seq` of the room's latest message.
     Acknowledged:
       type: object
       required: [cursors]
       properties:
         device_id:
-          description: The token's own device unless given; required with a token that is good for any device.
+          description: The device ID. Defaults to the token's device. Required if the token is not bound to a device.
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
         cursors:
           type: object
@@ -7032,7 +7283,7 @@ components:
         service: {type: string}
         version: {type: string}
         total_messages: {type: integer, format: int64, minimum: 0}
-        active_rooms: {type: integer, format: int64, minimum: 0, description: Rooms with at least one message.}
+        active_rooms: {type: integer, format: int64, minimum: 0, description: The number of rooms with at least one message.}
         online_users: {type: integer, format: int64, minimum: 0}
         connections: {type: integer, format: int64, minimum: 0}
         timestamp: {$ref: "#/components/schemas/Timestamp"}
@@ -7059,35 +7310,35 @@ components:
         roles: {type: array, items: {type: string, enum: [gateway, api, worker]}}
         version: {type: string}
         ready: {type: boolean}
-        failing: {type: array, items: {type: string}, description: What does not answer, as in `/health/ready`.}
+        failing: {type: array, items: {type: string}, description: "The unavailable dependencies, as reported by `/health/ready`."}
         started_at: {$ref: "#/components/schemas/Timestamp"}
         seen_at: {$ref: "#/components/schemas/Timestamp"}
         connections: {type: integer, format: int64, minimum: 0}
-        rooms: {type: integer, format: int64, minimum: 0, description: Rooms with a connection on this process.}
+        rooms: {type: integer, format: int64, minimum: 0, description: The number of rooms with a connection on this process.}
         outbox_bytes: {type: integer, format: int64, minimum: 0}
-        partitions: {type: integer, minimum: 0, description: Partitions of the ingest log that it reads.}
-        cpu: {type: number, minimum: 0, maximum: 1, description: Share of the whole machine.}
+        partitions: {type: integer, minimum: 0, description: The number of ingest log partitions that this process consumes.}
+        cpu: {type: number, minimum: 0, maximum: 1, description: CPU usage as a fraction of the whole machine.}
         heap_used_bytes: {type: integer, format: int64, minimum: 0}
         heap_max_bytes: {type: integer, format: int64, minimum: 0}
         disk_free_bytes:
           type: [integer, "null"]
           format: int64
           minimum: 0
-          description: On the disk of the data folder; null in a cluster, whose processes keep no data.
+          description: Free space on the data directory's disk. Null in a cluster, where processes store no data.
         disk_total_bytes: {type: [integer, "null"], format: int64, minimum: 0}
         certificate_ends_at:
-          description: Last moment of the certificate that the port shows; null when it speaks no TLS.
+          description: When the TLS certificate expires. Null if the port does not use TLS.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
         certificate_overdue_at:
           description: |
-            When renewal of that certificate becomes overdue: a quarter of its lifetime, but at most 30 days, before it expires.
-            Absent when the port does not use TLS.
+            When certificate renewal becomes overdue: a quarter of the certificate's lifetime before it expires, but at most 30 days
+            before. Absent if the port does not use TLS.
           $ref: "#/components/schemas/Timestamp"
         backup_at:
-          description: When the newest backup in `backup.dir` was made; null when there is none, or no such folder was named.
+          description: When the latest backup in `backup.dir` was created. Null if there is no backup or `backup.dir` is not set.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
         oldest_backup_at:
-          description: When the oldest one was made that is still there. What was deleted since then may still be in it.
+          description: When the oldest remaining backup was created. Backups can still contain data that was deleted after this time.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
     Sample:
       type: object
@@ -7100,22 +7351,22 @@ components:
         accepted: {type: integer, format: int64, minimum: 0}
         stored: {type: integer, format: int64, minimum: 0}
         duplicate: {type: integer, format: int64, minimum: 0}
-        delivered: {type: integer, format: int64, minimum: 0, description: Copies put into recipients' outboxes.}
+        delivered: {type: integer, format: int64, minimum: 0, description: The number of message copies queued for recipients' connections.}
         parked: {type: integer, format: int64, minimum: 0}
         slow_closes: {type: integer, format: int64, minimum: 0}
         reconciled: {type: integer, format: int64, minimum: 0}
         refused: {type: object, additionalProperties: {type: integer, format: int64, minimum: 1}}
         connections: {type: integer, format: int64, minimum: 0}
         outbox_bytes: {type: integer, format: int64, minimum: 0}
-        window_depth: {type: integer, format: int64, minimum: 0, description: "Accepted, not yet durable."}
-        queue_depth: {type: integer, format: int64, minimum: 0, description: "Durable, not yet stored."}
+        window_depth: {type: integer, format: int64, minimum: 0, description: The number of messages that are accepted but not yet durable.}
+        queue_depth: {type: integer, format: int64, minimum: 0, description: The number of messages that are durable but not yet committed to the message store.}
         queue_oldest_ms: {type: integer, format: int64, minimum: 0}
         ingest_to_ack: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
         ack_to_commit: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
         commit_to_delivery: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
         commit: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
-        batch_mean: {type: number, minimum: 0, description: Drafts in one transaction.}
-        frame_mean: {type: number, minimum: 0, description: Drafts in one ingest frame.}
+        batch_mean: {type: number, minimum: 0, description: The mean number of messages per database transaction.}
+        frame_mean: {type: number, minimum: 0, description: The mean number of messages per batch written to the ingest log.}
     Hop:
       type: object
       required: [count, p50_ms, p95_ms, p99_ms]
@@ -7141,10 +7392,11 @@ components:
               external_id: {$ref: "#/components/schemas/ExternalId"}
         reject_existing:
           type: [boolean, "null"]
-          description: If true, an existing username is 409 unless the `external_id` is already known. The default is false.
+          description: If true, an existing username returns 409 unless the `external_id` is already known. Defaults to false.
     ExternalId:
       description: |
-        An id that the application has for it. What has it already is returned, with the new name, and nothing is made twice.
+        Your application's own ID for the resource. If a resource already has this ID, it is returned with its name updated, and no
+        duplicate is created.
       type: [string, "null"]
       minLength: 1
       maxLength: 255
@@ -7173,7 +7425,7 @@ components:
           type: [integer, "null"]
           minimum: 1
           maximum: 2592000
-          description: Seconds, at most 30 days.
+          description: The token lifetime in seconds, at most 30 days.
     Tokens:
       type: object
       required: [tokens]
@@ -7187,7 +7439,7 @@ components:
             properties:
               user_id: {$ref: "#/components/schemas/Id"}
               access_token: {type: string}
-              expires_in: {type: integer, description: In seconds.}
+              expires_in: {type: integer, description: The token lifetime in seconds.}
     NewRooms:
       type: object
       required: [rooms]
@@ -7238,30 +7490,33 @@ components:
           type: [integer, "null"]
           minimum: 1
           maximum: 2592000
-          description: In seconds; 7 days unless given.
+          description: The invitation's lifetime in seconds. Defaults to 7 days.
         uses:
           type: [integer, "null"]
           minimum: 1
           maximum: 10000
-          description: How many people it lets in; any number unless given.
+          description: The maximum number of uses. Unlimited by default.
     Import:
       type: object
       required: [import_id, state, told, report]
       properties:
         import_id: {$ref: "#/components/schemas/Id"}
-        state: {type: string, enum: [running, done, failed], description: "`failed` also if nothing in the file is recognized or it exceeds a limit."}
-        told: {type: string, description: "How far it is, or why it failed."}
+        state: {type: string, enum: [running, done, failed], description: The import's state. It is also `failed` if the file has no recognizable data or exceeds a limit.}
+        told: {type: string, description: "A progress message, or the failure reason."}
         report:
           type: object
-          description: Empty until it is done.
+          description: The import report. Empty until the import is done.
           properties:
             counted:
               type: object
-              description: "Of `people`, `rooms`, `messages`, `files`, `emoji`, `replies`, `reactions`, `edited`, `pinned` and `other`: what was read is all the others together."
+              description: |
+                Counts for `people`, `rooms`, `messages`, `files`, `emoji`, `replies`, `reactions`, `edited`, `pinned` and `other`. In
+                each, `read` is the sum of the other counts.
               additionalProperties: {$ref: "#/components/schemas/Counted"}
             named:
               type: array
-              description: "Notes to review (guests, administrators, settings), then the records that were skipped or failed: the first 200 for each reason."
+              description: |
+                Notes to review (guests, administrators, settings), followed by the first 200 skipped or failed records for each reason.
               items: {type: string}
     Export:
       type: object
@@ -7269,10 +7524,10 @@ components:
       properties:
         export_id: {$ref: "#/components/schemas/Id"}
         state: {type: string, enum: [running, done, failed]}
-        rooms: {type: integer, minimum: 0, description: That are written.}
-        all_rooms: {type: integer, minimum: 0, description: "That there are; 0 until somebody fetches it."}
-        messages: {type: integer, minimum: 0, description: That are written.}
-        url: {type: string, description: "A path on this server, where it can be fetched once; told when it is begun."}
+        rooms: {type: integer, minimum: 0, description: The number of rooms exported so far.}
+        all_rooms: {type: integer, minimum: 0, description: The total number of rooms. 0 until the download starts.}
+        messages: {type: integer, minimum: 0, description: The number of messages exported so far.}
+        url: {type: string, description: A single-use download path on this server. Returned only when the export is created.}
     Counted:
       type: object
       required: [read, imported, there_already, left_out, failed]
@@ -7292,15 +7547,16 @@ components:
           $ref: "#/components/schemas/Id"
           description: The owner, who created the webhook or last confirmed it.
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        error: {type: string, description: Why the last delivery failed; absent after a success.}
+        error: {type: string, description: Why the last delivery failed. Absent after a successful delivery.}
         untold: {type: integer, minimum: 0, description: The number of events that were skipped after a day of retries.}
         paused: {$ref: "#/components/schemas/ListenerPause"}
     ListenerPause:
       type: string
       description: |
-        Why an outgoing webhook receives nothing until a room admin confirms it; absent while it is active. `owner_lost_access`: its owner
-        left the room, was removed, stopped being a room admin, or was deactivated or deleted. `gone`: the
-        receiver answered 410. Later versions may add reasons.
+        Why an outgoing webhook is paused until a room admin confirms it. Absent while it is active. Later versions may add reasons.
+
+        - `owner_lost_access`: its owner left the room, was removed from it, lost the room admin role, or was deactivated or deleted.
+        - `gone`: the receiver returned 410.
     Integrations:
       type: object
       required: [outgoing_webhooks]
@@ -7350,10 +7606,10 @@ components:
             required: [seq, rev, given_up_at, error, again]
             properties:
               seq: {type: integer, minimum: 1}
-              rev: {type: integer, minimum: 0, description: Of a change; 0 for a new message.}
+              rev: {type: integer, minimum: 0, description: "The revision of the change, or 0 for a new message."}
               given_up_at: {$ref: "#/components/schemas/Timestamp"}
               error: {type: string}
-              again: {type: boolean, description: Whether it is about to be told once more.}
+              again: {type: boolean, description: Whether the event is queued for redelivery.}
     Assistant:
       type: object
       required: [assistant_id, name, created_at]
@@ -7363,10 +7619,10 @@ components:
         created_at: {$ref: "#/components/schemas/Timestamp"}
         used_at:
           $ref: "#/components/schemas/Timestamp"
-          description: When it asked last, to the hour; absent for never.
+          description: When the token was last used, accurate to the hour. Absent if it has never been used.
         expires_at:
           $ref: "#/components/schemas/Timestamp"
-          description: Present if it was created with a token from `POST /admin/tokens`.
+          description: When the token expires. Present if it was created with a token from `POST /admin/tokens`.
     AddedAssistant:
       type: object
       required: [assistant_id, name, token, url, created_at]
@@ -7374,7 +7630,7 @@ components:
         assistant_id: {$ref: "#/components/schemas/Id"}
         name: {type: string}
         token: {type: string}
-        url: {type: string, description: Where it is good.}
+        url: {type: string, description: The URL of the MCP endpoint.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         expires_at: {$ref: "#/components/schemas/Timestamp"}
     Assistants:
@@ -7393,14 +7649,15 @@ components:
       type: object
       required: [name]
       properties:
-        name: {type: string, minLength: 1, maxLength: 32, description: "Letters and digits of any script, `_` and `-`; people type it behind a slash."}
-        hint: {type: [string, "null"], maxLength: 100, description: What may stand behind it.}
+        name: {type: string, minLength: 1, maxLength: 32, description: "The command name that users type after a slash: letters and digits of any script, `_` and `-`."}
+        hint: {type: [string, "null"], maxLength: 100, description: A hint that describes the command's arguments.}
         description: {type: [string, "null"], maxLength: 200}
     BotRights:
       type: array
       minItems: 1
       items: {enum: [read, write]}
-      description: "As those of API keys: `read` is whatever only reads, `write` what members do besides."
+      description: |
+        The bot's rights, as for API keys. `read` allows read-only operations, and `write` allows the other actions of a member.
     Bot:
       type: object
       required: [user_id, username, display_name, rights, commands, created_at]
@@ -7408,13 +7665,13 @@ components:
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
-        url: {type: string, description: What is called for commands and buttons.}
+        url: {type: string, description: The callback URL for slash commands and button presses.}
         rights: {$ref: "#/components/schemas/BotRights"}
         commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         used_at:
           $ref: "#/components/schemas/Timestamp"
-          description: When it was there last, to the hour; absent for never.
+          description: When the bot was last active, accurate to the hour. Absent if it has never been active.
     Bots:
       type: object
       required: [bots]
@@ -7427,12 +7684,12 @@ components:
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
-        url: {type: string, description: What is called for commands and buttons.}
+        url: {type: string, description: The callback URL for slash commands and button presses.}
         rights: {$ref: "#/components/schemas/BotRights"}
         commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         token: {type: string}
-        secret: {type: string, pattern: "^whsec_", description: With which calls are signed; there with a `url`.}
+        secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
     ChangedBot:
       type: object
       required: [user_id, username, display_name, rights, commands, created_at]
@@ -7440,20 +7697,20 @@ components:
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
-        url: {type: string, description: What is called for commands and buttons.}
+        url: {type: string, description: The callback URL for slash commands and button presses.}
         rights: {$ref: "#/components/schemas/BotRights"}
         commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         used_at:
           $ref: "#/components/schemas/Timestamp"
-          description: When it was there last, to the hour; absent for never.
-        secret: {type: string, pattern: "^whsec_", description: With which calls are signed; there with a `url`.}
+          description: When the bot was last active, accurate to the hour. Absent if it has never been active.
+        secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
     BotKeys:
       type: object
       required: [token]
       properties:
         token: {type: string}
-        secret: {type: string, pattern: "^whsec_", description: With which calls are signed; there with a `url`.}
+        secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
     WantedBot:
       type: object
       required: [username, display_name]
@@ -7462,7 +7719,7 @@ components:
         display_name: {$ref: "#/components/schemas/DisplayName"}
         url: {type: [string, "null"], maxLength: 2000}
         rights:
-          description: Both, unless said.
+          description: The bot's rights. Defaults to both `read` and `write`.
           oneOf: [{$ref: "#/components/schemas/BotRights"}, {type: "null"}]
         commands:
           oneOf: [{type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}, {type: "null"}]
@@ -7491,22 +7748,22 @@ components:
               description: {type: string}
               user_id:
                 $ref: "#/components/schemas/Id"
-                description: The bot's.
+                description: The bot's user ID.
     CommandRequest:
       type: object
       required: [name]
       properties:
         name: {type: string}
-        text: {type: [string, "null"], maxLength: 4000, description: What stands behind the name.}
+        text: {type: [string, "null"], maxLength: 4000, description: The text after the command name.}
     BotAnswer:
       type: object
       properties:
-        text: {type: string, description: For the caller alone; absent where there is nothing to say.}
+        text: {type: string, description: A reply shown only to the caller. Absent if there is none.}
     Button:
       type: object
       required: [id, label]
       properties:
-        id: {type: string, minLength: 1, maxLength: 64, description: Another one for each of a message.}
+        id: {type: string, minLength: 1, maxLength: 64, description: "The button ID, which must be unique within the message."}
         label: {type: string, minLength: 1, maxLength: 64}
         style: {enum: [primary, danger]}
     Webhook:
@@ -7514,24 +7771,24 @@ components:
       required: [webhook_id, name, user_id, created_at]
       properties:
         webhook_id: {$ref: "#/components/schemas/Id"}
-        name: {type: string, description: What a program is called that does not say so itself.}
-        calls: {type: string, description: What is called for the buttons of its messages.}
+        name: {type: string, description: "The default sender name, used if a request specifies none."}
+        calls: {type: string, description: The callback URL for button presses.}
         user_id:
           $ref: "#/components/schemas/Id"
-          description: Who made it.
+          description: The user who created the webhook.
         created_at: {$ref: "#/components/schemas/Timestamp"}
         used_at:
           $ref: "#/components/schemas/Timestamp"
-          description: When it was used last, to the hour; absent for never.
+          description: When the webhook was last used, accurate to the hour. Absent if it has never been used.
     AddedWebhook:
       type: object
       required: [webhook_id, name, url, user_id, created_at]
       properties:
         webhook_id: {$ref: "#/components/schemas/Id"}
         name: {type: string}
-        url: {type: string, description: "Where the program writes: `POST /webhooks/{secret}`."}
-        calls: {type: string, description: What is called for the buttons of its messages.}
-        secret: {type: string, pattern: "^whsec_", description: With which those calls are signed.}
+        url: {type: string, description: "The secret URL for posting messages (`POST /webhooks/{secret}`)."}
+        calls: {type: string, description: The callback URL for button presses.}
+        secret: {type: string, pattern: "^whsec_", description: The secret used to sign button callbacks.}
         user_id: {$ref: "#/components/schemas/Id"}
         created_at: {$ref: "#/components/schemas/Timestamp"}
     Webhooks:
@@ -7546,7 +7803,7 @@ components:
       required: [name]
       properties:
         name: {type: string, minLength: 1, maxLength: 64}
-        url: {type: [string, "null"], maxLength: 2000, description: What is called for the buttons of its messages.}
+        url: {type: [string, "null"], maxLength: 2000, description: The callback URL for button presses.}
     WebhookPayload:
       type: object
       properties:
@@ -7562,15 +7819,15 @@ components:
         invite_id: {$ref: "#/components/schemas/Id"}
         user_id:
           $ref: "#/components/schemas/Id"
-          description: Who invites.
+          description: The user who created the invitation.
         created_at: {$ref: "#/components/schemas/Timestamp"}
         expires_at: {$ref: "#/components/schemas/Timestamp"}
-        uses_left: {type: integer, minimum: 1, description: Absent for any number.}
+        uses_left: {type: integer, minimum: 1, description: The number of remaining uses. Absent if unlimited.}
         room_ids:
           type: array
           items: {$ref: "#/components/schemas/Id"}
-        sent_to: {type: string, description: "The address to which it went by e-mail; absent for one that is handed on."}
-        undeliverable: {type: string, description: What the mail server said where it refused the letter.}
+        sent_to: {type: string, description: The address that the invitation was emailed to. Absent for a shareable link.}
+        undeliverable: {type: string, description: "The SMTP server's response, if it rejected the email."}
     InviteRequest:
       type: object
       required: [invite_id, code, url, user_id, created_at, expires_at, room_ids]
@@ -7580,12 +7837,12 @@ components:
         url:
           type: string
           description: |
-            A page of the web chat that takes the code, at `http.public-url`; without that setting, at the address by which
-            the caller has reached the server.
+            The invitation link, which opens the web app. It is based on `http.public-url` or, if that is not set, on the address that
+            the caller used to reach the server.
         user_id: {$ref: "#/components/schemas/Id"}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         expires_at: {$ref: "#/components/schemas/Timestamp"}
-        uses_left: {type: integer, minimum: 1, description: Absent for any number.}
+        uses_left: {type: integer, minimum: 1, description: The number of remaining uses. Absent if unlimited.}
         room_ids:
           type: array
           items: {$ref: "#/components/schemas/Id"}
@@ -7598,7 +7855,7 @@ components:
           minItems: 1
           maxItems: 200
           items: {type: string, maxLength: 254}
-        language: {enum: [en, ja, null], description: Of the letters; `en` unless given.}
+        language: {enum: [en, ja, null], description: The language of the emails. Defaults to `en`.}
         room_ids:
           type: [array, "null"]
           maxItems: 100
@@ -7607,13 +7864,13 @@ components:
           type: [integer, "null"]
           minimum: 1
           maximum: 2592000
-          description: In seconds; 7 days unless given.
+          description: The invitation's lifetime in seconds. Defaults to 7 days.
     Forgotten:
       type: object
       required: [name]
       properties:
-        name: {type: string, description: A user name or an e-mail address.}
-        language: {enum: [en, ja, null], description: Of the letter; `en` unless given.}
+        name: {type: string, description: A username or email address.}
+        language: {enum: [en, ja, null], description: The language of the email. Defaults to `en`.}
     Joining:
       type: object
       required: [email]
@@ -7632,12 +7889,12 @@ components:
       type: object
       required: [name, invited_by, rooms, expires_at]
       properties:
-        name: {type: string, description: The server's.}
+        name: {type: string, description: The server's name.}
         invited_by: {$ref: "#/components/schemas/DisplayName"}
         asked:
           const: true
           description: |
-            There when nobody invites, but somebody asked for an account by their e-mail address: `invited_by` is the server's name then.
+            Present if the code came from a registration email rather than from an inviter. `invited_by` is then the server's name.
         rooms:
           type: array
           items:
@@ -7650,7 +7907,9 @@ components:
 
     Registration:
       enum: [open, invite, closed]
-      description: Who may make an account, anybody, who is invited, or nobody, not with an invitation either.
+      description: |
+        The registration policy: open to anyone, by invitation only, or closed. When registration is closed, invitations cannot create
+        accounts either.
     Circle:
       enum: [admins, members]
     StoredFiles:
@@ -7659,47 +7918,49 @@ components:
       properties:
         files_count: {type: integer, format: int64, minimum: 0}
         files_bytes:
-          {type: integer, format: int64, minimum: 0, description: "Without smaller pictures that the server made; with what is under a legal hold."}
-        quota: {type: integer, format: int64, minimum: 1, description: "How many bytes there may be; absent: any number."}
+          {type: integer, format: int64, minimum: 0, description: The total size in bytes. It excludes generated thumbnails and includes files under a legal hold.}
+        quota: {type: integer, format: int64, minimum: 1, description: The storage quota in bytes. Absent if unlimited.}
     Emoji:
       type: object
       required: [name, url, user_id]
       properties:
-        name: {type: string, minLength: 2, maxLength: 30, description: What stands between colons.}
-        url: {type: string, description: "Its picture, for `img`; it needs no token, and is another one for another picture."}
+        name: {type: string, minLength: 2, maxLength: 30, description: "The emoji name, without the colons."}
+        url: {type: string, description: "The image URL, for use in an `img` element. It needs no token and changes when the image is replaced."}
         user_id:
           $ref: "#/components/schemas/Id"
-          description: Who added it, and may be gone.
+          description: The user who added the emoji. The user may have been deleted.
     Settings:
       type: object
       required: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person]
       properties:
-        name: {type: string, description: "What the server is called in invitations, `Kodama` at first."}
+        name: {type: string, description: The server name shown in invitations. Defaults to `Kodama`.}
         registration: {$ref: "#/components/schemas/Registration"}
         invites:
           $ref: "#/components/schemas/Circle"
-          description: Who may invite; `members` at first.
+          description: Who can create invitations. Defaults to `members`.
         emoji:
           $ref: "#/components/schemas/Circle"
-          description: Who may add emoji; `members` at first.
-        edit_window_s: {type: integer, minimum: 0, description: "For how many seconds a message can be edited; 0, as at first, is always."}
-        max_file_size: {type: integer, minimum: 1, description: "In bytes, 100 MiB at first."}
+          description: Who can add custom emoji. Defaults to `members`.
+        edit_window_s: {type: integer, minimum: 0, description: "How long a message can be edited, in seconds. The default, 0, means no limit."}
+        max_file_size: {type: integer, minimum: 1, description: The maximum file size in bytes. Defaults to 100 MiB.}
         retention_days:
-          {type: integer, minimum: 0, description: "For how many days messages are kept in rooms without a rule of their own; 0, as at first, is for good."}
+          {type: integer, minimum: 0, description: "The retention period in days for rooms without their own policy. The default, 0, keeps messages forever."}
         room_retention:
           enum: [admins, owners]
-          description: Who may give a room a rule of its own; `owners` lets the owner of each do so too. `admins` at first.
+          description: Who can set a room's retention policy. Defaults to `admins`. With `owners`, each room's owner can also set it.
         email_domains:
           description: |
-            Where anybody may register: whose e-mail addresses they have to prove, by `POST /auth/register/email`. Empty, as at first:
-            none. Invitations are not limited by it.
+            The email domains allowed when registration is open. Users must verify an address in one of them through `POST
+            /auth/register/email`. The default, an empty list, requires no email address. Invitations are not restricted.
           type: array
           items: {type: string}
-        file_quota: {type: integer, format: int64, minimum: 0, description: "How many bytes of files the server keeps; 0, as at first: any number."}
+        file_quota: {type: integer, format: int64, minimum: 0, description: "The storage quota for all files, in bytes. The default, 0, means unlimited."}
         file_quota_per_person:
-          {type: integer, format: int64, minimum: 0, description: "How many of them each person may have sent; 0, as at first: any number."}
+          {type: integer, format: int64, minimum: 0, description: "The storage quota per user, in bytes. The default, 0, means unlimited."}
         fixed:
-          description: What the server's file or environment says, and cannot be changed here; absent when nothing.
+          description: |
+            The settings that are fixed by the configuration file or environment and cannot be changed through the API. Absent if there
+            are none.
           type: array
           items: {enum: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person]}
     SettingsChange:
@@ -7718,7 +7979,7 @@ components:
         retention_days: {type: [integer, "null"], minimum: 0, maximum: 36500}
         room_retention: {enum: [admins, owners, null]}
         email_domains:
-          description: Such as `example.com`; 422 on a server that sends no e-mail.
+          description: Email domains, such as `example.com`. Returns 422 if email is not configured.
           type: [array, "null"]
           maxItems: 100
           items: {type: string, maxLength: 256}
@@ -7728,10 +7989,10 @@ components:
       type: object
       required: [retention_days, server_retention_days, own, may_change]
       properties:
-        retention_days: {type: integer, minimum: 0, description: "For how many days the room keeps its messages; 0 is for good."}
-        server_retention_days: {type: integer, minimum: 0, description: What holds for rooms without a rule of their own.}
-        own: {type: boolean, description: Whether the room has a rule of its own.}
-        may_change: {type: boolean, description: Whether the caller may choose.}
+        retention_days: {type: integer, minimum: 0, description: The room's retention period in days. 0 keeps messages forever.}
+        server_retention_days: {type: integer, minimum: 0, description: The default retention period in days for rooms without their own policy.}
+        own: {type: boolean, description: Whether the room overrides the server default.}
+        may_change: {type: boolean, description: Whether the caller can change the room's retention policy.}
     Hold:
       type: object
       required: [hold_id, name, reason, created_at]
@@ -7739,7 +8000,7 @@ components:
         hold_id: {$ref: "#/components/schemas/Id"}
         room_id: {$ref: "#/components/schemas/Id"}
         user_id: {$ref: "#/components/schemas/Id"}
-        name: {type: string, description: What the room or the person was called when the hold began; empty for a direct room.}
+        name: {type: string, description: The name of the room or user when the hold was created. Empty for a direct room.}
         reason: {type: string, minLength: 1, maxLength: 500}
         created_at: {$ref: "#/components/schemas/Timestamp"}
     Holds:
@@ -7751,7 +8012,7 @@ components:
           items: {$ref: "#/components/schemas/Hold"}
     HoldRequest:
       type: object
-      description: Of one room or of one person.
+      description: Specifies either one room or one user.
       required: [reason]
       properties:
         room_id:
@@ -7772,13 +8033,13 @@ components:
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
         email: {type: string, maxLength: 254}
-        admin: {type: boolean, description: Whether the person administers the server.}
-        deactivated: {type: boolean, description: Whether the person is kept out.}
+        admin: {type: boolean, description: Whether the user is a server administrator.}
+        deactivated: {type: boolean, description: Whether the user is deactivated.}
         last_seen:
           $ref: "#/components/schemas/Timestamp"
-          description: When they were last online, as far as it is known.
+          description: When the user was last online, if known.
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        bot: {const: true, description: A program and no person; absent otherwise.}
+        bot: {const: true, description: True for a bot. Otherwise absent.}
     People:
       type: object
       required: [users]
@@ -7787,13 +8048,13 @@ components:
           type: array
           maxItems: 200
           items: {$ref: "#/components/schemas/Person"}
-        next_cursor: {type: string, description: Absent on the last page.}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
     PersonChange:
       type: object
       properties:
         display_name:
           oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
-        email: {type: [string, "null"], description: An empty text for none.}
+        email: {type: [string, "null"], description: The user's email address. An empty string removes it.}
         admin: {type: [boolean, "null"]}
         deactivated: {type: [boolean, "null"]}
     SignInsOfUser:
@@ -7819,8 +8080,8 @@ components:
               kind:
                 type: string
                 description: |
-                  `session`, `access_token`, `mcp_token`, `bot_token`, `invitation`, `password_reset`, `incoming_webhook` or
-                  `outgoing_webhook`. Later versions may add more.
+                  The credential type: `session`, `access_token`, `mcp_token`, `bot_token`, `invitation`, `password_reset`,
+                  `incoming_webhook` or `outgoing_webhook`. Later versions may add more.
               name:
                 type: string
                 description: The client of a session, the invited address, the host of an outgoing webhook, or the name chosen at creation.
@@ -7833,13 +8094,13 @@ components:
               created_at: {$ref: "#/components/schemas/Timestamp"}
               expires_at: {$ref: "#/components/schemas/Timestamp"}
               last_used_at: {$ref: "#/components/schemas/Timestamp"}
-        next_cursor: {type: string, description: Absent on the last page.}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
     PeoplePreview:
       type: object
       required: [encoding, people]
       properties:
         encoding:
-          description: How it was read. Names that look wrong mean that it is another.
+          description: The encoding used to read the file. If names look garbled, specify another encoding.
           enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]
         people:
           type: array
@@ -7848,42 +8109,50 @@ components:
             type: object
             required: [line, name]
             properties:
-              line: {type: integer, minimum: 1, description: Of the file.}
-              name: {type: string, description: As it stands there; may be empty.}
+              line: {type: integer, minimum: 1, description: The line number in the file.}
+              name: {type: string, description: The name as it appears in the file. Can be empty.}
               email: {type: string, maxLength: 254}
               left_out:
-                description: Why nobody is to be invited; absent for who is.
+                description: Why this row should not be invited. Absent if it can be invited.
                 enum: [duplicate, deactivated, bot, bad_address, nobody, has_account, invited]
     ResetLink:
       type: object
       required: [code, url, expires_at]
       properties:
         code: {type: string, pattern: "^[0-9a-z]+$"}
-        url: {type: string, description: "A page of the web chat that takes the code, as for invitations."}
+        url: {type: string, description: "The password reset link, which opens the web app. Its base URL is the same as for invitation links."}
         expires_at: {$ref: "#/components/schemas/Timestamp"}
-        sent_to: {type: string, description: The address to which another link was sent; absent when none was.}
+        sent_to: {type: string, description: The address that a separate link was emailed to. Absent if no email was sent.}
     AuditEntry:
       type: object
       required: [timestamp, user_id, action, target, address]
       properties:
         timestamp: {$ref: "#/components/schemas/Timestamp"}
         user_id:
-          description: Who did it; null for nobody who was signed in.
+          description: The user who performed the action. Null if no user was signed in.
           oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
-        application: {type: string, description: "The name of the API key that it was done with, or `kodama` for the command and `mail` for letters."}
+        application: {type: string, description: "The name of the API key that performed the action, `kodama` for the command line, or `mail` for email delivery."}
         action:
           type: string
           description: |
-            `settings_changed`, `invite_made`, `invite_ended`, `user_registered`, `user_changed`, `user_deactivated`,
-            `user_reactivated`, `user_removed`, `admin_named`, `admin_ended`, `reset_made`, `password_reset`, `api_key_made`, `api_key_revoked`,
-            `identity_linked`, `identity_removed`, `second_step_on`, `second_step_off`, `recovery_code_used`,
-            `passkey_added`, `passkey_removed`, `sign_in_refused`, `mail_refused`, `sign_in_ended`, `webhook_made`,
-            `webhook_ended`, `assistant_added`, `assistant_removed`, `listener_added`, `listener_confirmed`,
-            `listener_removed`, `rooms_exported`, `bot_added`, `bot_changed`, `bot_renewed`, `bot_removed`,
-            `user_created`, `import_started`, `token_issued`, `credential_revoked`; later versions may know more.
-        target: {type: string, description: "The id of what it was done to, else a name; empty for the server."}
-        address: {type: string, description: "Of the client; empty for the server's own machine."}
-        detail: {type: string, description: "More about it, for people."}
+            The action. Later versions may add more.
+
+            - Settings and data: `settings_changed`, `retention_changed`, `import_started`, `rooms_exported`, `data_exported`,
+              `mail_refused`
+            - Users: `user_registered`, `user_created`, `user_changed`, `user_deactivated`, `user_reactivated`, `user_removed`,
+              `admin_named`, `admin_ended`, `invite_made`, `invite_ended`
+            - Sign-in: `reset_made`, `password_reset`, `identity_linked`, `identity_removed`, `second_step_on`, `second_step_off`,
+              `recovery_code_used`, `passkey_added`, `passkey_removed`, `sign_in_refused`, `sign_in_ended`
+            - Credentials: `api_key_made`, `api_key_revoked`, `token_issued`, `credential_revoked`, `assistant_added`,
+              `assistant_removed`
+            - Rooms: `room_archived`, `room_restored`, `room_handed_over`, `room_deleted`
+            - Legal holds: `hold_made`, `hold_released`, `hold_exported`
+            - Incoming webhooks: `webhook_made`, `webhook_ended`
+            - Outgoing webhooks: `listener_added`, `listener_confirmed`, `listener_removed`
+            - Bots: `bot_added`, `bot_changed`, `bot_renewed`, `bot_removed`
+        target: {type: string, description: "The ID of the action's target, or its name if there is no ID. Empty if the target is the server."}
+        address: {type: string, description: The client's address. Empty for actions on the server's own machine.}
+        detail: {type: string, description: Human-readable details.}
     AuditPage:
       type: object
       required: [entries]
@@ -7892,7 +8161,7 @@ components:
           type: array
           maxItems: 200
           items: {$ref: "#/components/schemas/AuditEntry"}
-        next_cursor: {type: string, description: Absent on the last page.}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
     Health:
       type: object
       required: [status, checks]
@@ -7900,7 +8169,7 @@ components:
         status: {enum: [ready, draining, not ready]}
         checks:
           type: object
-          description: Each dependency by name, and whether it answers.
+          description: The availability of each dependency, by name.
           additionalProperties: {type: boolean}
 
   examples:
