@@ -29,21 +29,21 @@ const program = createServer(async (request, response) => {
     return;
   }
   const { data } = JSON.parse(body);
-  const content = `✅ ${data.content}\n${data.display_name} takes care of it.`;
+  const content = `✅ ${data.content}\n${data.display_name} acknowledged the alert.`;
   response.setHeader("Connection", "close");
   response.end(JSON.stringify({ text: "Thank you.", message: { content } }), () => {
-    console.log(`${data.display_name} takes care of it.`);
+    console.log(`${data.display_name} acknowledged the alert.`);
     program.close();
   });
 });
 
 program.listen(Number(process.env.PORT ?? 8099), async () => {
-  const button = { type: "button", action_id: "take", text: { type: "plain_text", text: "I take care of it" }, style: "primary" };
+  const button = { type: "button", action_id: "take", text: { type: "plain_text", text: "Acknowledge" }, style: "primary" };
   const text = { type: "plain_text", text: alert };
   const blocks = [{ type: "section", text }, { type: "actions", elements: [button] }];
   const answer = await fetch(webhook, { method: "POST", body: JSON.stringify({ username: "Alerts", icon_emoji: ":rotating_light:", blocks }) });
   if (!answer.ok) {
-    console.error(`The alert was not taken: ${await answer.text()}`);
+    console.error(`Failed to post the alert: ${await answer.text()}`);
     process.exit(1);
   }
 });

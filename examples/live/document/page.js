@@ -68,7 +68,7 @@ awareness.on("update", (_, origin) => {
     events.send("ROOM", "awareness", toText(own), { keep: "here" });
   }
   const all = [...awareness.getStates()].filter(([id]) => id !== doc.clientID);
-  others.textContent = all.map(([, one]) => `${one.name} is in line ${one.line}`).join(", ");
+  others.textContent = all.map(([, one]) => `${one.name} is on line ${one.line}`).join(", ");
 });
 document.onselectionchange = () =>
   awareness.setLocalStateField("line", text.value.slice(0, text.selectionStart).split("\n").length);

@@ -67,7 +67,7 @@ public final class Bridge {
           "/rooms/" + room + "/messages",
           String.format(
               Locale.ROOT,
-              "{\"client_id\":\"%s\",\"content\":\"🔥 %s has %.1f °C\"}",
+              "{\"client_id\":\"%s\",\"content\":\"🔥 %s is at %.1f °C\"}",
               UUID.randomUUID(),
               sensor,
               degrees));

@@ -51,7 +51,7 @@ const visitTwice = (url: string) => Promise.all([visit(url), visit(url)]);
 
 test("shows a live room with a score, hearts and a chat", async () => {
   const [page, other] = await visitTwice(await start("show", { GOAL_MS: "500" }));
-  await other.getByText("2 watch").waitFor();
+  await other.getByText("2 watching").waitFor();
   await page.getByRole("textbox").fill("What a goal!");
   await page.getByRole("textbox").press("Enter");
   await other.getByText("What a goal!").waitFor();
@@ -77,7 +77,7 @@ test("charts MQTT sensor readings and raises an alarm", async (context) => {
   const page = await visit(await start("sensors"));
   await expect.poll(() => page.locator("polyline").count()).toBe(3);
   await page
-    .getByText(/🔥 boiler-\d has 9\d\.\d °C/)
+    .getByText(/🔥 boiler-\d is at 9\d\.\d °C/)
     .first()
     .waitFor();
 });
@@ -95,7 +95,7 @@ test("two users edit one document, also offline", async () => {
   const [page, other] = await openDocument();
   await text(page).fill("桜\n満開");
   await expect.poll(() => text(other).inputValue()).toBe("桜\n満開");
-  await other.getByText(/is in line 2/).waitFor();
+  await other.getByText(/is on line 2/).waitFor();
 
   await other.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   await other.context().setOffline(true);

@@ -16,13 +16,13 @@ import picocli.CommandLine.Spec;
 /** Prints two benchmark results side by side. */
 @Command(
     name = "compare",
-    description = "Shows two results side by side.",
+    description = "Compare two benchmark results side by side.",
     mixinStandardHelpOptions = true)
 final class CompareCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  @Parameters(index = "0", paramLabel = "A", description = "result.json, or the folder with it.")
+  @Parameters(index = "0", paramLabel = "A", description = "Path to result.json, or to the directory that contains it.")
   private Path before = Path.of("");
 
   @Parameters(index = "1", paramLabel = "B")

@@ -32,29 +32,28 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "./kodama bench",
     description = {
-      "Puts a server under load over the protocol that every client speaks, and accounts for every"
-          + " message.",
+      "Run a load test over the public client protocol and verify the delivery of every message.",
       ""
     },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "SCENARIO|compare|jmh",
-    commandListHeading = "%nScenarios, and what to do with their results:%n",
+    commandListHeading = "%nScenarios and commands:%n",
     footer = {
       "",
-      "Where: --embedded (default) starts one process with everything inside, --cluster a cluster",
-      "on this machine; --url URL --api-key KEY takes a server that runs. All that is started is",
-      "taken away again. Flags are the same everywhere: ./kodama bench SCENARIO -h",
+      "--embedded (the default) starts an embedded server, and --cluster starts a local cluster.",
+      "Both are removed after the run. --url URL --api-key KEY uses a running server.",
+      "All scenarios accept the same options: ./kodama bench SCENARIO -h",
       "",
       "  ./kodama bench latency",
       "  ./kodama bench capacity --cluster --seconds 30",
       "  ./kodama bench connections --cluster --gateways 6 --users 100000",
       "  ./kodama bench compare bench-results/A bench-results/B",
-      "  ./kodama bench jmh Fanout      times the server's inner parts, with the memory they take",
+      "  ./kodama bench jmh Fanout      run microbenchmarks and report time and allocation",
       "",
-      "The last line on standard output is the result; the exit status is 0 only if every message",
-      "was accounted for. result.json, report.html and a picture of each chart go to",
+      "The last line of standard output is the result. The exit status is 0 only if every message",
+      "was accounted for. result.json, report.html and an image of each chart are written to",
       "bench-results/, or to --out DIR.",
-      "How to read them: docs/benchmarks/README.md"
+      "For the method and current results, see docs/internals/benchmarks.md."
     },
     usageHelpWidth = 100,
     subcommands = GeneratorCommand.class)
@@ -73,26 +72,26 @@ public final class Main implements Runnable {
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main());
-    addScenario(line, "latency", "percentiles by rate", new LatencyScenario());
-    addScenario(line, "capacity", "the highest rate that holds", new CapacityScenario());
+    addScenario(line, "latency", "Measure latency percentiles at several message rates.", new LatencyScenario());
+    addScenario(line, "capacity", "Find the highest sustainable message rate.", new CapacityScenario());
     addScenario(
-        line, "burst", "100,000 messages at once, until all is delivered", new BurstScenario());
+        line, "burst", "Send 100,000 messages at once and measure the time to deliver them.", new BurstScenario());
     addScenario(
-        line, "overload", "four times what it can take, for a minute", new OverloadScenario());
+        line, "overload", "Send at four times the server's capacity for one minute.", new OverloadScenario());
     addScenario(
-        line, "connections", "many who only listen: rate, memory", new ConnectionsScenario());
-    addScenario(line, "fanout", "one room with everybody in it", new FanoutScenario());
+        line, "connections", "Measure the connection rate and the memory use of idle connections.", new ConnectionsScenario());
+    addScenario(line, "fanout", "Measure delivery to one room that contains all users.", new FanoutScenario());
     addScenario(
-        line, "events", "live events, beside other servers where installed", new EventsScenario());
-    addScenario(line, "storm", "a server is killed, everybody comes back", new StormScenario());
-    addScenario(line, "soak", "a day in small, for as long as asked", new SoakScenario());
-    addScenario(line, "history", "pages out of a long past", new HistoryScenario());
+        line, "events", "Measure live events, and compare with other servers that are installed.", new EventsScenario());
+    addScenario(line, "storm", "Kill a server and measure how fast its clients reconnect.", new StormScenario());
+    addScenario(line, "soak", "Run a mixed workload for a long time and check for memory growth.", new SoakScenario());
+    addScenario(line, "history", "Measure page reads from a large message history.", new HistoryScenario());
     addScenario(
-        line, "search", "words out of a long past, and how soon new ones", new SearchScenario());
+        line, "search", "Measure search latency in a large history, and the indexing delay.", new SearchScenario());
     addScenario(
-        line, "changes", "edits that everybody hears of, beside messages", new ChangesScenario());
+        line, "changes", "Measure the delivery of edits under message load.", new ChangesScenario());
     addScenario(
-        line, "files", "a hundred at once, down and up, beside messages", new FilesScenario());
+        line, "files", "Measure 100 concurrent uploads and downloads under message load.", new FilesScenario());
     line.addSubcommand(new CompareCommand());
     line.addSubcommand(new ViewersCommand());
     line.setCaseInsensitiveEnumValuesAllowed(true); // applies to the subcommands added above

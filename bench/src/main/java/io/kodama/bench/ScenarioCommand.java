@@ -36,13 +36,10 @@ final class ScenarioCommand implements Callable<Integer> {
 
   private static final List<String> NOTES =
       List.of(
-          "Latencies count from the moment a message was due (open model, Poisson arrivals), sender"
-              + " and receiver are one process and share a clock.",
-          "Delivered: each member but the sender, one value a copy.",
-          "Commit: the server's own kodama_ack_to_commit_seconds, from the gateway taking the message"
-              + " to its commit, upper bounds of its buckets.",
-          "Cores: processor time over the sending time; the server's includes its database, broker"
-              + " and proxy when the tool started them.");
+          "Latency is measured from a message's scheduled send time (open model, Poisson arrivals). Sender and receiver run in one process and share a clock.",
+          "Delivered: one sample for each member except the sender.",
+          "Commit: the time from the gateway accepting a message to its commit, as bucket upper bounds of the server's kodama_ack_to_commit_seconds.",
+          "Cores: CPU time divided by the sending time. The server's figure includes its database, broker and proxy if the benchmark started them.");
 
   private final String name;
   private final Scenario scenario;
@@ -51,52 +48,50 @@ final class ScenarioCommand implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
   @Mixin private final TargetOptions targetOptions = new TargetOptions();
 
-  @Option(names = "--users", description = "Users, each with one connection.")
+  @Option(names = "--users", description = "Number of users, each with one connection.")
   private @Nullable Integer users;
 
-  @Option(names = "--rates", split = ",", description = "Messages a second, ascending.")
+  @Option(names = "--rates", split = ",", description = "Message rates per second, in ascending order.")
   private final List<Integer> rates = new ArrayList<>();
 
-  @Option(names = "--seconds", description = "Length of a step.")
+  @Option(names = "--seconds", description = "Duration of each step, in seconds.")
   private @Nullable Integer seconds;
 
   @Option(
       names = "--warm-up",
       description =
-          "With latency, capacity, burst, overload and history: seconds of load before anything"
-              + " is measured; default: twice the length of a step, at most 60.")
+          "Seconds of warm-up load for latency, capacity, burst, overload and history. Default: twice the step duration, at most 60.")
   private @Nullable Integer warmUp;
 
-  @Option(names = "--messages", description = "Messages of a burst.")
+  @Option(names = "--messages", description = "Number of messages in the burst.")
   private @Nullable Integer messages;
 
   @Option(
       names = "--one-room",
-      description = "With history: the room that is read has all messages, not every tenth.")
+      description = "For history: put all messages into the room that is read, instead of every tenth.")
   private boolean oneRoom;
 
   @Option(
       names = "--size",
       defaultValue = "100",
-      description = "Characters of a message: ${DEFAULT-VALUE}.")
+      description = "Message length in characters. Default: ${DEFAULT-VALUE}.")
   private int size = 100;
 
   @Option(
       names = "--threads",
       description =
-          "Event loops of the generator; default: half the cores, all for fanout and events.")
+          "Number of event loops in the load generator. Default: half the cores, or all for fanout and events.")
   private @Nullable Integer threads;
 
   @Option(
       names = "--processes",
       description =
-          "With connections: how many processes share them; default: as many as the limit on open"
-              + " files asks for.")
+          "For connections: number of load generator processes. Default: as many as the open file limit requires.")
   private @Nullable Integer processes;
 
   @Option(
       names = "--out",
-      description = "Folder for result.json and report.html; default: bench-results/SCENARIO-TIME.")
+      description = "Output directory for result.json and report.html. Default: bench-results/SCENARIO-TIME.")
   private @Nullable Path out;
 
   ScenarioCommand(String name, Scenario scenario, InstantSource clock) {
@@ -130,7 +125,7 @@ final class ScenarioCommand implements Callable<Integer> {
     }
     result
         .write(results)
-        .ifPresent(reason -> System.err.println("there are no pictures of the charts: " + reason));
+        .ifPresent(reason -> System.err.println("Failed to write the chart images: " + reason));
     PrintWriter writer = Objects.requireNonNull(spec).commandLine().getOut();
     result.reconciliation().problems().forEach(writer::println);
     writer.println(results.resolve("report.html"));

@@ -23,37 +23,37 @@ final class TargetOptions {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec spec;
 
-  @Option(names = "--embedded", description = "Start one process with everything inside (default).")
+  @Option(names = "--embedded", description = "Start an embedded server (default).")
   private boolean embedded;
 
-  @Option(names = "--cluster", description = "Start a cluster on this machine.")
+  @Option(names = "--cluster", description = "Start a local cluster.")
   private boolean cluster;
 
   @Option(names = "--nginx", description = "With --cluster: connect through Nginx.")
   private boolean nginx;
 
-  @Option(names = "--gateways", description = "With --cluster: how many, 1 to 20; default: 2.")
+  @Option(names = "--gateways", description = "With --cluster: number of gateways, 1 to 20. Default: 2.")
   private @Nullable Integer gateways;
 
   @Option(
       names = "--store",
       paramLabel = "postgres|cassandra",
-      description = "With --cluster: what keeps the messages; default: postgres.")
+      description = "With --cluster: the message store. Default: postgres.")
   private @Nullable MessageStoreType store;
 
-  @Option(names = "--url", description = "Measure a server that runs: http://HOST:PORT.")
+  @Option(names = "--url", description = "Benchmark the running server at http://HOST:PORT.")
   private @Nullable URI url;
 
   @Option(
       names = "--api-key",
       defaultValue = "${env:KODAMA_API_KEY}",
-      description = "With --url: its API key; KODAMA_API_KEY does as well.")
+      description = "With --url: the API key. Default: KODAMA_API_KEY.")
   private @Nullable String apiKey;
 
   @Option(
       names = "--server-jar",
       defaultValue = "${sys:kodama.server.jar:-server/target/kodama.jar}",
-      description = "What to start: ${DEFAULT-VALUE}.")
+      description = "Server JAR to start. Default: ${DEFAULT-VALUE}.")
   private Path jar = Path.of("server/target/kodama.jar");
 
   /**
@@ -64,19 +64,19 @@ final class TargetOptions {
   ServerUnderTest target(Path folder) {
     URI address = url;
     if ((embedded ? 1 : 0) + (cluster ? 1 : 0) + (address == null ? 0 : 1) > 1) {
-      throw usageError("--embedded, --cluster and --url exclude each other");
+      throw usageError("--embedded, --cluster and --url are mutually exclusive.");
     }
     if (address != null) {
       String key = apiKey;
       if (key == null || key.isEmpty()) {
-        throw usageError("--url needs --api-key, made by ./kodama apikey create bench");
+        throw usageError("--url requires --api-key. Create a key with: ./kodama apikey create bench");
       }
       return ServerUnderTest.at(address, key);
     }
     ServerProgram program = ServerProgram.jar(jar);
     if (!cluster) {
       if (nginx || gateways != null || store != null) {
-        throw usageError("--nginx, --gateways and --store are of a --cluster");
+        throw usageError("--nginx, --gateways and --store require --cluster.");
       }
       return ServerUnderTest.embedded(folder, program);
     }

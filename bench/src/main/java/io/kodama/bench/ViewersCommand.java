@@ -27,29 +27,29 @@ import picocli.CommandLine.Option;
     name = "viewers",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "a crowd that watches a channel and sends hearts")
+    description = "Simulate viewers who watch a channel and send heart events.")
 final class ViewersCommand implements Callable<Integer> {
 
   private static final int BATCH_SIZE = 2_000;
   private static final Duration HEART_INTERVAL = Duration.ofMillis(200);
 
-  @Option(names = "--url", required = true, description = "The server: http://HOST:PORT.")
+  @Option(names = "--url", required = true, description = "Server URL: http://HOST:PORT.")
   private URI url = URI.create("http://localhost:8080");
 
   @Option(
       names = "--api-key",
       required = true,
       defaultValue = "${env:KODAMA_API_KEY}",
-      description = "Its API key; KODAMA_API_KEY does as well.")
+      description = "API key. Default: KODAMA_API_KEY.")
   private String apiKey = "";
 
-  @Option(names = "--room", required = true, description = "The id of a channel.")
+  @Option(names = "--room", required = true, description = "ID of the channel.")
   private String room = "";
 
-  @Option(names = "--users", defaultValue = "10000", description = "How many: ${DEFAULT-VALUE}.")
+  @Option(names = "--users", defaultValue = "10000", description = "Number of viewers. Default: ${DEFAULT-VALUE}.")
   private int users;
 
-  @Option(names = "--seconds", defaultValue = "600", description = "How long: ${DEFAULT-VALUE}.")
+  @Option(names = "--seconds", defaultValue = "600", description = "Duration in seconds. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
   @Override

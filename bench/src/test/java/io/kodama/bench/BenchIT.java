@@ -144,7 +144,7 @@ class BenchIT {
     BenchmarkResult result = run("events", "--users", "20", "--seconds", "1", "--warm-up", "0");
 
     List<List<String>> rows = result.tables().getFirst().rows();
-    assertThat(rows).map(List::getFirst).contains("Kodama", "a bare loop");
+    assertThat(rows).map(List::getFirst).contains("Kodama", "baseline server");
     assertThat(rows).allSatisfy(row -> assertThat(row.subList(1, 5)).doesNotContain("0", ""));
     assertThat(rows.getLast().getLast()).as("lost by the bare loop").isEqualTo("0");
   }
@@ -166,7 +166,7 @@ class BenchIT {
     try {
       await()
           .atMost(Duration.ofMinutes(2))
-          .until(() -> Files.readString(directory.resolve("output.txt")).contains("all asked"));
+          .until(() -> Files.readString(directory.resolve("output.txt")).contains("all connections requested"));
       List<ProcessHandle> children = BenchRunner.liveDescendants(tool);
       assertThat(children).hasSize(2);
 

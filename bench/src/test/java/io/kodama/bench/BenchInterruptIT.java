@@ -62,7 +62,7 @@ class BenchInterruptIT {
         BenchRunner.start(
             directory, arguments("--users", "200", "--processes", "2", "--seconds", "600"));
     try {
-      await().atMost(TIMEOUT).until(() -> outputContains(directory, "all asked"));
+      await().atMost(TIMEOUT).until(() -> outputContains(directory, "all connections requested"));
       terminateAndAssertCleanedUp(tool, directory);
     } finally {
       BenchRunner.kill(tool);

@@ -80,7 +80,7 @@ final class ChangeFetcher implements Runnable {
       FetchRequest request, RuntimeException reason, @Nullable Duration retryAfter) {
     LOG.atDebug()
         .addKeyValue("roomId", request.roomId())
-        .log("changes could not be read yet: {}", reason.toString());
+        .log("Failed to fetch changes, will retry: {}", reason.toString());
     tracker.onFetchFailed(request, retryAfter == null ? Duration.ZERO : retryAfter);
   }
 }

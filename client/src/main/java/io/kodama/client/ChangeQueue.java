@@ -106,7 +106,7 @@ final class ChangeQueue {
     lock.lock();
     try {
       return stopReason == null && entries.size() >= maxPending
-          ? new OutboxFullException(entries.size() + " changes wait for the server")
+          ? new OutboxFullException("The change queue is full: " + entries.size() + " changes are pending")
           : stopReason;
     } finally {
       lock.unlock();

@@ -88,7 +88,7 @@ final class ChangeSender implements Runnable {
   private void retryLater(Entry entry, RuntimeException reason, @Nullable Duration retryAfter) {
     LOG.atDebug()
         .addKeyValue("roomId", entry.change.roomId())
-        .log("a change could not be made yet: {}", reason.toString());
+        .log("Failed to send a change, will retry: {}", reason.toString());
     queue.postpone(entry, retryAfter == null ? Duration.ZERO : retryAfter);
   }
 }

@@ -332,7 +332,7 @@ final class ChangeTracker {
     try {
       cursors.putRev(state.roomId, state.rev);
     } catch (RuntimeException e) {
-      LOG.atWarn().addKeyValue("roomId", state.roomId).setCause(e).log("a cursor was not kept");
+      LOG.atWarn().addKeyValue("roomId", state.roomId).setCause(e).log("Failed to save a cursor");
     }
   }
 }

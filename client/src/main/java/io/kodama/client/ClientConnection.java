@@ -118,7 +118,7 @@ final class ClientConnection implements WebSocket.Watcher {
       return resolveOutcome(ConnectionOutcome.fromCloseCode(e.code(), e.reason()));
     } catch (SocketTimeoutException e) {
       return resolveOutcome(
-          ConnectionOutcome.lost("the server has been silent for two heartbeats"));
+          ConnectionOutcome.lost("no data from the server for two heartbeat intervals"));
     } catch (IOException e) {
       String reason = abortReason;
       return resolveOutcome(ConnectionOutcome.lost(reason != null ? reason : e.toString()));
@@ -158,7 +158,7 @@ final class ClientConnection implements WebSocket.Watcher {
     waitClock.onFrameReceived(now);
     long since = writingSince;
     if (since != IDLE && now - since >= responseTimeout) {
-      abort("the server takes nothing");
+      abort("write timed out");
     }
   }
 
@@ -191,7 +191,7 @@ final class ClientConnection implements WebSocket.Watcher {
     } catch (IOException e) {
       abort(e.toString());
     } catch (RuntimeException e) {
-      LOG.atError().setCause(e).log("the writer failed, the connection is given up");
+      LOG.atError().setCause(e).log("The writer failed; closing the connection");
       abort(e.toString());
     }
   }
@@ -215,24 +215,24 @@ final class ClientConnection implements WebSocket.Watcher {
   private void checkTimers(long now) throws IOException {
     if (closeDeadline != 0) {
       if (now - closeDeadline >= 0) {
-        abort("no answer to the goodbye");
+        abort("close handshake timed out");
       }
       return;
     }
     Long at = reconnectAt;
     if (closeRequested || (at != null && now - at >= 0)) {
       closeDeadline = now + CLOSE_TIMEOUT_NANOS;
-      socket.sendClose(CloseCode.NORMAL, closeRequested ? "bye" : "reconnecting as asked");
+      socket.sendClose(CloseCode.NORMAL, closeRequested ? "bye" : "reconnect requested by the server");
       return;
     }
     long silence = waitClock.idleNanos(now);
     OldestPending oldest = outbound.oldestPending();
     if (ackTimer.waitedNanos(oldest.sendId(), now) >= responseTimeout) {
       responseTimedOut = true;
-      abort("a message has no ack");
+      abort("ack timed out");
     } else if (syncTimer.waitedNanos(oldest.syncId(), now) >= responseTimeout) {
       responseTimedOut = true;
-      abort("a sync has no answer");
+      abort("sync timed out");
     } else if (Math.max(silence, now - lastSentNanos) >= heartbeat
         && now - lastPingNanos >= heartbeat / 2) {
       lastPingNanos = now;

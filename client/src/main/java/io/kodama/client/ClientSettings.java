@@ -39,7 +39,7 @@ record ClientSettings(
     Network {
       targets = List.copyOf(targets);
       if (targets.isEmpty()) {
-        throw new IllegalArgumentException("no server is given");
+        throw new IllegalArgumentException("At least one server is required");
       }
     }
   }
@@ -56,7 +56,7 @@ record ClientSettings(
 
     Limits {
       if (Math.min(Math.min(maxPending, maxInFlight), Math.min(maxInFlightPerRoom, maxAhead)) < 1) {
-        throw new IllegalArgumentException("a bound is below 1");
+        throw new IllegalArgumentException("Limits must be at least 1");
       }
     }
   }

@@ -131,7 +131,7 @@ final class ConnectionLoop implements Runnable {
       Thread.currentThread().interrupt();
       stopped = new ConnectionOutcome.Stopped(Reason.CLOSED, "the client's thread was interrupted");
     } catch (RuntimeException | Error e) {
-      LOG.atError().setCause(e).log("the client failed");
+      LOG.atError().setCause(e).log("The client failed");
       stopped = new ConnectionOutcome.Stopped(Reason.FAILED, e.toString());
     }
     stop(stopped);
@@ -152,7 +152,7 @@ final class ConnectionLoop implements Runnable {
                   : settings.backoff().wait(failures++, settings.random());
           backOff(
               new ConnectionState.Waiting(
-                  delay.plus(backoff), code, "the server asked to reconnect"));
+                  delay.plus(backoff), code, "reconnect requested by the server"));
         }
         case ConnectionOutcome.Lost lost -> {
           need = lost.needsFreshToken() ? Need.FRESH : need;
@@ -175,7 +175,7 @@ final class ConnectionLoop implements Runnable {
   private void backOff(ConnectionState.Waiting waiting) throws InterruptedException {
     publishState(waiting);
     if (closing.await(waiting.delay().toNanos(), TimeUnit.NANOSECONDS)) {
-      LOG.debug("closed while waiting to reconnect");
+      LOG.debug("Closed while waiting to reconnect");
     }
   }
 
@@ -196,15 +196,15 @@ final class ConnectionLoop implements Runnable {
       if (isClosing()) {
         return closed();
       }
-      return ConnectionOutcome.lost("no token: " + e);
+      return ConnectionOutcome.lost("failed to get a token: " + e);
     } catch (TimeoutException e) {
-      return ConnectionOutcome.lost("no token in time");
+      return ConnectionOutcome.lost("timed out getting a token");
     } catch (ProblemException e) {
       Duration minDelay = e.retryAfter() == null ? Duration.ZERO : e.retryAfter();
       return new ConnectionOutcome.Lost(
-          CloseCode.ABNORMAL, "no token: " + e.getMessage(), minDelay, false);
+          CloseCode.ABNORMAL, "failed to get a token: " + e.getMessage(), minDelay, false);
     } catch (Exception e) {
-      return ConnectionOutcome.lost("no token: " + e);
+      return ConnectionOutcome.lost("failed to get a token: " + e);
     }
     ConnectionOutcome outcome = connect(target, token);
     return isClosing() ? closed() : outcome;
@@ -222,7 +222,7 @@ final class ConnectionLoop implements Runnable {
       WelcomeCollector greeting = readGreeting(opened);
       Welcome welcome = greeting.welcome();
       return welcome == null
-          ? ConnectionOutcome.lost("something came before the welcome")
+          ? ConnectionOutcome.lost("unexpected frame before the welcome")
           : serve(target, opened, token, welcome, greeting);
     } catch (ClosedByPeerException e) {
       return ConnectionOutcome.fromCloseCode(
@@ -232,7 +232,7 @@ final class ConnectionLoop implements Runnable {
       return new ConnectionOutcome.Lost(
           CloseCode.ABNORMAL, String.valueOf(e.getMessage()), minDelay, false);
     } catch (SocketTimeoutException e) {
-      return ConnectionOutcome.lost("no welcome in time: " + e.getMessage());
+      return ConnectionOutcome.lost("failed to receive the welcome: " + e.getMessage());
     } catch (IOException e) {
       return ConnectionOutcome.lost(e.toString());
     } catch (FrameException e) {

@@ -39,13 +39,13 @@ final class HistoryRequester {
       return CompletableFuture.failedFuture(stopReason);
     }
     if (!lock.isConnected()) {
-      return CompletableFuture.failedFuture(new DisconnectedException("there is no connection"));
+      return CompletableFuture.failedFuture(new DisconnectedException("not connected"));
     }
     CompletableFuture<SyncPage> future = new CompletableFuture<>();
     return syncs.enqueue(roomId, afterSeq, limit, future)
         ? future
         : CompletableFuture.failedFuture(
-            new TooManyRequestsException("too many requests for history are waiting"));
+            new TooManyRequestsException("too many pending history requests"));
   }
 
   /** See {@link MessageSequencer.SyncRequester#requestSync}. */
@@ -110,7 +110,7 @@ final class HistoryRequester {
         if (future != null) {
           future.completeExceptionally(
               responseTimedOut && i < inFlight
-                  ? new RequestTimeoutException("no history of " + lost.get(i).roomId() + " came")
+                  ? new RequestTimeoutException("the history request for room " + lost.get(i).roomId() + " timed out")
                   : new DisconnectedException("the connection was lost"));
         }
       }

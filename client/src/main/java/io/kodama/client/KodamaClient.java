@@ -136,14 +136,14 @@ public final class KodamaClient implements AutoCloseable {
           ErrorCode.TOO_LARGE, "content is longer than " + loop.maxContent() + " characters");
     }
     if (content.codePoints().anyMatch(c -> c >= 0xD800 && c <= 0xDFFF)) {
-      return new RefusedException(ErrorCode.BAD_REQUEST, "content holds a lone surrogate");
+      return new RefusedException(ErrorCode.BAD_REQUEST, "content contains an unpaired surrogate");
     }
     return null;
   }
 
   private @Nullable RefusedException validate(NewPost post) {
     if (post.roomId().length() > MAX_NAME_LENGTH || post.messageType().length() > MAX_NAME_LENGTH) {
-      return new RefusedException(ErrorCode.BAD_REQUEST, "no room or type has such a long name");
+      return new RefusedException(ErrorCode.BAD_REQUEST, "the room ID or message type is too long");
     }
     return validate(post.content());
   }
@@ -176,7 +176,7 @@ public final class KodamaClient implements AutoCloseable {
    */
   public Timeline timeline(String roomId, Runnable listener) {
     if (!changesEnabled) {
-      throw new IllegalStateException("a timeline needs a client that was built with changes()");
+      throw new IllegalStateException("A timeline requires a client that was built with changes()");
     }
     return timelines.open(roomId, listener);
   }
@@ -198,7 +198,7 @@ public final class KodamaClient implements AutoCloseable {
   public CompletionStage<ServerFrame.SyncPage> history(String roomId, long afterSeq, int limit) {
     if (afterSeq < 0 || limit < 1 || limit > PendingSyncs.MAX_PAGE_SIZE) {
       throw new IllegalArgumentException(
-          "need afterSeq >= 0 and limit 1 to 200, not " + afterSeq + " and " + limit);
+          "afterSeq must be at least 0 and limit 1 to 200, but got " + afterSeq + " and " + limit);
     }
     return outbound.history().request(roomId, afterSeq, limit);
   }
@@ -223,7 +223,7 @@ public final class KodamaClient implements AutoCloseable {
    */
   public void watchPresence(List<String> userIds) {
     if (userIds.size() > MAX_PRESENCE_USERS) {
-      throw new IllegalArgumentException("at most 1,000 users, not " + userIds.size());
+      throw new IllegalArgumentException("At most 1,000 users can be watched, but got " + userIds.size());
     }
     List<String> copy = List.copyOf(userIds);
     outbound.updateSignals(signals -> signals.watchPresence(copy));
@@ -271,7 +271,7 @@ public final class KodamaClient implements AutoCloseable {
     checkName(name);
     ClientFrame.Event event = new ClientFrame.Event(roomId, name, data, keep);
     if (event.data().length() > MAX_EVENT_DATA_LENGTH) {
-      throw new IllegalArgumentException("data of " + event.data().length() + " characters");
+      throw new IllegalArgumentException("The event data is too large: " + event.data().length() + " characters");
     }
     return outbound.sendEvent(event);
   }
@@ -279,7 +279,7 @@ public final class KodamaClient implements AutoCloseable {
   /** Rejects long names, because an oversized frame would close the connection. */
   private static void checkName(String name) {
     if (name.length() > MAX_NAME_LENGTH) {
-      throw new IllegalArgumentException("no room or event has such a long name: " + name);
+      throw new IllegalArgumentException("The room ID or event name is too long: " + name);
     }
   }
 
@@ -338,7 +338,7 @@ public final class KodamaClient implements AutoCloseable {
     private Builder(URI server, TokenSupplier tokens, String deviceId) {
       if (!deviceId.matches("[A-Za-z0-9._:-]{1,64}")) {
         throw new IllegalArgumentException(
-            "device id must be 1 to 64 of A-Z a-z 0-9 . _ : -, not " + deviceId);
+            "The device ID must be 1 to 64 characters from A-Z a-z 0-9 . _ : -, but got " + deviceId);
       }
       this.servers = List.of(server);
       this.tokens = tokens;

@@ -40,7 +40,7 @@ final class ListenerDispatcher {
       listener.onError(error);
     } catch (RuntimeException e) {
       e.addSuppressed(error);
-      LOG.atError().setCause(e).log("the listener failed to hear of an error");
+      LOG.atError().setCause(e).log("The listener threw an exception while handling an error");
     }
   }
 }

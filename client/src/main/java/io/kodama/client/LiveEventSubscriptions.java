@@ -74,7 +74,7 @@ final class LiveEventSubscriptions {
     if (room == null || room.watches.isEmpty()) {
       long others = rooms.values().stream().filter(one -> !one.watches.isEmpty()).count();
       if (others >= MAX_ROOMS) {
-        throw new IllegalStateException("at most " + MAX_ROOMS + " rooms can be watched");
+        throw new IllegalStateException("At most " + MAX_ROOMS + " rooms can be watched");
       }
     }
     if (room == null) {

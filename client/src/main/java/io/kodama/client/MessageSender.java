@@ -65,7 +65,7 @@ final class MessageSender {
     if (outbox.isFull()) {
       return Optional.of(
           CompletableFuture.failedFuture(
-              new OutboxFullException(outbox.size() + " messages wait to be acked")));
+              new OutboxFullException("The outbox is full: " + outbox.size() + " messages are waiting for an ack")));
     }
     return Optional.empty();
   }

@@ -238,13 +238,7 @@ final class MessageSequencer {
         case NEXT -> next.add(applyEarlyChanges(feed, message));
         case AHEAD ->
             throw new FrameException(
-                "history of room "
-                    + feed.roomId
-                    + " goes on with "
-                    + message.seq()
-                    + " where "
-                    + (cursor.position() + 1)
-                    + " was to come");
+                "history of room " + feed.roomId + " continues with seq " + message.seq() + " instead of " + (cursor.position() + 1));
       }
     }
     return next;
@@ -374,7 +368,7 @@ final class MessageSequencer {
     try {
       cursors.put(roomId, seq);
     } catch (RuntimeException e) {
-      LOG.atWarn().addKeyValue("roomId", roomId).setCause(e).log("a cursor was not kept");
+      LOG.atWarn().addKeyValue("roomId", roomId).setCause(e).log("Failed to save a cursor");
     }
   }
 }

@@ -131,19 +131,19 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
         }
         if (signIn == null) {
           throw new UnauthenticatedException(
-              "the refresh token is no longer good: " + e.getMessage());
+              "the refresh token is no longer valid: " + e.getMessage());
         }
         session = null;
       }
     }
     if (signIn == null) {
-      throw new UnauthenticatedException("there is neither a session nor a password");
+      throw new UnauthenticatedException("no session and no password to sign in with");
     }
     try {
       return rotate(validate(signIn.get()));
     } catch (ProblemException e) {
       throw isPermanent(e)
-          ? new UnauthenticatedException("the server does not sign in: " + e.getMessage())
+          ? new UnauthenticatedException("the server rejected the sign-in: " + e.getMessage())
           : e;
     }
   }
@@ -170,7 +170,7 @@ public final class RefreshingTokens implements TokenSupplier, Supplier<String> {
         || isMissing(response.accessToken())
         || isMissing(response.refreshToken())
         || response.expiresIn() <= 0) {
-      throw new ProblemException(200, "", "somebody else than the server has answered", null);
+      throw new ProblemException(200, "", "the response did not come from a Kodama server", null);
     }
     return response;
   }

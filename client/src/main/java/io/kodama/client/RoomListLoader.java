@@ -50,7 +50,7 @@ final class RoomListLoader implements Runnable {
           if (Thread.currentThread().isInterrupted()) {
             return; // the connection has closed
           }
-          LOG.atWarn().log("the list of rooms could not be read yet: {}", e.toString());
+          LOG.atWarn().log("Failed to load the room list, will retry: {}", e.toString());
           Thread.sleep(RETRY_BACKOFF.wait(failures++, random));
         }
       } while (cursor != null || failures > 0);

@@ -61,7 +61,7 @@ final class TimelineRegistry implements Timeline.Source {
     try {
       current.threads.execute(() -> loadWithRetry(timeline));
     } catch (RejectedExecutionException e) {
-      LOG.debug("the connection is gone; the next one reads the messages");
+      LOG.debug("Disconnected; messages will be loaded after reconnecting");
     }
   }
 
@@ -75,9 +75,9 @@ final class TimelineRegistry implements Timeline.Source {
           if (e.status() == 404) {
             return; // the user cannot access this room
           }
-          LOG.atWarn().log("messages could not be read yet: {}", e.toString());
+          LOG.atWarn().log("Failed to load messages, will retry: {}", e.toString());
         } catch (RuntimeException e) {
-          LOG.atDebug().log("messages could not be read yet: {}", e.toString());
+          LOG.atDebug().log("Failed to load messages, will retry: {}", e.toString());
         }
         Thread.sleep(RETRY_BACKOFF.wait(failures, random));
       }
@@ -128,7 +128,7 @@ final class TimelineRegistry implements Timeline.Source {
         try {
           action.accept(timeline);
         } catch (RuntimeException e) {
-          LOG.atError().setCause(e).log("the listener of a timeline failed");
+          LOG.atError().setCause(e).log("A timeline listener threw an exception");
         }
       }
     }
@@ -144,7 +144,7 @@ final class TimelineRegistry implements Timeline.Source {
   private ConnectionContext current() {
     ConnectionContext current = context;
     if (current == null) {
-      throw new DisconnectedException("there was no connection yet");
+      throw new DisconnectedException("not connected yet");
     }
     return current;
   }

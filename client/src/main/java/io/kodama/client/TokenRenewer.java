@@ -72,7 +72,7 @@ final class TokenRenewer implements Runnable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the connection has closed
     } catch (UnauthenticatedException e) {
-      LOG.warn("there is no further token; the connection ends with the one it has");
+      LOG.warn("No new token is available; the connection will close when the current token expires");
     }
   }
 
@@ -91,7 +91,7 @@ final class TokenRenewer implements Runnable {
       } catch (InterruptedException | UnauthenticatedException e) {
         throw e;
       } catch (Exception e) {
-        LOG.atWarn().log("the token could not be renewed yet: {}", e.toString());
+        LOG.atWarn().log("Failed to renew the token, will retry: {}", e.toString());
       }
       Thread.sleep(RETRY_BACKOFF.wait(failures, random));
     }

@@ -24,7 +24,7 @@ public interface TokenSupplier {
   static TokenSupplier fixed(String token) {
     return need -> {
       if (need == Need.FRESH) {
-        throw new UnauthenticatedException("the token was refused and there is no other");
+        throw new UnauthenticatedException("the token was rejected and cannot be renewed");
       }
       return new AccessToken(token, null);
     };

@@ -51,7 +51,7 @@ class HeartbeatIT extends ClientFixture {
     awaitConnections(2);
 
     assertThat(server.connections().getFirst().receivedFrames(ClientFrame.Ping.class)).isNotEmpty();
-    assertThat(recorder.states(Waiting.class).getFirst().cause()).contains("silent");
+    assertThat(recorder.states(Waiting.class).getFirst().cause()).contains("no data from the server");
   }
 
   @Test
@@ -157,7 +157,7 @@ class HeartbeatIT extends ClientFixture {
 
     acks.forEach(ClientFixture::awaitResult);
     assertThat(listener.states(Waiting.class).getFirst().cause())
-        .contains(talking ? "takes nothing" : "silent");
+        .contains(talking ? "write timed out" : "no data from the server");
   }
 
   @Test
@@ -177,6 +177,6 @@ class HeartbeatIT extends ClientFixture {
 
     awaitConnections(2);
     awaitResult(ack);
-    assertThat(recorder.states(Waiting.class).getFirst().cause()).contains("no ack");
+    assertThat(recorder.states(Waiting.class).getFirst().cause()).contains("ack timed out");
   }
 }

@@ -117,7 +117,7 @@ final class ClusterComposition implements ServerPorts {
   }
 
   private static long noIds() {
-    throw new IllegalStateException("a process that is only a gateway makes no ids");
+    throw new IllegalStateException("A gateway-only process does not generate IDs");
   }
 
   private RedisDelivery openDelivery() throws StartupException {
@@ -132,7 +132,7 @@ final class ClusterComposition implements ServerPorts {
     RedisDeliveryInbox opened =
         ExternalService.connect(
             "Redis", config.redisUrl(), "redis.url", () -> new RedisDeliveryInbox(redis, instance));
-    lifecycle.onStop("the inbox", opened::close);
+    lifecycle.onStop("the delivery inbox", opened::close);
     readiness.add("delivery", opened::isReady);
     return opened;
   }

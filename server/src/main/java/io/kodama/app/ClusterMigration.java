@@ -35,7 +35,7 @@ public record ClusterMigration(
   public void run() throws StartupException {
     if (from.composition() != Composition.EMBEDDED || to.composition() != Composition.CLUSTER) {
       throw new StartupException(
-          "this takes a server by itself to a cluster: --to names a file with composition: cluster");
+          "This command migrates an embedded server to a cluster. --to must be a configuration file with composition: cluster.");
     }
     DbConfig target = to.db().orElseThrow();
     try (CoreStores stores = open(target)) {
@@ -46,13 +46,13 @@ public record ClusterMigration(
       }
       if (!move.canReplaceTarget()) {
         throw new StartupException(
-            "people have an account in the database of %s already, or write there since the last move: it is left as it is"
+            "Nothing was copied: the database %s already has user accounts, or has been written to since the last migration."
                 .formatted(target.url()));
       }
       long startNanos = System.nanoTime();
       move.run(installation.database(), target, bytes -> {});
       progress.accept(
-          "%,d messages in %,d rooms are copied, in %d s."
+          "Copied %,d messages in %,d rooms in %d s."
               .formatted(
                   stores.rooms().totals().messages(),
                   stores.rooms().totals().activeRooms(),
@@ -60,7 +60,7 @@ public record ClusterMigration(
       migrateFiles(stores);
     } catch (IOException e) {
       throw new StartupException(
-          "not all of it could be copied (%s); nothing is lost, try again"
+          "The copy failed (%s). The source data is unchanged. Run the command again."
               .formatted(StartupException.rootMessage(e)),
           e);
     }
@@ -77,7 +77,7 @@ public record ClusterMigration(
 
   private static StartupException notOwner(DbConfig target) {
     return new StartupException(
-        "nothing was copied: the database user %s does not own the cluster's schema. Run the command as the owner, for example with KODAMA_DB_USER=kodama_owner and KODAMA_DB_PASSWORD_FILE"
+        "Nothing was copied: the database user %s does not own the cluster's schema. Run the command as the owner, for example with KODAMA_DB_USER=kodama_owner and KODAMA_DB_PASSWORD_FILE."
             .formatted(target.user()));
   }
 
@@ -91,7 +91,7 @@ public record ClusterMigration(
               .orElseThrow(
                   () ->
                       new StartupException(
-                          "the cluster has no place for files: set files.s3 or files.dir there"));
+                          "The cluster has no file storage. Set files.s3.bucket or files.dir in its configuration."));
       BlobMigrator.Totals result =
           new BlobMigrator(
                   BlobStores.openFolder(from.filesDir().orElseThrow()),
@@ -104,7 +104,7 @@ public record ClusterMigration(
                           "%,d files, %,d new".formatted(totals.examined(), totals.copied())));
       if (result.lost() + result.damaged() > 0) {
         progress.accept(
-            "%,d files are missing or have other bytes than were sent; the log names them"
+            "%,d files are missing or corrupt. See the log for details."
                 .formatted(result.lost() + result.damaged()));
       }
     }
@@ -120,12 +120,12 @@ public record ClusterMigration(
         Files.copy(sourceFile, targetFile);
       } else if (Files.mismatch(sourceFile, targetFile) >= 0) {
         progress.accept(
-            "%s has other keys: put %s in its place, or everybody has to sign in again."
+            "%s contains different signing keys. Replace it with %s, or all users will have to sign in again."
                 .formatted(targetFile, sourceFile));
       }
     } catch (IOException e) {
       throw new StartupException(
-          "the signing keys could not be copied to %s (%s)"
+          "Failed to copy the signing keys to %s (%s)."
               .formatted(targetFile, StartupException.rootMessage(e)),
           e);
     }

@@ -20,7 +20,7 @@ public final class DatabaseStartup {
   /** For a command that stores no messages. */
   public static final LongSupplier NO_IDS =
       () -> {
-        throw new IllegalStateException("this command stores no messages");
+        throw new IllegalStateException("This command does not store messages");
       };
 
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseStartup.class);
@@ -68,7 +68,7 @@ public final class DatabaseStartup {
     String kept = database.getOrSetInstallationValue(PARTITIONS, String.valueOf(partitions));
     if (!kept.equals(String.valueOf(partitions))) {
       throw new StartupException(
-          "%s is %d, but this installation began with %s, and another number would break the order of messages; set it back to %s"
+          "%s is %d, but this installation was created with %s. Changing it would break message ordering, so set it back to %s."
               .formatted(PARTITIONS, partitions, kept, kept));
     }
   }
@@ -93,7 +93,7 @@ public final class DatabaseStartup {
         if (System.nanoTime() - deadline > 0) {
           throw new StartupException(String.valueOf(e.getMessage()), e);
         }
-        what = "kodama migrate on";
+        what = "kodama migrate to be run on";
       } catch (StoreUnavailableException e) {
         if (System.nanoTime() - deadline > 0) {
           throw StartupException.unreachable(
@@ -102,7 +102,7 @@ public final class DatabaseStartup {
         what = "PostgreSQL at";
       }
       if (!what.equals(awaited)) {
-        LOG.info("waiting for {} {}", what, withoutParameters(config.url()));
+        LOG.info("Waiting for {} {}", what, withoutParameters(config.url()));
         awaited = what;
       }
       StartupException.pause(backoff.next());

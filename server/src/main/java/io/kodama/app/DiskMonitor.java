@@ -25,9 +25,9 @@ final class DiskMonitor implements AutoCloseable {
   static final String CHECK_NAME = "disk";
 
   private static final Meter.Gauge FREE_BYTES =
-      new Meter.Gauge("kodama.disk.free.bytes", "Free on the disk of the data folder");
+      new Meter.Gauge("kodama.disk.free.bytes", "Free space on the disk of the data directory, in bytes");
   private static final Meter.Gauge TOTAL_BYTES =
-      new Meter.Gauge("kodama.disk.total.bytes", "Size of the disk of the data folder");
+      new Meter.Gauge("kodama.disk.total.bytes", "Total size of the disk of the data directory, in bytes");
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -74,15 +74,15 @@ final class DiskMonitor implements AutoCloseable {
     switch (level) {
       case FULL ->
           LOG.error(
-              "the disk of {} is full ({}): messages are refused until there is room",
+              "The disk of {} is full ({}). Messages are rejected until space is freed",
               folder,
               now.describeFree());
       case LOW ->
           LOG.warn(
-              "the disk of {} is nearly full ({}): make room, or messages will be refused",
+              "The disk of {} is nearly full ({}). Free up space, or messages will be rejected",
               folder,
               now.describeFree());
-      case ROOM -> LOG.info("the disk of {} has room again ({})", folder, now.describeFree());
+      case ROOM -> LOG.info("The disk of {} has enough free space again ({})", folder, now.describeFree());
     }
   }
 

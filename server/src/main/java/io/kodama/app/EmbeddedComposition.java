@@ -108,7 +108,7 @@ final class EmbeddedComposition implements ServerPorts {
       readiness.add("delivery", composition.delivery::isReady);
       readiness.add("presence", composition.presence::isReady);
       DiskMonitor disk = new DiskMonitor(config.dataDir(), () -> DiskSpace.of(config.dataDir()));
-      lifecycle.onStop("the watch over the disk", disk::close);
+      lifecycle.onStop("the disk monitor", disk::close);
       disk.start(metrics, readiness);
       return composition;
     } catch (StartupException e) {
@@ -135,13 +135,13 @@ final class EmbeddedComposition implements ServerPorts {
           case DataDirectoryInUseException inUse -> String.valueOf(inUse.getMessage());
           case UnusableDataDirectoryException unusable -> String.valueOf(unusable.getMessage());
           case FileSystemException unusable ->
-              "the data folder %s cannot be used (%s: %s); make it writable for the user %s or choose another with --data"
+              "Cannot use the data directory %s (%s: %s). Make it writable for the user %s, or choose another with --data."
                   .formatted(
                       dataFolder,
                       unusable.getClass().getSimpleName(),
                       unusable.getMessage(),
                       System.getProperty("user.name"));
-          default -> "PostgreSQL cannot be started: " + cause.getMessage();
+          default -> "Failed to start PostgreSQL: " + cause.getMessage();
         };
     StartupException failure = new StartupException(message, cause);
     return cause instanceof DataDirectoryInUseException

@@ -41,11 +41,11 @@ public final class FileMigration {
       throws StartupException {
     if (config.get(S3Settings.GROUP).isEmpty() || config.filesDir().isEmpty()) {
       throw new StartupException(
-          "files move between files.dir and files.s3.bucket: set both, here and at the servers");
+          "Moving files requires both files.dir and files.s3.bucket. Set both for this command and on all servers.");
     }
     if (config.get(S3Settings.GROUP).get().isPrimary() != toS3) {
       throw new StartupException(
-          "new files still go to the other place: set files.place to %s here and at the servers first"
+          "New files are still written to the old storage. First set files.place to %s for this command and on all servers."
               .formatted(toS3 ? "s3" : "folder"));
     }
     try (Lifecycle lifecycle = new Lifecycle()) {
@@ -68,7 +68,7 @@ public final class FileMigration {
       throw BlobStores.rejected(config.get(S3Settings.GROUP).get(), e);
     } catch (IOException e) {
       throw new StartupException(
-          "files cannot be moved now (%s); what is moved stays: try again"
+          "Failed to move files (%s). Run the command again to continue where it stopped."
               .formatted(StartupException.rootMessage(e)),
           e);
     }
@@ -83,19 +83,19 @@ public final class FileMigration {
   private static String summary(Totals result) {
     StringBuilder text =
         new StringBuilder(
-            "%d files: %d copied now, %d removed from where they were"
+            "%d files: %d copied, %d removed from the source"
                 .formatted(result.examined(), result.copied(), result.removed()));
     if (result.inBothStores() > 0) {
       text.append(
-          ". %d are at both places: remove them from the old one with --remove"
+          ". %d exist in both locations; use --remove to delete them from the source"
               .formatted(result.inBothStores()));
     }
     if (result.lost() > 0) {
-      text.append(". %d are at neither place".formatted(result.lost()));
+      text.append(". %d are missing from both locations".formatted(result.lost()));
     }
     if (result.damaged() > 0) {
       text.append(
-          ". %d have other bytes than were sent, and stay; the log names them"
+          ". %d are corrupt and were not moved; see the log for details"
               .formatted(result.damaged()));
     }
     return text.append('.').toString();

@@ -46,8 +46,7 @@ public final class HistoryCheck {
       throws StartupException {
     if (config.get(CassandraSettings.GROUP).isEmpty()) {
       throw new StartupException(
-          "this compares PostgreSQL with cassandra.nodes, which is not set: all messages are in"
-              + " PostgreSQL");
+          "There is nothing to check: cassandra.nodes is not set, so all messages are stored in PostgreSQL.");
     }
     try {
       return new HistoryCheck(
@@ -56,7 +55,7 @@ public final class HistoryCheck {
           .run(confirmedLosses, installation.ids());
     } catch (StoreUnavailableException e) {
       throw new StartupException(
-          "messages cannot be compared now (%s): try again"
+          "Failed to check the messages (%s). Try again."
               .formatted(StartupException.rootMessage(e)),
           e);
     }
@@ -67,28 +66,26 @@ public final class HistoryCheck {
     long lost = losses.count();
     if (losses.outdatedRooms() > 0) {
       progress.report(
-          "Rooms in which edits, deletions or reactions are undone: %,d. Only a later backup of"
-                  .formatted(losses.outdatedRooms())
-              + " Cassandra has them.");
+          "Rooms with lost edits, deletions or reactions: %,d. To recover them, restore a newer".formatted(losses.outdatedRooms()) + " Cassandra backup.");
     }
     if (lost == 0) {
-      progress.report("Every message is there.");
+      progress.report("No messages are missing.");
       return true;
     }
     if (!confirmedLosses.equals(OptionalLong.of(lost))) {
-      progress.report("Messages in neither place: %,d. Nothing was changed.".formatted(lost));
+      progress.report("Messages missing from both stores: %,d. Nothing was changed.".formatted(lost));
       progress.report(
-          "If no backup of Cassandra has them, repeat this with --give-up " + lost + ".");
+          "If no Cassandra backup contains them, mark them as deleted by running this command with --give-up " + lost + ".");
       return false;
     }
     long abandoned = 0;
     for (MessagePosition first : losses.firstPositions()) {
       abandoned += migration.markLostAsDeleted(first, ids, Instant.now());
       if (progress.isDue()) {
-        progress.report("%,d of %,d given up".formatted(abandoned, lost));
+        progress.report("%,d of %,d marked as deleted".formatted(abandoned, lost));
       }
     }
-    progress.report("Messages given up: %,d. People see them as deleted.".formatted(abandoned));
+    progress.report("Messages marked as deleted: %,d.".formatted(abandoned));
     return true;
   }
 
@@ -113,12 +110,12 @@ public final class HistoryCheck {
       if (batch.outdated().isPresent()) {
         outdated++;
         progress.report(
-            "changes of room %s are missing in Cassandra".formatted(batch.outdated().get()));
+            "Changes of room %s are missing from Cassandra".formatted(batch.outdated().get()));
       }
       reportLost(batch.lost());
       at = batch.step().next();
       if (progress.isDue()) {
-        progress.report("%,d messages compared".formatted(compared));
+        progress.report("%,d messages checked".formatted(compared));
       }
     }
     return new Losses(lost, firstPositions, outdated);
@@ -136,8 +133,8 @@ public final class HistoryCheck {
       if (i + 1 == lost.size() || lost.get(i + 1).seq() != last.seq() + 1) {
         progress.report(
             first == i
-                ? "message %d of room %s is in neither place".formatted(last.seq(), last.roomId())
-                : "messages %d to %d of room %s are in neither place"
+                ? "Message %d of room %s is missing from both stores".formatted(last.seq(), last.roomId())
+                : "Messages %d to %d of room %s are missing from both stores"
                     .formatted(lost.get(first).seq(), last.seq(), last.roomId()));
         first = i + 1;
       }

@@ -43,11 +43,11 @@ public final class HistoryMigration {
       throws StartupException {
     if (config.get(CassandraSettings.GROUP).isEmpty()) {
       throw new StartupException(
-          "messages move between PostgreSQL and cassandra.nodes: set it, here and at the servers");
+          "Moving messages requires cassandra.nodes. Set it for this command and on all servers.");
     }
     if (config.get(CassandraSettings.GROUP).get().takesNew() != toCassandra) {
       throw new StartupException(
-          "new messages still go to the other place: set cassandra.takes-new to %s here and at the servers first"
+          "New messages are still written to the old store. First set cassandra.takes-new to %s for this command and on all servers."
               .formatted(toCassandra));
     }
     Direction direction = toCassandra ? Direction.OUT : Direction.BACK;
@@ -57,7 +57,7 @@ public final class HistoryMigration {
       return new HistoryMigration(migration, direction, progress).run();
     } catch (StoreUnavailableException e) {
       throw new StartupException(
-          "messages cannot be moved now (%s); what is moved stays: try again"
+          "Failed to move messages (%s). Run the command again to continue where it stopped."
               .formatted(StartupException.rootMessage(e)),
           e);
     }
@@ -76,19 +76,19 @@ public final class HistoryMigration {
       }
     }
     long lost = new HistoryCheck(migration, progress).findLosses().count();
-    progress.report("%,d messages moved, %,d are in neither place.".formatted(moved, lost));
+    progress.report("%,d messages moved, %,d missing from both stores.".formatted(moved, lost));
     if (lost > 0) {
-      progress.report("What can be done about them is told by: kodama history check");
+      progress.report("For recovery options, run: kodama history check");
     }
     if (last > 0) {
       progress.report(
-          "Some server still puts new ones where these were: set cassandra.takes-new to %s at all of them, and repeat this."
+          "A server still writes new messages to the old store. Set cassandra.takes-new to %s on all servers, and run this command again."
               .formatted(direction == Direction.OUT));
       return false;
     }
     if (direction == Direction.BACK && lost == 0) {
       migration.detachStore();
-      progress.report("Servers can do without cassandra.nodes now.");
+      progress.report("You can now remove cassandra.nodes from the configuration.");
     }
     return lost == 0;
   }

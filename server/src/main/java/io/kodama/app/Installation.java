@@ -102,13 +102,13 @@ public final class Installation implements AutoCloseable {
     }
     if (Files.isDirectory(dataFolder) && !Files.isExecutable(dataFolder)) {
       throw new StartupException(
-          "the user %s has no permission to open %s: run the command with sudo"
+          "The user %s does not have permission to open %s. Run the command with sudo."
               .formatted(System.getProperty("user.name"), dataFolder));
     }
     Path demo = dataFolder.resolve(DemoSettings.FOLDER);
     throw new StartupException(
-        "there is no Kodama data in %s; name the server's folder with --data or KODAMA_DATA_DIR%s"
-            .formatted(dataFolder, isInstallation(demo) ? " (the demo's is " + demo + ")" : ""));
+        "No Kodama data found in %s. Specify the server's data directory with --data or KODAMA_DATA_DIR%s."
+            .formatted(dataFolder, isInstallation(demo) ? " (the demo uses " + demo + ")" : ""));
   }
 
   private static boolean isInstallation(Path folder) {
@@ -174,6 +174,6 @@ public final class Installation implements AutoCloseable {
       StartupException.pause(POLL_INTERVAL);
     }
     throw new StartupException(
-        "the server of %s starts or stops at the moment; try again".formatted(dataFolder));
+        "The server that uses %s is starting or stopping. Try again.".formatted(dataFolder));
   }
 }

@@ -34,7 +34,7 @@ record InstrumentedRemoteStore(RemoteMessageStore store, Metrics metrics)
   private static final Meter.Timers CALLS =
       new Meter.Timers(
           "kodama.remote.store",
-          "Questions to the remote store",
+          "Duration of requests to the remote message store (Cassandra) by operation, including retries, in seconds",
           "question",
           RemoteOperation.class);
 

@@ -36,7 +36,7 @@ record LateRejectionNotifier(Delivery delivery) implements Consumer<RejectedDraf
                   .addKeyValue("clientId", draft.clientId())
                   .addKeyValue("traceId", MessageTracer.traceId(draft.clientId()))
                   .setCause(failure)
-                  .log("a sender could not be told of a refusal");
+                  .log("Failed to notify a sender of a rejected message");
               return null;
             });
   }

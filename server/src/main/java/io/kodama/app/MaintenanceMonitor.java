@@ -23,7 +23,7 @@ final class MaintenanceMonitor implements Supplier<MaintenanceStatus> {
 
   private static final Meter.Gauge CERTIFICATE_EXPIRY =
       new Meter.Gauge(
-          "kodama.certificate.end.timestamp.seconds", "Last moment of the port's own certificate");
+          "kodama.certificate.end.timestamp.seconds", "Expiry time of the server's TLS certificate, in seconds since the Unix epoch");
 
   private final Config config;
   private final @Nullable CertificateReloader certificate;
@@ -48,7 +48,7 @@ final class MaintenanceMonitor implements Supplier<MaintenanceStatus> {
                 ? nightly.get()::times
                 : () -> BackupMonitor.backupTimesIn(folder));
     if (nightly.isPresent() || !folder.toString().isEmpty()) {
-      lifecycle.onStop("the watch over backups", backups::close);
+      lifecycle.onStop("the backup monitor", backups::close);
       backups.start(metrics);
     }
     if (certificate != null) {

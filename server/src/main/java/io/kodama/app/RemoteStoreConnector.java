@@ -48,8 +48,7 @@ final class RemoteStoreConnector {
     if (config.get(CassandraSettings.GROUP).isEmpty()) {
       if (stores.database().needsRemoteStore()) {
         throw new StartupException(
-            "cassandra.nodes is not set, but messages of this installation lie in a Cassandra: name"
-                + " its nodes, or bring them back with `kodama history move --to postgres` first");
+            "cassandra.nodes is not set, but this installation has messages in Cassandra. Set it. To stop using Cassandra, first run `kodama history move --to postgres`. See docs/admin/cassandra.md.");
       }
       return Optional.empty();
     }
@@ -79,7 +78,7 @@ final class RemoteStoreConnector {
           throw StartupException.unreachable("Cassandra", nodes, "cassandra.nodes", e);
         }
         if (isFirst) {
-          LOG.info("waiting for Cassandra at {}: {}", nodes, StartupException.rootMessage(e));
+          LOG.info("Waiting for Cassandra at {}: {}", nodes, StartupException.rootMessage(e));
         }
         StartupException.pause(backoff.next());
       }
@@ -109,7 +108,7 @@ final class RemoteStoreConnector {
         .orElseThrow(
             () ->
                 new StartupException(
-                    "cassandra.nodes is set, but the library for it is not in %s: bring it there, or leave the setting away"
+                    "cassandra.nodes is set, but the Cassandra adapter was not found in %s. Install it there, or remove the setting. See docs/admin/cassandra.md."
                         .formatted(folder)));
   }
 
@@ -121,7 +120,7 @@ final class RemoteStoreConnector {
           jars.add(jar.toUri().toURL());
         }
       } catch (IOException e) {
-        throw new StartupException("the folder %s cannot be read".formatted(folder), e);
+        throw new StartupException("Failed to read the directory %s.".formatted(folder), e);
       }
     }
     return jars;
@@ -133,7 +132,7 @@ final class RemoteStoreConnector {
       return Path.of(
           RemoteStoreConnector.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new StartupException("nobody knows where the server's jar is", e);
+      throw new StartupException("Cannot determine the location of the server's JAR file.", e);
     }
   }
 }

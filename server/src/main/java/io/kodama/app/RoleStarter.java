@@ -47,12 +47,12 @@ record RoleStarter(Config config, ServerPorts ports, AccessTokens tokens, Metric
       return gateway;
     } catch (ExecutionException | TimeoutException e) {
       throw new StartupException(
-          "the gateway cannot receive messages (%s); see whether its dependencies answer, and start it again"
+          "The gateway failed to subscribe to messages (%s). Check that its dependencies are reachable, and restart it."
               .formatted(StartupException.rootMessage(e)),
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StartupException("interrupted while the gateway started", e);
+      throw new StartupException("Interrupted while starting the gateway.", e);
     }
   }
 

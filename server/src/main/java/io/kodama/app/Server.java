@@ -194,7 +194,7 @@ public final class Server implements AutoCloseable {
   /** Reloads the TLS certificate. Open connections are not affected. */
   public void reload() {
     if (certificate == null) {
-      LOG.info("nothing to read again: no certificate is set, and other files are read at a start");
+      LOG.info("Nothing to reload: no TLS certificate is configured, and other files are read only at startup");
     } else {
       certificate.reload();
     }
@@ -226,9 +226,7 @@ public final class Server implements AutoCloseable {
         List<String> names = demo.disable().stream().map(User::username).toList();
         if (!names.isEmpty()) {
           LOG.warn(
-              "the accounts of the demo, whose password everybody knows, are switched off: {}; what"
-                  + " they wrote stays, and if no administrator is left, the next person who"
-                  + " registers becomes it",
+              "Deactivated the demo accounts because their password is public: {}. Their messages are kept. If no administrator is left, the next user to register becomes one",
               String.join(", ", names));
         }
         revocations.setBlockedUsers(demo.disabledUserIds());
@@ -279,7 +277,7 @@ public final class Server implements AutoCloseable {
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
     lifecycle.onStop("requests", threads::shutdownNow);
     ApiKeyMonitor keys = new ApiKeyMonitor(core.stores().tokens());
-    lifecycle.onStop("the watch over API keys", keys::close);
+    lifecycle.onStop("the API key monitor", keys::close);
     keys.start();
     Api api =
         ApiContext.createApi(
@@ -302,7 +300,7 @@ public final class Server implements AutoCloseable {
             CLOCK);
     WebUi ui = startupTasks.ui();
     TeamNamePoller name = TeamNamePoller.start(ui::setServerName, core.teamSettings());
-    lifecycle.onStop("the watch over the server's name", name::close);
+    lifecycle.onStop("the server name monitor", name::close);
     return new SiteRouter(api.router(startupTasks.vertx()), ui);
   }
 
@@ -312,7 +310,7 @@ public final class Server implements AutoCloseable {
     if (http.acme().isPresent() && http.tls().isPresent()) {
       AcmeCertificateManager certificates =
           new AcmeCertificateManager(http.acme().get(), http.tls().get(), http.port(), CLOCK);
-      lifecycle.onStop("the certificate's authority", certificates::close);
+      lifecycle.onStop("the ACME client", certificates::close);
       certificates.start();
     }
   }
@@ -322,7 +320,7 @@ public final class Server implements AutoCloseable {
       return null;
     }
     CertificateReloader renewal = new CertificateReloader(config.http().tls().get(), CLOCK);
-    lifecycle.onStop("the renewal of the certificate", renewal::close);
+    lifecycle.onStop("the certificate renewal", renewal::close);
     renewal.start();
     return renewal;
   }
@@ -342,7 +340,7 @@ public final class Server implements AutoCloseable {
             new HttpFrontend.Handlers(gateway, site),
             new MemoryRateLimiter(System::nanoTime),
             shutdownGracePeriod());
-    lifecycle.onStop("the port", front::stop);
+    lifecycle.onStop("the HTTP server", front::stop);
     front.start();
     return front;
   }
@@ -359,7 +357,7 @@ public final class Server implements AutoCloseable {
     }
     List<String> pending = pendingChecks();
     if (!pending.isEmpty()) {
-      LOG.warn("started, but these do not answer yet: {}", pending);
+      LOG.warn("Started, but these dependencies are not ready yet: {}", pending);
     }
   }
 

@@ -105,16 +105,16 @@ final class StartupTasks {
     String message =
         switch (cause) {
           case AccessDeniedException denied ->
-              "the signing keys in %s cannot be used by the user %s: make that the owner of the file and its folder, or name another with auth.key-file"
+              "The signing keys in %s are not accessible to the user %s. Make that user the owner of the file and its directory, or set auth.key-file to another path."
                   .formatted(file, System.getProperty("user.name"));
           case FileSystemException unusable ->
-              "the signing keys in %s cannot be used (%s: %s); see auth.key-file"
+              "Cannot use the signing keys in %s (%s: %s). Check auth.key-file."
                   .formatted(
                       file,
                       unusable.getClass().getSimpleName(),
                       Objects.requireNonNullElse(unusable.getReason(), unusable.getFile()));
           default ->
-              "the signing keys in %s cannot be used (%s): restore the file from a backup, or delete it, and the next start makes new ones"
+              "Cannot use the signing keys in %s (%s). Restore the file from a backup, or delete it to generate new keys at the next start."
                   .formatted(file, StartupException.rootMessage(cause));
         };
     return new StartupException(message, cause);

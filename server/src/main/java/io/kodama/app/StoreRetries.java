@@ -28,7 +28,7 @@ final class StoreRetries {
       try {
         return step.get();
       } catch (StoreUnavailableException e) {
-        progress.report("Trying again: " + StartupException.rootMessage(e));
+        progress.report("Retrying: " + StartupException.rootMessage(e));
         LockSupport.parkNanos(backoff.next().toNanos());
       }
     }

@@ -43,7 +43,7 @@ class DiskMonitorTest {
   void shouldWarnOnceBelowTenPercentFreeAndLogRecovery() {
     assertThat(logLinesAfter(101, 99, 98, 101, 110))
         .containsExactly("WARN nearly full (99 MB free)");
-    assertThat(logLinesAfter(121, 105)).containsExactly("INFO has room again (121 MB free)");
+    assertThat(logLinesAfter(121, 105)).containsExactly("INFO has enough free space again (121 MB free)");
   }
 
   @Test
@@ -73,8 +73,8 @@ class DiskMonitorTest {
                 event.getLevel()
                     + event
                         .getFormattedMessage()
-                        .replaceFirst("the disk of /srv/kodama( is)?", "")
-                        .replaceFirst(":.*", ""))
+                        .replaceFirst("The disk of /srv/kodama( is)?", "")
+                        .replaceFirst("\\. .*", ""))
         .toList();
   }
 }

@@ -37,7 +37,7 @@ class EmbeddedProcessIT {
       server.start();
       assertThat(server.tail(100))
           .contains("Kodama is ready at http://localhost:" + server.port())
-          .contains("Stop it with Ctrl-C");
+          .contains("Press Ctrl-C to stop");
       api(server).register("aiko", PASSWORD, null);
 
       server.stop();
@@ -114,7 +114,7 @@ class EmbeddedProcessIT {
       assertThat(server.exitStatus()).hasValue(1);
       assertThat(server.tail(100))
           .isEqualTo(
-              "port %d is in use by another program; choose another with --port"
+              "Port %d is in use by another program. Choose another port with --port."
                   .formatted(taken.getLocalPort()));
     }
   }

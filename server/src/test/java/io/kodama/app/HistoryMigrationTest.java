@@ -84,7 +84,7 @@ class HistoryMigrationTest {
 
     assertThat(run(migration, TierMigration.Direction.OUT)).isTrue();
 
-    assertThat(output).containsExactly("503 messages moved, 0 are in neither place.");
+    assertThat(output).containsExactly("503 messages moved, 0 missing from both stores.");
     assertThat(migration.isUsed).isTrue();
   }
 
@@ -95,7 +95,7 @@ class HistoryMigrationTest {
 
     assertThat(run(migration, TierMigration.Direction.OUT)).isTrue();
 
-    assertThat(output).hasSize(2).first().asString().contains("Trying again", "slow");
+    assertThat(output).hasSize(2).first().asString().contains("Retrying", "slow");
   }
 
   @Test
@@ -125,7 +125,7 @@ class HistoryMigrationTest {
 
     assertThat(run(migration, TierMigration.Direction.BACK)).isFalse();
 
-    assertThat(output).first().asString().contains("message 100 of room 7");
+    assertThat(output).first().asString().contains("Message 100 of room 7");
     assertThat(migration.isUsed).isTrue();
   }
 }

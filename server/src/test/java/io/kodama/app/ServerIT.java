@@ -204,7 +204,7 @@ class ServerIT {
 
       assertThatThrownBy(() -> Server.start(TestServers.config(folder, Map.of("http.port", port))))
           .isInstanceOf(StartupException.class)
-          .hasMessage("port %s is in use by another program; choose another with --port", port);
+          .hasMessage("Port %s is in use by another program. Choose another port with --port.", port);
     }
   }
 
@@ -212,7 +212,7 @@ class ServerIT {
   void shouldSuggestFixWhenDataDirectoryIsInUse() {
     assertThatThrownBy(() -> TestServers.start(sharedFolder))
         .isInstanceOf(StartupException.class)
-        .hasMessageContaining("in use by another Kodama server; choose another with --data");
+        .hasMessageContaining("in use by another Kodama server. Stop that server, or choose another directory with --data");
     assertThat(TestServers.api(shared).ready()).isTrue();
   }
 

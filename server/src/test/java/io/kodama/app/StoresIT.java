@@ -29,7 +29,7 @@ class StoresIT {
     assertThatThrownBy(() -> open(postgres, Duration.ofMillis(100)))
         .isInstanceOf(StartupException.class)
         .hasMessage(
-            "PostgreSQL at %s cannot be reached (Connection refused): start it, or correct db.url",
+            "PostgreSQL at %s cannot be reached (Connection refused). Start it, or correct db.url.",
             postgres.jdbcUrl());
   }
 

@@ -105,7 +105,7 @@ class TlsIT {
       install(renewed);
       hangUp(server);
 
-      await().until(() -> server.tail(100).contains("server.crt is in use"));
+      await().until(() -> server.tail(100).contains("server.crt, valid until"));
       assertThat(get(after, "https://localhost:" + server.port()).body()).isEqualTo("live\n");
     }
   }
@@ -132,7 +132,7 @@ class TlsIT {
     assertThatThrownBy(() -> Server.start(TestServers.config(data, settings)).close())
         .isInstanceOf(StartupException.class)
         .hasMessage(
-            "http.tls-key: there is no file %s%npush.apns-key-file: there is no file %s"
+            "http.tls-key: file not found: %s%npush.apns-key-file: file not found: %s"
                 .formatted(folder.resolve("none.key"), apple));
     assertThat(data).isEmptyDirectory();
   }

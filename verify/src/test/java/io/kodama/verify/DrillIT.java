@@ -22,8 +22,8 @@ class DrillIT {
   @Test
   void shouldLoseOnlyDataWrittenAfterRestorePoint() {
     assertThat(VerifyToolRunner.run("drill", folder, 0).getLast())
-        .startsWith("HELD: 4 services lost while ")
-        .contains("all data lost and brought back in ");
-    assertThat(folder.resolve("drill.md")).content().contains("| the primary of PostgreSQL |");
+        .startsWith("HELD: 4 services failed while ")
+        .contains("all data deleted and restored in ");
+    assertThat(folder.resolve("drill.md")).content().contains("| the PostgreSQL primary |");
   }
 }

@@ -40,14 +40,14 @@ public final class HistoryPageVerifier {
               && message.path("message_id").asLong() == history.messageId(seq)
               && message.path("content").asText().length() == history.contentChars();
       if (!matches) {
-        addProblem("the page before %d has at %d: %s".formatted(end, seq, message));
+        addProblem("the page before seq %d has a wrong message at %d: %s".formatted(end, seq, message));
         return;
       }
       seq++;
       messages++;
     }
     if (seq != end || page.path("has_more").asBoolean() != more) {
-      addProblem("the page before %d ends at %d".formatted(end, seq - 1));
+      addProblem("the page before seq %d ends at %d".formatted(end, seq - 1));
     }
   }
 

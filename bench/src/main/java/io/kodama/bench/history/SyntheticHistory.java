@@ -95,7 +95,7 @@ public record SyntheticHistory(
       }
       finish(connection);
     } catch (SQLException e) {
-      throw new IllegalStateException("the history could not be written: " + e.getMessage(), e);
+      throw new IllegalStateException("Failed to write the history: " + e.getMessage(), e);
     }
   }
 
@@ -138,7 +138,7 @@ public record SyntheticHistory(
       execute(connection, "VACUUM (ANALYZE) message_changes, reactions, rooms");
       execute(connection, "CHECKPOINT");
     } catch (SQLException e) {
-      throw new IllegalStateException("the messages could not be changed: " + e.getMessage(), e);
+      throw new IllegalStateException("Failed to change the messages: " + e.getMessage(), e);
     }
   }
 

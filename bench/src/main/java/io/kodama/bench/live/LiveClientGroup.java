@@ -85,7 +85,7 @@ public final class LiveClientGroup implements AutoCloseable {
       clients.forEach(client -> client.ready().join());
     } catch (CompletionException e) {
       close();
-      throw new IllegalStateException("not all could connect to " + server, e.getCause());
+      throw new IllegalStateException("Some clients failed to connect to " + server, e.getCause());
     }
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public enum ReferenceServer {
   NATS("NATS", "nats-server", false),
   MOSQUITTO("Mosquitto", "mosquitto", false),
-  BARE("a bare loop", "", false);
+  BARE("baseline server", "", false);
 
   /** A JVM can take many seconds to start on a busy machine. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(1);

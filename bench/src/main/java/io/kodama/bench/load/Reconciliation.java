@@ -69,7 +69,7 @@ public record Reconciliation(
   public static Reconciliation of(MessageLedger ledger, Population population, KodamaApi api) {
     List<String> problems = new ArrayList<>(ledger.violations());
     if (ledger.violationCount() > problems.size()) {
-      problems.add(ledger.violationCount() + " promises broken in all");
+      problems.add(ledger.violationCount() + " guarantee violations in total");
     }
     Map<Integer, BitSet> sentTo = new HashMap<>();
     long acked = 0;
@@ -86,7 +86,7 @@ public record Reconciliation(
       history += room.messages;
       BitSet sent = sentTo.getOrDefault(room.room.number(), new BitSet());
       if (!room.stored.equals(sent)) {
-        problems.add("the history of room " + room.room.id() + " is not what was sent to it");
+        problems.add("the history of room " + room.room.id() + " does not match the messages sent to it");
       }
       problems.addAll(room.problems);
     }
@@ -112,14 +112,7 @@ public record Reconciliation(
       for (SimulatedRoom room : member.rooms()) {
         if (member.position(room) != room.sent()) {
           problems.add(
-              "user "
-                  + member.userId()
-                  + " has "
-                  + member.position(room)
-                  + " of "
-                  + room.sent()
-                  + " messages of room "
-                  + room.id());
+              "user " + member.userId() + " received " + member.position(room) + " of " + room.sent() + " messages of room " + room.id());
         }
       }
     }
@@ -150,9 +143,9 @@ public record Reconciliation(
       return histories;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the history was read", e);
+      throw new IllegalStateException("Interrupted while reading the history", e);
     } catch (ExecutionException e) {
-      throw new IllegalStateException("the history could not be read: " + e.getCause(), e);
+      throw new IllegalStateException("Failed to read the history: " + e.getCause(), e);
     }
   }
 
@@ -172,7 +165,7 @@ public record Reconciliation(
           return new RoomHistory(room, stored, seq, problems);
         }
         if (seq > received.length || received[(int) seq - 1] != number) {
-          problems.add("room " + room.id() + " was heard otherwise than stored at seq " + seq);
+          problems.add("room " + room.id() + " delivered a different message than it stored at seq " + seq);
         }
         stored.set((int) number);
       }

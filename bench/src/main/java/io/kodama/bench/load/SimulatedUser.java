@@ -242,7 +242,7 @@ public final class SimulatedUser implements FrameListener {
   @Override
   public void onAck(long message) {
     if (!ledger.contains(message)) {
-      ledger.recordViolation("member " + number + " heard an ack of nothing that was sent");
+      ledger.recordViolation("member " + number + " received an ack for a message that was not sent");
       return;
     }
     unacked.remove((int) message);
@@ -257,26 +257,26 @@ public final class SimulatedUser implements FrameListener {
         return;
       }
     }
-    ledger.recordViolation("member " + number + " heard a message of a room it is not in");
+    ledger.recordViolation("member " + number + " received a message from a room it is not in");
   }
 
   private void acceptMessage(int index, long seq, long message) {
     SimulatedRoom room = rooms.get(index);
     SeqCursor.Place place = cursors[index].take(seq);
     if (place == SeqCursor.Place.AHEAD) {
-      ledger.recordEvent("gaps closed by sync");
+      ledger.recordEvent("gaps filled by sync");
       sync(index);
       return;
     }
     if (!ledger.contains(message) || ledger.roomOf((int) message) != room.number()) {
-      ledger.recordViolation("room " + room.id() + " holds at " + seq + " what was not sent to it");
+      ledger.recordViolation("room " + room.id() + " has a message at seq " + seq + " that was not sent to it");
       return;
     }
     if (!room.recordMessage(seq, (int) message)) {
-      ledger.recordViolation("room " + room.id() + " has two messages at " + seq);
+      ledger.recordViolation("room " + room.id() + " has two messages at seq " + seq);
     }
     if (place == SeqCursor.Place.PAST) {
-      ledger.recordEvent("messages delivered again");
+      ledger.recordEvent("duplicate deliveries");
       return;
     }
     ledger.recordDelivery((int) message, number, System.nanoTime());
@@ -300,9 +300,9 @@ public final class SimulatedUser implements FrameListener {
       case ServerFrame.Live live -> onLiveMessage(live.message());
       case ServerFrame.Reconnect reconnect ->
           loop.schedule(this::dropConnection, reconnect.afterMs(), TimeUnit.MILLISECONDS);
-      case ServerFrame.Read read -> ledger.recordEvent("read markers heard");
-      case ServerFrame.Typing typing -> ledger.recordEvent("typing heard");
-      case ServerFrame.Presence presence -> ledger.recordEvent("presence heard");
+      case ServerFrame.Read read -> ledger.recordEvent("read markers received");
+      case ServerFrame.Typing typing -> ledger.recordEvent("typing indicators received");
+      case ServerFrame.Presence presence -> ledger.recordEvent("presence updates received");
       case ServerFrame.RoomChange change -> {}
       case ServerFrame.Pong pong -> {}
       case ServerFrame.Unknown unknown -> {}
@@ -312,7 +312,7 @@ public final class SimulatedUser implements FrameListener {
   private void onLiveMessage(Message message) {
     int index = indexOf(message.roomId());
     if (index < 0) {
-      ledger.recordViolation("member " + number + " heard a message of a room it is not in");
+      ledger.recordViolation("member " + number + " received a message from a room it is not in");
     } else {
       acceptMessage(index, message.seq(), ledger.ids().parse(message.clientId()));
     }
@@ -379,7 +379,7 @@ public final class SimulatedUser implements FrameListener {
     } else {
       unacked.remove((int) message);
       ledger.recordViolation(
-          "message refused for good: " + rejection.word() + " " + rejection.message());
+          "message permanently rejected: " + rejection.word() + " " + rejection.message());
     }
   }
 
@@ -431,7 +431,7 @@ public final class SimulatedUser implements FrameListener {
       welcome.completeExceptionally(new IllegalStateException("left"));
       return;
     }
-    ledger.recordEvent(lost == null ? "failed attempts to connect" : "lost connections");
+    ledger.recordEvent(lost == null ? "failed connection attempts" : "lost connections");
     if (!welcome.isDone()) {
       welcome.completeExceptionally(new IllegalStateException(reason));
       return;

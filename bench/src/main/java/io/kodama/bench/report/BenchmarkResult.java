@@ -57,7 +57,7 @@ public record BenchmarkResult(
         f -> line.append(' ').append(f.label()).append(' ').append(f.format()).append(','));
     return line.append(reconciliation.passed() ? " nothing lost" : " NOT RECONCILED")
         .append(
-            held || !reconciliation.passed() ? "" : ", but it did not hold: the report says why")
+            held || !reconciliation.passed() ? "" : ", but the scenario failed: see the report")
         .append(machine.quiet() ? "" : ", on a loaded machine")
         .toString();
   }
@@ -66,7 +66,7 @@ public record BenchmarkResult(
     try {
       return JSON.writeValueAsString(this);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a result can always be written", e);
+      throw new IllegalStateException("Failed to serialize the result", e);
     }
   }
 

@@ -57,13 +57,12 @@ final class HtmlReport {
     page.append("<p>")
         .append(
             result.held()
-                ? "<span class=\"good\">Reconciled:</span> sent = acked = in the history ="
-                    + " delivered to each member, message by message."
+                ? "<span class=\"good\">Reconciled:</span> every message sent was acked, stored and delivered to each member."
                 : "<span class=\"bad\">Not reconciled.</span>")
         .append("</p>");
     if (!result.machine().quiet()) {
       page.append(
-          "<p class=\"bad\">Taken on a loaded machine: load average %s before the run.</p>"
+          "<p class=\"bad\">Measured on a loaded machine: load average %s before the run.</p>"
               .formatted(NumberFormats.format(result.machine().loadBefore())));
     }
   }
@@ -78,17 +77,17 @@ final class HtmlReport {
             List.of(
                 List.of("sent", NumberFormats.format(reconciliation.sent())),
                 List.of("acked", NumberFormats.format(reconciliation.acked())),
-                List.of("in the history", NumberFormats.format(reconciliation.history())),
-                List.of("copies due to members", NumberFormats.format(reconciliation.copiesDue())),
-                List.of("copies delivered", NumberFormats.format(reconciliation.copiesDelivered())),
-                List.of("refused for now and repeated", reconciliation.refusals().toString()),
-                List.of("noticed", reconciliation.events().toString()))));
+                List.of("stored", NumberFormats.format(reconciliation.history())),
+                List.of("expected deliveries", NumberFormats.format(reconciliation.copiesDue())),
+                List.of("actual deliveries", NumberFormats.format(reconciliation.copiesDelivered())),
+                List.of("rejected and retried", reconciliation.refusals().toString()),
+                List.of("events", reconciliation.events().toString()))));
     appendList(page, reconciliation.problems());
   }
 
   private void appendEnvironment(StringBuilder page) {
     var machine = result.machine();
-    page.append("<h2>How it was taken</h2>");
+    page.append("<h2>Method and environment</h2>");
     appendList(page, result.notes());
     page.append("<p class=\"dim\"><code>")
         .append(escape(result.command()))

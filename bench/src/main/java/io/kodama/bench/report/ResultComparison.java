@@ -24,11 +24,11 @@ public record ResultComparison(BenchmarkResult before, BenchmarkResult after) {
     rows.add(List.of("reconciled", formatPassed(before), formatPassed(after), "", ""));
     rows.add(
         List.of(
-            "load before",
+            "load average before",
             NumberFormats.format(before.machine().loadBefore()),
             NumberFormats.format(after.machine().loadBefore()),
             "",
-            before.machine().quiet() && after.machine().quiet() ? "" : "not a quiet machine"));
+            before.machine().quiet() && after.machine().quiet() ? "" : "loaded machine"));
     int[] widths = new int[5];
     rows.forEach(
         row -> {

@@ -30,7 +30,7 @@ public final class BurstScenario implements Scenario {
     run.connectAll();
     String warmUp = run.warmUp(WARM_UP_RATE, messages / WARM_UP_MESSAGES);
     LatencyRecorder latencies = run.ledger().newLatencyRecorder();
-    run.reportProgress("%,d messages at once".formatted(messages));
+    run.reportProgress("sending %,d messages at once".formatted(messages));
     CpuSnapshot before = run.target().cpu();
     QueueSampler sampler = new QueueSampler(run.target(), run.ledger());
     double seconds;
@@ -49,17 +49,17 @@ public final class BurstScenario implements Scenario {
         List.of(
             ResultMetric.minimized(
                 "drain_seconds", messages + " messages drained in", seconds, "s"),
-            ResultMetric.maximized("drain_rate", "that is", messages / seconds, "messages/s"),
+            ResultMetric.maximized("drain_rate", "drain rate", messages / seconds, "messages/s"),
             ResultMetric.minimized(
                 "longest_queue", "longest queue", sampler.maxQueueLength(), "messages"),
-            ResultMetric.minimized("refused", "refused for now and repeated", rejected, ""),
+            ResultMetric.minimized("refused", "rejected and retried", rejected, ""),
             ResultMetric.minimized(
                 "ack_p99", "ack p99", latencies.acks().getValueAtPercentile(99) / 1000.0, "ms"),
             ResultMetric.minimized(
                 "generator_cores", "generator", after.generatorCores(before), "cores"),
             ResultMetric.minimized("server_cores", "server", after.serverCores(before), "cores")),
         List.of(),
-        List.of(new Chart("What waits where", "seconds", "messages", false, sampler.series())),
+        List.of(new Chart("Queue lengths", "seconds", "messages", false, sampler.series())),
         run.reconcile(),
         drained ? List.of() : List.of("the burst did not drain"),
         List.of(warmUp));

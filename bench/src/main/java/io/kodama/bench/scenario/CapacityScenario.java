@@ -96,7 +96,7 @@ public final class CapacityScenario implements Scenario {
                 step.deliveryMillis(99),
                 step.generatorCores(),
                 step.serverCores(),
-                isSustained(step) ? "held" : "not held"));
+                isSustained(step) ? "sustained" : "not sustained"));
     run.awaitDrained(); // drain first, so that the backlog does not affect the next step
     return step;
   }
@@ -113,19 +113,19 @@ public final class CapacityScenario implements Scenario {
       String warmUp) {
     List<LoadStep> sustained = holds.stream().filter(CapacityScenario::isSustained).toList();
     List<String> problems =
-        sustained.isEmpty() ? List.of("no rate held for %d s".formatted(seconds)) : List.of();
+        sustained.isEmpty() ? List.of("no rate was sustained for %d s".formatted(seconds)) : List.of();
     List<ResultMetric> metrics = new ArrayList<>();
     metrics.add(
         ResultMetric.maximized(
             "capacity",
-            "held for %d s".formatted(seconds),
+            "sustained for %d s".formatted(seconds),
             sustained.isEmpty() ? 0 : sustained.getLast().rate(),
             "messages/s"));
     for (LoadStep step : sustained) {
       metrics.add(
-          ResultMetric.minimized("capacity_p50", "p50 there", step.deliveryMillis(50), "ms"));
+          ResultMetric.minimized("capacity_p50", "p50 at capacity", step.deliveryMillis(50), "ms"));
       metrics.add(
-          ResultMetric.minimized("capacity_p99", "p99 there", step.deliveryMillis(99), "ms"));
+          ResultMetric.minimized("capacity_p99", "p99 at capacity", step.deliveryMillis(99), "ms"));
       metrics.add(
           ResultMetric.minimized("generator_cores", "generator", step.generatorCores(), "cores"));
       metrics.add(ResultMetric.minimized("server_cores", "server", step.serverCores(), "cores"));
@@ -133,14 +133,14 @@ public final class CapacityScenario implements Scenario {
     return new ScenarioResult(
         metrics,
         List.of(
-            new ReportTable("Held for " + seconds + " s", LoadStep.COLUMNS, rows(holds)),
-            new ReportTable("On the way up", LoadStep.COLUMNS, rows(rampSteps)),
+            new ReportTable("Sustained for " + seconds + " s", LoadStep.COLUMNS, rows(holds)),
+            new ReportTable("Ramp-up", LoadStep.COLUMNS, rows(rampSteps)),
             LoadStep.cpuTimeTable(Stream.concat(rampSteps.stream(), holds.stream()).toList())),
         List.of(
             LatencyScenario.chart(
-                "From due to delivered, on the way up", rampSteps, LoadStep::deliveryMillis),
+                "Delivery latency during ramp-up", rampSteps, LoadStep::deliveryMillis),
             new Chart(
-                "Cores kept busy, on the way up",
+                "CPU use during ramp-up",
                 "messages/s",
                 "cores",
                 false,

@@ -45,27 +45,27 @@ public final class ChangesScenario implements Scenario {
           metrics.add(
               ResultMetric.minimized(
                   "changed_p" + percentile + "_at_" + rate,
-                  "change p" + percentile + " beside " + rate + "/s",
+                  "change p" + percentile + " at " + rate + "/s",
                   ms(editLoad.latencies(), percentile),
                   "ms"));
         }
         if (!step.drained()) {
-          problems.add("at " + rate + "/s not all was delivered");
+          problems.add("some messages were not delivered at " + rate + "/s");
         }
       }
       if (editLoad.missing() + editLoad.rejected() > 0) {
         problems.add(
-            "%,d edits were refused, %,d copies of others were not heard"
+            "%,d edits were rejected, and %,d deliveries of accepted edits are missing"
                 .formatted(editLoad.rejected(), editLoad.missing()));
       }
     } catch (IOException e) {
-      throw new ScenarioException("nobody can edit: " + e.getMessage());
+      throw new ScenarioException("Failed to edit messages: " + e.getMessage());
     }
     return new ScenarioResult(
         metrics,
         List.of(
             new ReportTable(
-                "%d edits a second, ms".formatted(EDITS_PER_SECOND),
+                "Latency at %d edits per second, ms".formatted(EDITS_PER_SECOND),
                 List.of("messages/s", "change p50", "p95", "p99", "message p50", "p95", "p99"),
                 rows)),
         List.of(),
@@ -73,7 +73,7 @@ public final class ChangesScenario implements Scenario {
         problems,
         List.of(
             warmUp,
-            "A change counts from the moment it was due until each member has heard of it."));
+            "The latency of a change is measured from its scheduled time until each member receives it."));
   }
 
   private static List<String> row(int rate, LoadStep step, Histogram changes) {

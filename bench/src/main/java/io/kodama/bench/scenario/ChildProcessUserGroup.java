@@ -49,7 +49,7 @@ final class ChildProcessUserGroup implements UserGroup {
       group.write(config.toJson());
       return group;
     } catch (IOException e) {
-      throw new ScenarioException("a process for more connections could not be started: " + e);
+      throw new ScenarioException("Failed to start a load generator process: " + e);
     }
   }
 
@@ -74,9 +74,9 @@ final class ChildProcessUserGroup implements UserGroup {
         }
       }
     } catch (IOException e) {
-      throw new ScenarioException("a process of the generator is lost: " + e.getMessage());
+      throw new ScenarioException("Lost contact with a load generator process: " + e.getMessage());
     }
-    throw new ScenarioException("a process of the generator ended");
+    throw new ScenarioException("A load generator process exited unexpectedly.");
   }
 
   private String call(Command call) {

@@ -40,7 +40,7 @@ public final class ConnectionsScenario implements Scenario {
 
   private static UserGroup createGroup(ScenarioContext run, int users) {
     UserGroup group = MultiProcessUserGroup.of(run, users);
-    run.reportProgress("making %,d users".formatted(users));
+    run.reportProgress("creating %,d users".formatted(users));
     group.populate();
     return group;
   }
@@ -65,11 +65,11 @@ public final class ConnectionsScenario implements Scenario {
     CpuSnapshot cpuBefore = run.target().cpu(group.pids());
     ConnectResult connecting = connect(run, group, users);
     CpuSnapshot cpuAfter = run.target().cpu(group.pids());
-    run.reportProgress("all asked; letting them rest for %d s".formatted(settleSeconds));
+    run.reportProgress("all connections requested; idling for %d s".formatted(settleSeconds));
     ScenarioContext.pause(Duration.ofSeconds(settleSeconds));
     List<Long> after = memory(run.target());
     int online = group.onlineCount();
-    run.reportProgress("a message to all");
+    run.reportProgress("sending a message to all connections");
     long sendAt = System.nanoTime();
     BroadcastResult broadcast = group.broadcast();
     double allSeconds = (System.nanoTime() - sendAt) / 1e9;
@@ -83,10 +83,10 @@ public final class ConnectionsScenario implements Scenario {
             ResultMetric.maximized("connect_rate", "connect rate", connecting.rate(), "/s"),
             ResultMetric.minimized(
                 "bytes_per_connection",
-                "server RSS each",
+                "server RSS per connection",
                 online == 0 ? Double.NaN : memoryGrowth / online / 1024,
                 "KiB"),
-            ResultMetric.minimized("message_to_all", "a message to all", allSeconds * 1000, "ms"),
+            ResultMetric.minimized("message_to_all", "broadcast time", allSeconds * 1000, "ms"),
             ResultMetric.minimized("delivered_p99", "delivered p99", p99(broadcast), "ms"),
             ResultMetric.minimized(
                 "generator_cores", "generator", cpuAfter.generatorCores(cpuBefore), "cores"),
@@ -101,10 +101,10 @@ public final class ConnectionsScenario implements Scenario {
   private static ScenarioResult withWarmRate(ScenarioResult cold, ConnectResult warm) {
     List<ResultMetric> metrics = new ArrayList<>(cold.metrics());
     metrics.add(
-        ResultMetric.maximized("warm_connect_rate", "connect rate once warm", warm.rate(), "/s"));
+        ResultMetric.maximized("warm_connect_rate", "connect rate after warm-up", warm.rate(), "/s"));
     List<String> problems = new ArrayList<>(cold.problems());
     if (warm.failed() > 0) {
-      problems.add(warm.failed() + " connections were refused or lost the second time");
+      problems.add(warm.failed() + " connections were refused or lost in the second round");
     }
     return new ScenarioResult(
         metrics, cold.tables(), cold.charts(), cold.reconciliation(), problems);
@@ -114,7 +114,7 @@ public final class ConnectionsScenario implements Scenario {
     int maxPerProcess = MultiProcessUserGroup.maxConnectionsPerProcess();
     if (processes > 0 && users > processes * maxPerProcess) {
       throw new ScenarioException(
-          "a process may hold some %,d connections here: %,d need --cluster --gateways %d"
+          "One process can hold about %,d connections on this machine. For %,d, use --cluster --gateways %d"
               .formatted(maxPerProcess, users, (users + maxPerProcess - 1) / maxPerProcess));
     }
   }
@@ -123,13 +123,13 @@ public final class ConnectionsScenario implements Scenario {
       int users, int failed, int online, BroadcastResult broadcast) {
     List<String> problems = new ArrayList<>();
     if (failed > 0) {
-      problems.add(failed + " connections were refused or lost on the way");
+      problems.add(failed + " connections were refused or lost during ramp-up");
     }
     if (online < users) {
       problems.add((users - online) + " connections are missing");
     }
     if (!broadcast.settled()) {
-      problems.add("a message did not reach everybody");
+      problems.add("a message was not delivered to all members");
     }
     return problems;
   }
@@ -155,7 +155,7 @@ public final class ConnectionsScenario implements Scenario {
       rows.add(List.of(holders.get(i).name(), mebibytes(before.get(i)), mebibytes(after.get(i))));
     }
     return new ReportTable(
-        "Resident memory of the processes with the connections",
+        "Resident memory per process",
         List.of("", "before, MiB", "settled, MiB"),
         rows);
   }

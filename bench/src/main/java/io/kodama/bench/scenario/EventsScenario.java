@@ -48,7 +48,7 @@ public final class EventsScenario implements Scenario {
   private static final List<String> COLUMNS =
       List.of(
           "",
-          "one room: to the last, p50 ms",
+          "one room: last delivery, p50 ms",
           "p99 ms",
           "one room: deliveries/s",
           "small rooms: deliveries/s",
@@ -74,8 +74,8 @@ public final class EventsScenario implements Scenario {
     List<String> problems = new ArrayList<>();
     Measurement large = measure(run, one, seconds, () -> connectToKodama(run, one));
     Measurement small = measure(run, many, seconds, () -> connectToKodama(run, many));
-    metrics.add(ResultMetric.minimized("last_p50", "to the last watcher, p50", large.p50(), "ms"));
-    metrics.add(ResultMetric.minimized("last_p99", "to the last watcher, p99", large.p99(), "ms"));
+    metrics.add(ResultMetric.minimized("last_p50", "last delivery, p50", large.p50(), "ms"));
+    metrics.add(ResultMetric.minimized("last_p99", "last delivery, p99", large.p99(), "ms"));
     metrics.add(
         ResultMetric.maximized(
             "one_room", "one room", large.throughput().deliveriesPerSecond(), "/s"));
@@ -103,11 +103,11 @@ public final class EventsScenario implements Scenario {
         }
       }
     } catch (IOException e) {
-      throw new ScenarioException("another server could not be started: " + e.getMessage());
+      throw new ScenarioException("Failed to start a comparison server: " + e.getMessage());
     }
     int watchers = Math.min(users, BACKGROUND_WATCHERS);
     double growth = measureInterference(run, Topology.singleRoom(watchers), seconds, problems);
-    metrics.add(ResultMetric.minimized("beside", "p95 of messages longer by", growth, "ms"));
+    metrics.add(ResultMetric.minimized("beside", "message p95 increase", growth, "ms"));
     return new ScenarioResult(
         metrics,
         List.of(new ReportTable(users + " clients, events of 100 bytes", COLUMNS, rows)),
@@ -115,7 +115,7 @@ public final class EventsScenario implements Scenario {
         run.reconcile(),
         problems,
         List.of(
-            "A flood publishes as fast as events arrive. Beside messages go %,.0f events/s to %,d clients."
+            "The throughput test publishes as fast as events are delivered. The message latency test runs with %,.0f events/s to %,d clients."
                 .formatted(BACKGROUND_EVENT_RATE, watchers)));
   }
 
@@ -167,7 +167,7 @@ public final class EventsScenario implements Scenario {
       Histogram last =
           topology.rooms() == 1 ? group.measureLatency(LATENCY_SAMPLES) : new Histogram(3);
       run.reportProgress(
-          "%,.0f deliveries/s, one event to the last after %.1f ms at p99"
+          "%,.0f deliveries/s, last delivery of an event after %.1f ms at p99"
               .formatted(throughput.deliveriesPerSecond(), last.getValueAtPercentile(99) / 1000.0));
       return new Measurement(
           last.getValueAtPercentile(50) / 1000.0,

@@ -56,12 +56,12 @@ public final class FanoutScenario implements Scenario {
       LatencyRecorder latencies = run.ledger().newLatencyRecorder();
       LoadPacer.burst(run.members().subList(i % users, i % users + 1), 1).join();
       if (!run.awaitDrained()) {
-        problems.add("a message did not reach everybody");
+        problems.add("a message was not delivered to all members");
       }
       long micros = latencies.deliveries().getMaxValue();
       last.recordValue(micros);
       points.add(new Point(i + 1, micros / 1000.0));
-      run.reportProgress("message %d reached all after %.1f ms".formatted(i + 1, micros / 1000.0));
+      run.reportProgress("message %d reached all members after %.1f ms".formatted(i + 1, micros / 1000.0));
     }
     run.reportProgress("%,d messages to %,d members at once".formatted(burstSize, users));
     CpuSnapshot before = run.target().cpu();
@@ -70,7 +70,7 @@ public final class FanoutScenario implements Scenario {
     long start = System.nanoTime();
     LoadPacer.burst(run.members(), burstSize).join();
     if (!run.awaitDrained()) {
-      problems.add("the flood did not reach everybody");
+      problems.add("the burst was not delivered to all members");
     }
     double seconds = (System.nanoTime() - start) / 1e9;
     double delivered = run.ledger().completedDeliveries() - deliveredBefore;
@@ -78,8 +78,8 @@ public final class FanoutScenario implements Scenario {
     return new ScenarioResult(
         List.of(
             ResultMetric.maximized("members", "members online", users, ""),
-            ResultMetric.minimized("last_p50", "to the last member, p50", ms(last, 50), "ms"),
-            ResultMetric.minimized("last_p99", "to the last member, p99", ms(last, 99), "ms"),
+            ResultMetric.minimized("last_p50", "last delivery, p50", ms(last, 50), "ms"),
+            ResultMetric.minimized("last_p99", "last delivery, p99", ms(last, 99), "ms"),
             ResultMetric.maximized("deliveries", "deliveries", delivered / seconds, "/s"),
             ResultMetric.minimized(
                 "generator_cores", "generator", after.generatorCores(before), "cores"),
@@ -87,7 +87,7 @@ public final class FanoutScenario implements Scenario {
         List.of(),
         List.of(
             new Chart(
-                "One message until the last member has it",
+                "Time to deliver one message to all members",
                 "message",
                 "ms",
                 false,
@@ -95,7 +95,7 @@ public final class FanoutScenario implements Scenario {
         run.reconcile(),
         problems,
         List.of(
-            "Before anything that counts: one message after the other for %d s."
+            "Warm-up: one message at a time for %d s."
                 .formatted(warmUp)));
   }
 

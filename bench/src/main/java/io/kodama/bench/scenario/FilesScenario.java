@@ -37,7 +37,7 @@ public final class FilesScenario implements Scenario {
           "p95",
           "p99",
           "server cores",
-          "more memory, MB");
+          "memory growth, MB");
 
   @Override
   public ScenarioResult run(ScenarioContext run) {
@@ -56,7 +56,7 @@ public final class FilesScenario implements Scenario {
         warmUp(run, transfers, warmUpSeconds);
         results.metrics.add(
             ResultMetric.minimized(
-                "memory_alone", "memory for files alone", memory.megabytes(), "MB"));
+                "memory_alone", "memory for files only", memory.megabytes(), "MB"));
         warmUpTogether(run, transfers, rate, warmUpSeconds);
       }
       LoadStep baseline = run.runStep(rate, seconds);
@@ -67,9 +67,9 @@ public final class FilesScenario implements Scenario {
           run, transfers, TransferKind.UP, UPLOAD_BYTES_PER_SECOND, baseline, results, memory);
       results.metrics.add(
           ResultMetric.minimized(
-              "memory", "with what messages took besides", memory.megabytes(), "MB"));
+              "memory", "memory for files and messages", memory.megabytes(), "MB"));
       for (TransferKind kind : TransferKind.values()) {
-        run.reportProgress("%s, as fast as they go".formatted(name(kind)));
+        run.reportProgress("%s at full speed".formatted(name(kind)));
         CpuSnapshot before = run.target().cpu();
         TransferResult transferred =
             transfers.run(
@@ -81,13 +81,13 @@ public final class FilesScenario implements Scenario {
     return new ScenarioResult(
         results.metrics,
         List.of(
-            new ReportTable(CONCURRENT_TRANSFERS + " transfers at once", COLUMNS, results.rows)),
+            new ReportTable(CONCURRENT_TRANSFERS + " concurrent transfers", COLUMNS, results.rows)),
         List.of(),
         run.reconcile(),
         results.problems,
         List.of(
             warmUp,
-            "Files have 8 MiB and parts of them 1 MiB. What comes down is held to what was sent."));
+            "Files are 8 MiB, and ranges are 1 MiB. Downloads are compared with the uploaded bytes."));
   }
 
   /**
@@ -95,7 +95,7 @@ public final class FilesScenario implements Scenario {
    * to compile. No messages are sent, so the memory growth is due to files only.
    */
   private static void warmUp(ScenarioContext run, FileTransferLoad transfers, int seconds) {
-    run.reportProgress("files, before anything that counts");
+    run.reportProgress("warming up with file transfers");
     transfers.run(TransferKind.UP, CONCURRENT_TRANSFERS, UPLOAD_BYTES_PER_SECOND, seconds);
     transfers.run(
         TransferKind.DOWN,
@@ -164,7 +164,7 @@ public final class FilesScenario implements Scenario {
               : ResultMetric.maximized(
                   name(kind), name(kind), transferred.megabytesPerSecond(), "MB/s"));
       addRow(
-          name(kind) + ", as fast as they go",
+          name(kind) + " at full speed",
           transferred,
           List.of("", "", ""),
           cores,
@@ -180,14 +180,14 @@ public final class FilesScenario implements Scenario {
       metrics.add(
           ResultMetric.maximized(
               name(kind) + "_beside",
-              name(kind) + " beside messages",
+              name(kind) + " under message load",
               transferred.megabytesPerSecond(),
               "MB/s"));
       metrics.add(
           ResultMetric.minimized(
-              name(kind) + "_p95_growth", "p95 of messages longer by", growth, "ms"));
+              name(kind) + "_p95_growth", "message p95 increase", growth, "ms"));
       addRow(
-          name(kind) + " beside messages",
+          name(kind) + " under message load",
           transferred,
           latencies(step),
           step.serverCores(),
@@ -197,7 +197,7 @@ public final class FilesScenario implements Scenario {
 
     void addBaseline(LoadStep step) {
       addRow(
-          "messages alone",
+          "messages only",
           new TransferResult(0, 0, 1, null),
           latencies(step),
           step.serverCores(),

@@ -44,7 +44,7 @@ public final class HistoryScenario implements Scenario {
   public ScenarioResult run(ScenarioContext run) {
     TargetDatabase database = run.database();
     if (run.options().messages().orElse(DEFAULT_MESSAGES) < MIN_MESSAGES) {
-      throw new ScenarioException("history needs %,d messages at least".formatted(MIN_MESSAGES));
+      throw new ScenarioException("The history scenario requires at least %,d messages.".formatted(MIN_MESSAGES));
     }
     int users = run.options().users().orElse(DEFAULT_USERS);
     int rooms = run.options().oneRoom() ? 1 : ROOMS;
@@ -105,11 +105,11 @@ public final class HistoryScenario implements Scenario {
 
   private static ResultMetric migrate(
       ScenarioContext run, SyntheticHistory history, Runnable migration) {
-    run.reportProgress("moving history to where the server keeps it");
+    run.reportProgress("migrating the history to the server's message store");
     long start = System.nanoTime();
     migration.run();
     double perSecond = history.messages() / ((System.nanoTime() - start) / 1e9);
-    return ResultMetric.maximized("moved", "moved by kodama history move", perSecond, "messages/s");
+    return ResultMetric.maximized("moved", "migrated by kodama history move", perSecond, "messages/s");
   }
 
   /**
@@ -135,12 +135,12 @@ public final class HistoryScenario implements Scenario {
       readPages(run, reader, verifier, anywhere, warmUp, "warming up");
       MetricsSnapshot before = run.target().scrape();
       CpuSnapshot cpuBefore = run.target().cpu();
-      Histogram randomPages = readPages(run, reader, verifier, anywhere, seconds, "random places");
+      Histogram randomPages = readPages(run, reader, verifier, anywhere, seconds, "random pages");
       CpuSnapshot cpuAfter = run.target().cpu();
       MetricsSnapshot after = run.target().scrape();
       Histogram newest = readPages(run, reader, verifier, () -> null, seconds, "newest pages");
       if (migrationMetrics.isEmpty()) {
-        run.reportProgress("having the messages edited, answered and reacted to");
+        run.reportProgress("adding edits, replies and reactions");
         history.addChanges(database, changedUpTo);
       }
       readPages(run, reader, verifier, amongChanged, warmUp, "warming up");
@@ -149,16 +149,16 @@ public final class HistoryScenario implements Scenario {
       List<ResultMetric> metrics = new ArrayList<>(migrationMetrics);
       metrics.add(ResultMetric.maximized("messages", "messages", (double) history.messages(), ""));
       metrics.add(
-          ResultMetric.maximized("room", "in the room", (double) history.largeRoomMessages(), ""));
+          ResultMetric.maximized("room", "room size", (double) history.largeRoomMessages(), ""));
       addPercentiles(metrics, "random", "random page", randomPages);
       addPercentiles(metrics, "newest", "newest page", newest);
       addPercentiles(metrics, "changed", "page of changed messages", changed);
       double inServer = 1000 * after.quantileSince(before, SERVER_HISTOGRAM, 0.99);
       if (!Double.isNaN(inServer)) {
         metrics.add(
-            ResultMetric.minimized("server_p99", "random page p99 in the server", inServer, "ms"));
+            ResultMetric.minimized("server_p99", "random page p99, server side", inServer, "ms"));
       }
-      metrics.add(ResultMetric.minimized("fill_seconds", "filled in", fillSeconds, "s"));
+      metrics.add(ResultMetric.minimized("fill_seconds", "fill time", fillSeconds, "s"));
       metrics.add(
           ResultMetric.minimized(
               "generator_cores", "generator", cpuAfter.generatorCores(cpuBefore), "cores"));
@@ -174,15 +174,11 @@ public final class HistoryScenario implements Scenario {
               randomPages.getTotalCount() + newest.getTotalCount() + changed.getTotalCount()),
           List.of(),
           List.of(
-              "The messages were written straight into the store, every tenth or all to the room that is"
-                  + " read; the table was then vacuumed. Nothing was sent: the account is that of"
-                  + " the pages, each of which held exactly the messages of its place.",
-              "With reactions and threads: two of three messages have reactions, one in ten begins"
-                  + " a thread, one in twenty was edited.",
-              "Times are those of the client, one page after the other on one kept connection: what"
-                  + " the server took is less."));
+              "The messages were written directly to the store, and the table was then vacuumed. The measured room has every tenth message, or all of them with --one-room. No messages were sent. Instead, each page was checked to contain exactly the expected messages.",
+              "With reactions and threads: two in three messages have reactions, one in ten starts a thread, and one in twenty is edited.",
+              "Times are measured by the client, which reads one page at a time over one keep-alive connection. Server-side times are lower."));
     } catch (IOException e) {
-      throw new ScenarioException("a page could not be read: " + e.getMessage());
+      throw new ScenarioException("Failed to read a page: " + e.getMessage());
     }
   }
 
@@ -231,11 +227,11 @@ public final class HistoryScenario implements Scenario {
   private static ReportTable table(Histogram randomPages, Histogram newest, Histogram changed) {
     List<List<String>> rows =
         List.of(
-            row("random places", randomPages),
+            row("random pages", randomPages),
             row("newest", newest),
-            row("random places, with reactions and threads", changed));
+            row("random pages with reactions and threads", changed));
     return new ReportTable(
-        "Pages of %d, by the client's clock, ms".formatted(PAGE_SIZE),
+        "Client-side latency for pages of %d messages, ms".formatted(PAGE_SIZE),
         List.of("", "pages", "p50", "p95", "p99", "p99.9", "max"),
         rows);
   }

@@ -35,7 +35,7 @@ public final class LatencyScenario implements Scenario {
               .formatted(
                   rate, step.deliveryMillis(50), step.deliveryMillis(95), step.deliveryMillis(99)));
       if (!step.drained()) {
-        problems.add("at " + rate + "/s not all was delivered");
+        problems.add("some messages were not delivered at " + rate + "/s");
         break;
       }
     }
@@ -43,11 +43,11 @@ public final class LatencyScenario implements Scenario {
         toMetrics(steps),
         List.of(
             new ReportTable(
-                "By rate", LoadStep.COLUMNS, steps.stream().map(LoadStep::row).toList()),
+                "Latency by rate", LoadStep.COLUMNS, steps.stream().map(LoadStep::row).toList()),
             LoadStep.cpuTimeTable(steps)),
         List.of(
-            chart("From due to delivered", steps, LoadStep::deliveryMillis),
-            chart("From due to ack", steps, LoadStep::ackMillis)),
+            chart("Delivery latency", steps, LoadStep::deliveryMillis),
+            chart("Ack latency", steps, LoadStep::ackMillis)),
         run.reconcile(),
         problems,
         List.of(warmUp));

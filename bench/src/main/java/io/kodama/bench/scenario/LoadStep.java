@@ -92,7 +92,7 @@ record LoadStep(
     columns.addAll(kinds);
     columns.add("all");
     return new ReportTable(
-        "Processor time for a message, µs",
+        "CPU time per message, µs",
         columns,
         steps.stream().map(step -> step.cpuTimeRow(kinds)).toList());
   }

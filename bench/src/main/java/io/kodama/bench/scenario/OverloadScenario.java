@@ -35,7 +35,7 @@ public final class OverloadScenario implements Scenario {
     String warmUp = run.warmUp(CapacityScenario.WARM_UP_RATE, seconds);
     double capacity = CapacityScenario.findMaxRate(run, RAMP_STEP_SECONDS);
     if (capacity == 0) {
-      throw new ScenarioException("not even the lowest rate was held");
+      throw new ScenarioException("The server did not sustain the lowest rate.");
     }
     long memory = run.target().residentBytes();
     LatencyRecorder latencies = run.ledger().newLatencyRecorder();
@@ -50,7 +50,7 @@ public final class OverloadScenario implements Scenario {
       CompletableFuture<Void> sending =
           LoadPacer.run(run.members(), OVERLOAD_FACTOR * capacity, seconds, run.ledger().sent());
       run.reportProgress(
-          "%,.0f/s for %d s, %d times what it can take"
+          "%,.0f/s for %d s, %d times the capacity"
               .formatted(OVERLOAD_FACTOR * capacity, seconds, OVERLOAD_FACTOR));
       sending.join();
       double elapsedSeconds = (System.nanoTime() - start) / 1e9;
@@ -59,7 +59,7 @@ public final class OverloadScenario implements Scenario {
               / (DELIVERIES_PER_MESSAGE * elapsedSeconds);
       after = run.target().cpu();
       memory = run.target().residentBytes() - memory;
-      run.reportProgress("what was refused is repeated until it is delivered");
+      run.reportProgress("retrying rejected messages until they are delivered");
       drained = run.awaitDrained();
     }
     double ackP99 = latencies.acks().getValueAtPercentile(99) / 1000.0;
@@ -68,23 +68,23 @@ public final class OverloadScenario implements Scenario {
         run.ledger().rejections().values().stream().mapToDouble(Long::doubleValue).sum();
     return new ScenarioResult(
         List.of(
-            ResultMetric.maximized("capacity", "what it can take", capacity, "messages/s"),
+            ResultMetric.maximized("capacity", "capacity", capacity, "messages/s"),
             ResultMetric.maximized(
-                "goodput", OVERLOAD_FACTOR + " times that; delivered", goodput, "messages/s"),
+                "goodput", "delivered at " + OVERLOAD_FACTOR + " times capacity", goodput, "messages/s"),
             ResultMetric.maximized(
-                "goodput_share", "that is", 100 * goodput / capacity, "% of capacity"),
+                "goodput_share", "goodput", 100 * goodput / capacity, "% of capacity"),
             ResultMetric.minimized(
                 "longest_queue", "longest queue", sampler.maxQueueLength(), "messages"),
-            ResultMetric.minimized("memory", "memory grew by", memory / 1048576.0, "MiB"),
-            ResultMetric.minimized("refused", "refused for now and repeated", rejected, ""),
-            ResultMetric.minimized("ack_p99", "ack p99, repeats included", ackP99, "ms"),
+            ResultMetric.minimized("memory", "memory growth", memory / 1048576.0, "MiB"),
+            ResultMetric.minimized("refused", "rejected and retried", rejected, ""),
+            ResultMetric.minimized("ack_p99", "ack p99 including retries", ackP99, "ms"),
             ResultMetric.minimized(
-                "after_p99", "p99 right after", recovery.deliveryMillis(99), "ms"),
+                "after_p99", "p99 after the overload", recovery.deliveryMillis(99), "ms"),
             ResultMetric.minimized(
                 "generator_cores", "generator", after.generatorCores(before), "cores"),
             ResultMetric.minimized("server_cores", "server", after.serverCores(before), "cores")),
         List.of(),
-        List.of(new Chart("What waits where", "seconds", "messages", false, sampler.series())),
+        List.of(new Chart("Queue lengths", "seconds", "messages", false, sampler.series())),
         run.reconcile(),
         problems(drained, goodput / capacity),
         List.of(warmUp));
@@ -92,7 +92,7 @@ public final class OverloadScenario implements Scenario {
 
   private static List<String> problems(boolean drained, double share) {
     return !drained
-        ? List.of("what was refused was not delivered in the end")
+        ? List.of("some rejected messages were never delivered")
         : share < MIN_GOODPUT_RATIO
             ? List.of(
                 "less than %.0f %% of capacity was delivered".formatted(100 * MIN_GOODPUT_RATIO))

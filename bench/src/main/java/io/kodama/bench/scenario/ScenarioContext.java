@@ -92,7 +92,7 @@ public final class ScenarioContext implements AutoCloseable {
         .orElseThrow(
             () ->
                 new ScenarioException(
-                    "this scenario fills the store of a server that it starts itself"));
+                    "This scenario writes directly to the store, so it cannot be used with --url."));
   }
 
   ScenarioOptions options() {
@@ -117,7 +117,7 @@ public final class ScenarioContext implements AutoCloseable {
 
   /** Creates users and rooms, replacing the previous population. Does not connect them. */
   void populate(int users, List<int[]> rooms) {
-    reportProgress("making %,d users and %,d rooms".formatted(users, rooms.size()));
+    reportProgress("creating %,d users and %,d rooms".formatted(users, rooms.size()));
     Population.Plan plan =
         new Population.Plan(
             "b" + id.toString().substring(0, 8) + (populations++ == 0 ? "" : "-" + populations),
@@ -163,7 +163,7 @@ public final class ScenarioContext implements AutoCloseable {
     int all = members().size();
     connectAll(failed, now -> reportProgress("%,d of %,d connected".formatted(now, all)));
     if (failed.get() > 0) {
-      throw new ScenarioException(failed + " of " + all + " could not connect");
+      throw new ScenarioException(failed + " of " + all + " clients failed to connect.");
     }
   }
 
@@ -186,7 +186,7 @@ public final class ScenarioContext implements AutoCloseable {
               .drained());
       awaitDrained();
     }
-    return "Before anything that counts: %d s at up to %,.0f/s."
+    return "Warm-up: %d s at up to %,.0f/s."
         .formatted(seconds, ramp.highestRate());
   }
 
@@ -226,7 +226,7 @@ public final class ScenarioContext implements AutoCloseable {
         return;
       } catch (TimeoutException e) {
         reportProgress(
-            "%,.0f/s  %4.1f of %.0f s  sent %,d  acked %,d  on their way %,d  p99 %.1f ms"
+            "%,.0f/s  %4.1f of %.0f s  sent %,d  acked %,d  in flight %,d  p99 %.1f ms"
                 .formatted(
                     rate,
                     (System.nanoTime() - start) / 1e9,

@@ -80,7 +80,7 @@ public final class SearchScenario implements Scenario {
     List<ResultMetric> metrics = new ArrayList<>();
     metrics.add(ResultMetric.maximized("messages", "messages", (double) history.messages(), ""));
     metrics.add(ResultMetric.maximized("build", "indexed", build, "messages/s"));
-    metrics.add(ResultMetric.minimized("size", "index as a share of the table", 100 * share, "%"));
+    metrics.add(ResultMetric.minimized("size", "index size relative to the table", 100 * share, "%"));
 
     List<List<String>> rows = new ArrayList<>();
     try (KeepAliveHttpClient all = new KeepAliveHttpClient(api, allRoomsUser.token());
@@ -96,19 +96,18 @@ public final class SearchScenario implements Scenario {
           metrics,
           List.of(
               new ReportTable(
-                  "Pages of %d found, by the client's clock, ms".formatted(PAGE_SIZE),
-                  List.of("looked for", "order", "rooms", "pages", "p50", "p99", "max"),
+                  "Client-side latency for pages of %d results, ms".formatted(PAGE_SIZE),
+                  List.of("query", "order", "rooms", "pages", "p50", "p99", "max"),
                   rows)),
           List.of(),
           run.reconcile(),
           step.drained() ? List.of() : List.of("not all messages were delivered"),
           List.of(
-              "The messages were written straight into the store. What is in them is made up of"
-                  + " %,d texts; each hundredth has a number of its own.".formatted(TEXTS),
-              "A new message is looked for every %d ms until it is found."
+              "The messages were written directly to the store. Their content is drawn from %,d generated texts, and every hundredth has a unique number.".formatted(TEXTS),
+              "Each new message is searched for every %d ms until it is found."
                   .formatted(POLL_INTERVAL.toMillis())));
     } catch (IOException e) {
-      throw new ScenarioException("nothing can be found: " + e.getMessage());
+      throw new ScenarioException("Search failed: " + e.getMessage());
     }
   }
 
@@ -132,7 +131,7 @@ public final class SearchScenario implements Scenario {
         new KeepAliveHttpClient(api, run.members().getFirst().token())) {
       return awaitIndex(run, messages, http);
     } catch (IOException e) {
-      throw new ScenarioException("nothing can be found: " + e.getMessage());
+      throw new ScenarioException("Search failed: " + e.getMessage());
     }
   }
 
@@ -162,7 +161,7 @@ public final class SearchScenario implements Scenario {
       row.next();
       return row.getDouble(1);
     } catch (SQLException e) {
-      throw new IllegalStateException("the table cannot be measured: " + e.getMessage(), e);
+      throw new IllegalStateException("Failed to measure the table size: " + e.getMessage(), e);
     }
   }
 
@@ -174,7 +173,7 @@ public final class SearchScenario implements Scenario {
     queries.put("a number", () -> "" + 100 * random.nextLong(1, history.messages() / 100));
     queries.put("rare words", () -> words.word(0.7 + 0.3 * random.nextDouble()));
     queries.put("common words", () -> words.word(0.02 + 0.1 * random.nextDouble()));
-    queries.put("the commonest", () -> words.word(0));
+    queries.put("most common words", () -> words.word(0));
     queries.put("one kanji", () -> "会");
     queries.put(
         "two words",
@@ -192,7 +191,7 @@ public final class SearchScenario implements Scenario {
       throws IOException {
     long nanos = Duration.ofSeconds(run.options().seconds().orElse(DEFAULT_SECONDS)).toNanos() / 10;
     for (Map.Entry<String, KeepAliveHttpClient> reader : readers.entrySet()) {
-      run.reportProgress("looking for %s in %s".formatted(kind.getKey(), reader.getKey()));
+      run.reportProgress("searching for %s in %s".formatted(kind.getKey(), reader.getKey()));
       measureQueries(
           reader.getValue(), kind.getValue(), sort, nanos); // warm up the JIT and the page cache
       Histogram micros = measureQueries(reader.getValue(), kind.getValue(), sort, nanos);
@@ -252,13 +251,13 @@ public final class SearchScenario implements Scenario {
         metrics.add(
             ResultMetric.minimized(
                 "found_p" + percentile,
-                "found after, p" + percentile + " beside " + rate + "/s",
+                "indexing delay p" + percentile + " at " + rate + "/s",
                 ms(delays, percentile),
                 "ms"));
       }
       metrics.add(
           ResultMetric.minimized(
-              "delivered_p95", "messages meanwhile p95", step.deliveryMillis(95), "ms"));
+              "delivered_p95", "message p95 during search", step.deliveryMillis(95), "ms"));
       return step;
     }
   }
@@ -274,7 +273,7 @@ public final class SearchScenario implements Scenario {
                 "/api/v1/rooms/" + room.id() + "/messages",
                 "{\"client_id\":\"%s\",\"content\":\"%s\"}".formatted(UUID.randomUUID(), word));
         if (status != 202) {
-          throw new IOException("a message was answered " + status);
+          throw new IOException("sending a message returned HTTP " + status);
         }
         long acked = System.nanoTime();
         while (!new String(http.get(searchPath(word, "")), StandardCharsets.UTF_8).contains(word)) {
@@ -288,7 +287,7 @@ public final class SearchScenario implements Scenario {
       }
       return micros;
     } catch (IOException e) {
-      throw new ScenarioException("new messages cannot be found: " + e.getMessage());
+      throw new ScenarioException("Failed to find new messages: " + e.getMessage());
     }
   }
 

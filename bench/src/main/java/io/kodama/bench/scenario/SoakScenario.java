@@ -54,7 +54,7 @@ public final class SoakScenario implements Scenario {
     double growth = growth(memory);
     List<String> problems = new ArrayList<>();
     if (!drained) {
-      problems.add("not everything was delivered");
+      problems.add("not all messages were delivered");
     }
     if (seconds >= MIN_SECONDS_FOR_GROWTH_CHECK && growth > MAX_MEMORY_GROWTH) {
       problems.add("memory grew by a factor of %.2f".formatted(growth));
@@ -74,7 +74,7 @@ public final class SoakScenario implements Scenario {
                 "p99",
                 latencies.deliveries().getValueAtPercentile(99) / 1000.0,
                 "ms"),
-            ResultMetric.minimized("memory_growth", "memory, last quarter to second", growth, "×")),
+            ResultMetric.minimized("memory_growth", "memory growth, second to last quarter", growth, "×")),
         List.of(),
         List.of(
             new Chart(
@@ -136,7 +136,7 @@ public final class SoakScenario implements Scenario {
       if (tick % 10 == 0) {
         memory.add(new Point(seconds, run.target().residentBytes() / 1048576.0));
         run.reportProgress(
-            "%.0f s, %,d messages, %,d copies on their way"
+            "%.0f s, %,d messages, %,d deliveries in flight"
                 .formatted(
                     seconds,
                     run.ledger().sent(),

@@ -36,7 +36,7 @@ public final class StormScenario implements Scenario {
     double rate = run.options().rates().isEmpty() ? DEFAULT_RATE : run.options().rates().getFirst();
     List<ClusterComponent> holders = run.target().connectionHolders();
     if (holders.isEmpty()) {
-      throw new ScenarioException("storm kills a server, so it needs one that it starts itself");
+      throw new ScenarioException("The storm scenario kills a server, so it cannot be used with --url.");
     }
     run.populate(users, Population.Plan.pairs(users));
     run.connectAll();
@@ -61,10 +61,10 @@ public final class StormScenario implements Scenario {
             .toList();
     List<String> problems = new ArrayList<>();
     if (!reconnected) {
-      problems.add("not everybody came back in " + RECONNECT_TIMEOUT.toSeconds() + " s");
+      problems.add("some clients did not reconnect within " + RECONNECT_TIMEOUT.toSeconds() + " s");
     }
     if (!drained) {
-      problems.add("not everything was delivered after the kill");
+      problems.add("not all messages were delivered after the kill");
     }
     return new ScenarioResult(
         List.of(
@@ -76,7 +76,7 @@ public final class StormScenario implements Scenario {
         List.of(),
         List.of(
             new Chart(
-                "Connections that are back",
+                "Reconnected clients",
                 "seconds since the kill",
                 "connections",
                 false,
@@ -102,7 +102,7 @@ public final class StormScenario implements Scenario {
       if (offline == 0) {
         return true;
       }
-      run.reportProgress("%,d connections still away".formatted(offline));
+      run.reportProgress("%,d clients still disconnected".formatted(offline));
       ScenarioContext.pause(Duration.ofMillis(50));
     }
     return run.members().stream().allMatch(SimulatedUser::isOnline);

@@ -36,7 +36,7 @@ public record UserGroupConfig(
     try {
       return JSON.writeValueAsString(this);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a plan can always be written", e);
+      throw new IllegalStateException("Failed to serialize the configuration", e);
     }
   }
 

@@ -51,7 +51,7 @@ final class UserGroupProtocol {
       return new BroadcastResult(
           Boolean.parseBoolean(words[0]), Histogram.decodeFromCompressedByteBuffer(bytes, 0));
     } catch (DataFormatException e) {
-      throw new IllegalStateException("not a histogram", e);
+      throw new IllegalStateException("Invalid histogram", e);
     }
   }
 
@@ -59,7 +59,7 @@ final class UserGroupProtocol {
     try {
       return JSON.writeValueAsString(reconciliation);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("an account can always be written", e);
+      throw new IllegalStateException("Failed to serialize the reconciliation", e);
     }
   }
 
@@ -67,7 +67,7 @@ final class UserGroupProtocol {
     try {
       return JSON.readValue(text, Reconciliation.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("not an account: " + text, e);
+      throw new IllegalStateException("Invalid reconciliation: " + text, e);
     }
   }
 }

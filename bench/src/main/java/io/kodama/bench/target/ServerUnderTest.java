@@ -332,7 +332,7 @@ public final class ServerUnderTest implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (Exception e) {
-      throw new IllegalStateException("the server could not be stopped", e);
+      throw new IllegalStateException("Failed to stop the server", e);
     }
   }
 }

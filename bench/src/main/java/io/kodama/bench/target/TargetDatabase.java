@@ -24,7 +24,7 @@ public record TargetDatabase(String jdbcUrl, String user, String password) {
           "kodama",
           Files.readString(folder.resolve("password")).strip());
     } catch (IOException e) {
-      throw new IllegalStateException("the database in " + data + " cannot be found", e);
+      throw new IllegalStateException("No database found in " + data, e);
     }
   }
 

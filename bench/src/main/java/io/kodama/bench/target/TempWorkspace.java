@@ -19,7 +19,7 @@ public final class TempWorkspace implements AutoCloseable {
 
   private final Path folder;
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
-  private final Thread shutdownHook = new Thread(this::cleanUp, "clear up");
+  private final Thread shutdownHook = new Thread(this::cleanUp, "workspace-cleanup");
 
   private TempWorkspace(Path folder) {
     this.folder = folder;
@@ -63,7 +63,7 @@ public final class TempWorkspace implements AutoCloseable {
       } catch (RuntimeException e) {
         failure = e;
       } catch (Exception e) {
-        failure = new IllegalStateException("what was started could not be stopped", e);
+        failure = new IllegalStateException("Failed to stop the started processes", e);
       }
     }
     delete();
@@ -81,7 +81,7 @@ public final class TempWorkspace implements AutoCloseable {
         }
       } catch (IOException | UncheckedIOException e) {
         if (attempt == MAX_DELETE_ATTEMPTS) {
-          throw new IllegalStateException(folder + " could not be removed", e);
+          throw new IllegalStateException("Failed to delete " + folder, e);
         }
       }
     }

@@ -54,7 +54,7 @@ final class FileTransferConnection implements AutoCloseable {
     write("GET " + path + commonHeaders + headers + "\r\n");
     ResponseHead head = readHead();
     if (head.status() != 200 && head.status() != 206) {
-      throw new IOException("%s was answered with %d".formatted(path, head.status()));
+      throw new IOException("%s returned %d".formatted(path, head.status()));
     }
     CRC32C checksum = new CRC32C();
     for (long left = head.length(); left > 0; ) {
@@ -107,7 +107,7 @@ final class FileTransferConnection implements AutoCloseable {
       body.append((char) readByte());
     }
     if (head.status() != expected) {
-      throw new IOException("%s was answered with %d %s".formatted(path, head.status(), body));
+      throw new IOException("%s returned %d %s".formatted(path, head.status(), body));
     }
     return body.toString();
   }

@@ -98,7 +98,7 @@ public final class FileTransferLoad {
     try {
       ImageIO.write(image, "png", png);
     } catch (IOException e) {
-      throw new IllegalStateException("nothing is written but memory", e);
+      throw new IllegalStateException("Failed to write to an in-memory buffer", e);
     }
     return png.toByteArray();
   }
@@ -179,7 +179,7 @@ public final class FileTransferLoad {
         if (size < FILE_BYTES) {
           socket.get(file, "Range: bytes=-%d\r\n".formatted(size));
         } else if (socket.get(file, "") != checksum) {
-          throw new IOException("other bytes came than were sent");
+          throw new IOException("the downloaded bytes differ from the uploaded bytes");
         }
       }
       case PARTS -> {
@@ -190,7 +190,7 @@ public final class FileTransferLoad {
       case UP -> {
         Matcher id = FILE_ID.matcher(socket.post(upload, bytes.slice(0, size)));
         if (!id.find()) {
-          throw new IOException("the server does not say what it kept");
+          throw new IOException("the upload response has no file ID");
         }
         socket.delete(BASE + "/files/" + id.group(1));
       }

@@ -126,7 +126,7 @@ public final class MinimalWebSocket extends ByteToMessageDecoder {
     int end = head.indexOf("\r\n\r\n");
     if (end < 0) {
       if (in.readableBytes() > MAX_HEADER_BYTES) {
-        fail(context, "the answer to the upgrade has no end");
+        fail(context, "the upgrade response headers are too long");
       }
       return false;
     }

@@ -132,7 +132,7 @@ class ReconciliationTest {
     stored = List.of(0, 1);
 
     assertThat(reconcile().problems())
-        .containsExactly("the history of room r1 is not what was sent to it");
+        .containsExactly("the history of room r1 does not match the messages sent to it");
   }
 
   @Test
@@ -151,7 +151,7 @@ class ReconciliationTest {
     deliver(alice, 1, 0, 2);
     deliver(bob, 1, 0, 2);
 
-    assertThat(reconcile().problems()).contains("room r1 was heard otherwise than stored at seq 1");
+    assertThat(reconcile().problems()).contains("room r1 delivered a different message than it stored at seq 1");
   }
 
   @Test
@@ -160,7 +160,7 @@ class ReconciliationTest {
     deliver(alice, 0, 1, 2);
     deliver(bob, 0, 2, 1);
 
-    assertThat(reconcile().problems()).contains("room r1 has two messages at 2");
+    assertThat(reconcile().problems()).contains("room r1 has two messages at seq 2");
   }
 
   @Test
@@ -169,7 +169,7 @@ class ReconciliationTest {
     deliver(alice, 0, 1, 2);
     deliver(bob, 0, 1);
 
-    assertThat(reconcile().problems()).containsExactly("user u1 has 2 of 3 messages of room r1");
+    assertThat(reconcile().problems()).containsExactly("user u1 received 2 of 3 messages of room r1");
     assertThat(ledger.isDrained()).isFalse();
   }
 
@@ -182,7 +182,7 @@ class ReconciliationTest {
 
     assertThat(reconcile().passed()).isTrue();
     assertThat(ledger.completedDeliveries()).isEqualTo(2 * MESSAGES);
-    assertThat(ledger.events()).containsEntry("messages delivered again", 1L);
+    assertThat(ledger.events()).containsEntry("duplicate deliveries", 1L);
   }
 
   @Test
@@ -191,6 +191,6 @@ class ReconciliationTest {
     deliver(alice, 0, 1, 2);
     deliver(bob, 0, 1, 2, 77);
 
-    assertThat(reconcile().problems()).contains("room r1 holds at 4 what was not sent to it");
+    assertThat(reconcile().problems()).contains("room r1 has a message at seq 4 that was not sent to it");
   }
 }

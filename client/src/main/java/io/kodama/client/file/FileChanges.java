@@ -44,7 +44,7 @@ public final class FileChanges implements ChangeStore {
     try {
       return JSON.readValue(json, Change.class);
     } catch (IOException e) {
-      throw new UncheckedIOException("a record is whole but makes no sense", e);
+      throw new UncheckedIOException("Failed to decode a record", e);
     }
   }
 
@@ -53,7 +53,7 @@ public final class FileChanges implements ChangeStore {
     try {
       records.add(change.id(), JSON.writeValueAsBytes(change));
     } catch (JsonProcessingException e) {
-      throw new UncheckedIOException("a change that cannot be written down", e);
+      throw new UncheckedIOException("Failed to encode a change", e);
     }
   }
 

@@ -59,7 +59,7 @@ public final class FileCursors implements Cursors {
       long seq = in.readLong();
       update(roomId, new Cursor(seq, in.available() > 0 ? in.readLong() : rev(roomId)), record);
     } catch (IOException e) {
-      throw new UncheckedIOException("a record is whole but makes no sense", e);
+      throw new UncheckedIOException("Failed to decode a record", e);
     }
   }
 
@@ -127,7 +127,7 @@ public final class FileCursors implements Cursors {
         out.writeLong(cursor.rev);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("a room id that cannot be written down", e);
+      throw new UncheckedIOException("Failed to encode a room ID", e);
     }
     return bytes.toByteArray();
   }

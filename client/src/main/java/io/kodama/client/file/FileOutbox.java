@@ -73,7 +73,7 @@ public final class FileOutbox implements OutboxStore {
       }
       return message;
     } catch (IOException e) {
-      throw new UncheckedIOException("a record is whole but makes no sense", e);
+      throw new UncheckedIOException("Failed to decode a record", e);
     }
   }
 
@@ -99,7 +99,7 @@ public final class FileOutbox implements OutboxStore {
                 : option.getValue().toString());
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("a message that cannot be written down", e);
+      throw new UncheckedIOException("Failed to encode a message", e);
     }
     records.add(message.clientId(), entry.toByteArray());
   }

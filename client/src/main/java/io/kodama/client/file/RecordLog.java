@@ -93,7 +93,7 @@ final class RecordLog implements AutoCloseable {
         return channel;
       }
     } catch (OverlappingFileLockException e) {
-      LOG.debug("{} is open in this process", file);
+      LOG.debug("{} is already open in this process", file);
     }
     channel.close();
     throw new IllegalStateException(file + " is in use");
@@ -104,7 +104,7 @@ final class RecordLog implements AutoCloseable {
     byte[] found = new byte[(int) Math.min(MAGIC_BYTES, log.length())];
     log.readFully(found);
     if (!Arrays.equals(found, 0, found.length, magic, 0, found.length)) {
-      throw new IllegalStateException(file + " is something else");
+      throw new IllegalStateException(file + " has an unexpected file format");
     }
     if (found.length < MAGIC_BYTES) {
       log.seek(0);
@@ -144,7 +144,7 @@ final class RecordLog implements AutoCloseable {
   private void truncateTornTail() throws IOException {
     long torn = log.length() - end;
     if (torn > 0) {
-      LOG.atWarn().addKeyValue("file", file).log("{} bytes torn off the end are cut away", torn);
+      LOG.atWarn().addKeyValue("file", file).log("Truncating {} bytes of an incomplete record", torn);
       log.setLength(end);
       log.getFD().sync();
     }
@@ -167,10 +167,10 @@ final class RecordLog implements AutoCloseable {
    */
   void append(byte[] record, boolean sync) {
     if (record.length < 1 || record.length > MAX_RECORD_BYTES) {
-      throw new IllegalArgumentException("record of " + record.length + " bytes");
+      throw new IllegalArgumentException("record too large: " + record.length + " bytes");
     }
     if (broken) {
-      throw new IllegalStateException(file + " could not be synced earlier and takes no more");
+      throw new IllegalStateException(file + " accepts no more writes because an earlier fsync failed");
     }
     byte[] bytes =
         ByteBuffer.allocate(sizeOf(record))
@@ -241,7 +241,7 @@ final class RecordLog implements AutoCloseable {
     try (FileChannel folder = FileChannel.open(directory(), StandardOpenOption.READ)) {
       folder.force(true);
     } catch (IOException e) {
-      LOG.debug("the folder of {} cannot be synced: {}", file, e.toString());
+      LOG.debug("Failed to sync the directory of {}: {}", file, e.toString());
     }
   }
 

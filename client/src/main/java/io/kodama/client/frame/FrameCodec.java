@@ -79,7 +79,7 @@ public final class FrameCodec {
       }
       return bytes.toByteArray();
     } catch (IOException e) {
-      throw new UncheckedIOException("a frame in memory cannot fail to be written", e);
+      throw new UncheckedIOException("Failed to encode a frame", e);
     }
   }
 
@@ -94,7 +94,7 @@ public final class FrameCodec {
     try (JsonParser in = JSON.createParser(text)) {
       parse(in, sink);
     } catch (IOException e) {
-      throw new FrameException("not a frame: " + e.getMessage(), e);
+      throw new FrameException("invalid frame: " + e.getMessage(), e);
     }
   }
 
@@ -103,7 +103,7 @@ public final class FrameCodec {
     try (JsonParser in = JSON.createParser(utf8)) {
       parse(in, sink);
     } catch (IOException e) {
-      throw new FrameException("not a frame: " + e.getMessage(), e);
+      throw new FrameException("invalid frame: " + e.getMessage(), e);
     }
   }
 
@@ -123,7 +123,7 @@ public final class FrameCodec {
         FrameReader.dispatch(FrameFields.read(in, ParseMode.POSTS), handler);
       }
     } catch (IOException e) {
-      throw new FrameException("not a frame: " + e.getMessage(), e);
+      throw new FrameException("invalid frame: " + e.getMessage(), e);
     }
   }
 

@@ -47,7 +47,7 @@ final class FrameFields {
       String name = in.currentName();
       JsonToken value = in.nextToken();
       if (value == null) {
-        throw new FrameException("object without an end");
+        throw new FrameException("unterminated object");
       }
       if (mode == ParseMode.POSTS && name.equals("data")) {
         fields.values.put(name, JsonText.read(in));
@@ -112,7 +112,7 @@ final class FrameFields {
     List<String> list = new ArrayList<>();
     while (in.nextToken() != JsonToken.END_ARRAY) {
       if (in.currentToken() != JsonToken.VALUE_STRING) {
-        throw new FrameException("expected texts in " + name);
+        throw new FrameException("expected strings in " + name);
       }
       list.add(in.getText());
     }
@@ -150,7 +150,7 @@ final class FrameFields {
   String text(String name) {
     String value = textOrNull(name);
     if (value == null) {
-      throw new FrameException("no text field " + name);
+      throw new FrameException("missing string field " + name);
     }
     return value;
   }
@@ -167,7 +167,7 @@ final class FrameFields {
   long number(String name) {
     Long value = numberOrNull(name);
     if (value == null) {
-      throw new FrameException("no number field " + name);
+      throw new FrameException("missing number field " + name);
     }
     return value;
   }
@@ -192,7 +192,7 @@ final class FrameFields {
   Instant instant(String name) {
     Instant value = instantOrNull(name);
     if (value == null) {
-      throw new FrameException("no time field " + name);
+      throw new FrameException("missing timestamp field " + name);
     }
     return value;
   }
@@ -202,7 +202,7 @@ final class FrameFields {
     try {
       return value == null ? null : Instant.parse(value);
     } catch (DateTimeParseException e) {
-      throw new FrameException("not a time in " + name + ": " + value, e);
+      throw new FrameException("invalid timestamp in " + name + ": " + value, e);
     }
   }
 }

@@ -36,13 +36,13 @@ final class JsonText {
       }
       String text = read(in);
       if (in.nextToken() != null) {
-        throw new IllegalArgumentException("more than one value of JSON: " + json);
+        throw new IllegalArgumentException("more than one JSON value: " + json);
       }
       return text;
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
     } catch (IOException e) {
-      throw new UncheckedIOException("a text in memory cannot fail to be read", e);
+      throw new UncheckedIOException("Failed to read a JSON string", e);
     }
   }
 }

@@ -34,7 +34,7 @@ final class PostJson {
       try {
         return FrameReader.post(FrameFields.read(in, ParseMode.POSTS));
       } catch (FrameException e) {
-        throw JsonMappingException.from(in, "not a message: " + e.getMessage(), e);
+        throw JsonMappingException.from(in, "invalid message: " + e.getMessage(), e);
       }
     }
   }

@@ -92,7 +92,7 @@ final class HttpTransport {
       return JSON.readValue(text, type);
     } catch (JsonProcessingException e) {
       throw new ProblemException(
-          200, "", "answer of " + method + " " + path + ": " + e.getOriginalMessage(), null);
+          200, "", "invalid response to " + method + " " + path + ": " + e.getOriginalMessage(), null);
     }
   }
 
@@ -126,7 +126,7 @@ final class HttpTransport {
       return JSON.readValue(response.body(), type);
     } catch (JsonProcessingException e) {
       throw new ProblemException(
-          200, "", "answer of " + method + " " + path + ": " + e.getOriginalMessage(), null);
+          200, "", "invalid response to " + method + " " + path + ": " + e.getOriginalMessage(), null);
     }
   }
 
@@ -231,7 +231,7 @@ final class HttpTransport {
           .method(method, HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))
           .build();
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("cannot be written as JSON: " + body.getClass(), e);
+      throw new IllegalArgumentException("cannot serialize as JSON: " + body.getClass(), e);
     }
   }
 

@@ -142,7 +142,7 @@ final class ResumableUpload {
               () -> 0);
       Matcher address = UPLOAD_PATH.matcher(response.headers().firstValue("Location").orElse(""));
       if (!address.matches()) {
-        throw new ProblemException(response.statusCode(), "", "no address for the file", null);
+        throw new ProblemException(response.statusCode(), "", "the upload response has no valid Location header", null);
       }
       return address.group(1);
     } catch (ProblemException e) {
@@ -186,7 +186,7 @@ final class ResumableUpload {
       Thread.sleep(minDelay != null && minDelay.compareTo(delay) > 0 ? minDelay : delay);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new UncheckedIOException(new InterruptedIOException("the file was given up"));
+      throw new UncheckedIOException(new InterruptedIOException("the upload was canceled"));
     }
   }
 }

@@ -40,7 +40,7 @@ public final class FrameStream {
     int first = in.readUnsignedByte();
     int second = in.readUnsignedByte();
     if ((first & RESERVED_BITS) != 0) {
-      throw new IOException("frame of an extension that was not agreed on");
+      throw new IOException("frame uses an extension that was not negotiated");
     }
     long length = second & 0x7f;
     if (length == 126) {
@@ -49,7 +49,7 @@ public final class FrameStream {
       length = in.readLong();
     }
     if (length < 0 || length > maxPayload) {
-      throw new IOException("frame of " + length + " bytes");
+      throw new IOException("frame too large: " + length + " bytes");
     }
     boolean masked = (second & 0x80) != 0;
     byte[] mask = new byte[4];

@@ -278,7 +278,7 @@ public final class RawConnection implements AutoCloseable {
             socket.close();
             return;
           }
-          default -> throw new IOException("frame with opcode " + frame.opcode());
+          default -> throw new IOException("unexpected opcode " + frame.opcode());
         }
       }
     } catch (IOException e) {

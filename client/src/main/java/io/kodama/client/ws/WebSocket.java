@@ -126,7 +126,7 @@ public final class WebSocket implements AutoCloseable {
   private static int remainingMillis(long deadline) throws SocketTimeoutException {
     long millis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
     if (millis <= 0) {
-      throw new SocketTimeoutException("not connected in time");
+      throw new SocketTimeoutException("connection timed out");
     }
     return (int) Math.min(millis, Integer.MAX_VALUE);
   }
@@ -157,12 +157,12 @@ public final class WebSocket implements AutoCloseable {
       watcher.heard();
       if (frame.opcode() >= RawFrame.CLOSE
           && (!frame.fin() || frame.payload().length > MAX_CONTROL_PAYLOAD)) {
-        throw new IOException("control frame that is long or in parts");
+        throw new IOException("control frame is too long or fragmented");
       }
       switch (frame.opcode()) {
         case RawFrame.TEXT, RawFrame.CONTINUATION -> {
           if (fragmented != (frame.opcode() == RawFrame.CONTINUATION)) {
-            throw new IOException("message inside a message, or its end without its beginning");
+            throw new IOException("invalid sequence of message fragments");
           }
           if (frame.fin() && !fragmented) {
             return frame.payload();
@@ -182,7 +182,7 @@ public final class WebSocket implements AutoCloseable {
           echoClose(frame);
           throw new ClosedByPeerException(frame.closeCode(), frame.closeReason());
         }
-        default -> throw new IOException("frame with opcode " + frame.opcode());
+        default -> throw new IOException("unexpected opcode " + frame.opcode());
       }
     }
   }

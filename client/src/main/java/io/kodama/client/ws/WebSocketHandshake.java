@@ -64,11 +64,11 @@ final class WebSocketHandshake {
       throw rejection("upgrade refused: " + lines[0], status, headers);
     }
     if (!acceptKey(key).equals(headers.get("sec-websocket-accept"))) {
-      throw rejection("the answer is to another upgrade", status, headers);
+      throw rejection("invalid Sec-WebSocket-Accept header", status, headers);
     }
     String protocol = headers.get("sec-websocket-protocol");
     if (protocol != null && !protocol.equals(PROTOCOL)) {
-      throw rejection("the server speaks " + protocol, status, headers);
+      throw rejection("unexpected subprotocol: " + protocol, status, headers);
     }
   }
 
@@ -80,7 +80,7 @@ final class WebSocketHandshake {
         throw new EOFException("closed during the upgrade");
       }
       if (head.append((char) c).length() > MAX_HEADER_BYTES) {
-        throw new HandshakeException("the answer to the upgrade has no end", 0, null);
+        throw new HandshakeException("the upgrade response headers are too long", 0, null);
       }
     }
     return head.toString();
@@ -122,7 +122,7 @@ final class WebSocketHandshake {
               .digest((key + GUID).getBytes(StandardCharsets.US_ASCII));
       return Base64.getEncoder().encodeToString(sha1);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-1", e);
+      throw new IllegalStateException("SHA-1 is not available", e);
     }
   }
 }

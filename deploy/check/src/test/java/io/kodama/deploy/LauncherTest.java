@@ -178,7 +178,7 @@ class LauncherTest {
     ScriptResult run = run(List.of("env", "PATH=" + folder + "/path:/usr/bin:/bin"), "run");
 
     assertThat(run.status()).as(run.err()).isZero();
-    assertThat(run.err()).contains(isSupported ? "Building the web page" : "Node 20.19+ or 22.12+");
+    assertThat(run.err()).contains(isSupported ? "Building the web app" : "Node 20.19+ or 22.12+");
   }
 
   @Test

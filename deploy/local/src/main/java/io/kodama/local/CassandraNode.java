@@ -157,9 +157,7 @@ public final class CassandraNode extends ClusterComponent {
         .orElseThrow(
             () ->
                 new LocalClusterException(
-                    "the jars of Cassandra are not there; fetch them with"
-                        + " mvn -f deploy/cassandra/pom.xml package, and name their folder with -D"
-                        + LIBRARIES_PROPERTY));
+                    "The Cassandra JARs were not found. Download them with mvn -f deploy/cassandra/pom.xml package, and pass their directory with -D" + LIBRARIES_PROPERTY));
   }
 
   private static Path jar(Path libraries, String name) throws IOException {

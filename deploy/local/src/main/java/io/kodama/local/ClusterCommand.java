@@ -22,8 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     description =
-        "A real cluster on this machine: RabbitMQ, Redis, PostgreSQL, a store for files, Nginx,"
-            + " gateways, workers, API servers.",
+        "Manage a local cluster of RabbitMQ, Redis, PostgreSQL, file storage, Nginx, gateways, workers and API servers.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "up|status|down|scale|promote|restart|kill|pause|resume|logs")
 final class ClusterCommand {
@@ -32,7 +31,7 @@ final class ClusterCommand {
       names = "--data",
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
-      description = "where the cluster lives (default: .local/cluster)")
+      description = "Data directory of the cluster. Default: .local/cluster")
   private Path data = Path.of(".local", "cluster");
 
   @Option(names = "--jar", hidden = true, scope = ScopeType.INHERIT)
@@ -42,20 +41,19 @@ final class ClusterCommand {
 
   @Command(
       name = "up",
-      description = "Brings up whatever does not run yet.",
+      description = "Start all components that are not running.",
       mixinStandardHelpOptions = true)
   int up(
       @Option(
               names = "--ha",
               description =
-                  "able to lose any part: 3 RabbitMQ, Redis with a replica and Sentinels,"
-                      + " PostgreSQL with standbys")
+                  "Enable high availability: three RabbitMQ nodes, Redis with a replica and Sentinels, and PostgreSQL with standbys.")
           @Nullable Boolean ha,
       @Option(names = "--rabbit-nodes", paramLabel = "1|3") @Nullable Integer rabbitNodes,
       @Option(
               names = "--store",
               paramLabel = "postgres|cassandra",
-              description = "what keeps the messages")
+              description = "Message store to use.")
           @Nullable MessageStoreType store,
       @Option(names = "--cassandra-nodes", paramLabel = "1|3") @Nullable Integer cassandraNodes,
       @Option(names = "--gateways", paramLabel = "N") @Nullable Integer gateways,
@@ -65,15 +63,14 @@ final class ClusterCommand {
               names = "--port-base",
               paramLabel = "PORT",
               description =
-                  "API and WebSocket at PORT, UI at PORT+1, the rest after (default: 8080 and"
-                      + " 3000)")
+                  "First port to use: the API and WebSocket listen on PORT, the web app on PORT+1, and other services on the following ports. Default: 8080 and 3000.")
           @Nullable Integer portBase,
       @Option(
               names = "--monitoring",
               description =
-                  "with Prometheus beside it, its alarms, and what tells it of the services")
+                  "Also start Prometheus with its alerting rules and exporters.")
           boolean monitoring,
-      @Option(names = "--set", paramLabel = "KEY=VALUE", description = "a setting of the servers")
+      @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Set a server setting. Can be repeated.")
           @Nullable Map<String, String> settings) {
     ClusterPlan.Sizes defaults = ClusterPlan.Sizes.DEFAULT;
     Optional<ClusterPlan> before = ClusterPlan.read(data);
@@ -133,7 +130,7 @@ final class ClusterCommand {
     cluster.components().stream()
         .filter(component -> component.name().equals("prometheus"))
         .flatMap(component -> component.url().stream())
-        .forEach(url -> out().printf("Alarms    %s/alerts%n", url));
+        .forEach(url -> out().printf("Alerts    %s/alerts%n", url));
     out().printf("Stop it with: ./kodama cluster down%n");
     return 0;
   }
@@ -141,11 +138,11 @@ final class ClusterCommand {
   private static int cassandraNodes(
       @Nullable MessageStoreType store, @Nullable Integer requested, int nodesBefore) {
     if (store == MessageStoreType.POSTGRES && requested != null) {
-      throw new LocalClusterException("--cassandra-nodes is for --store cassandra");
+      throw new LocalClusterException("--cassandra-nodes requires --store cassandra.");
     }
     if (requested != null && nodesBefore != 0 && requested != nodesBefore) {
       throw new LocalClusterException(
-          "the messages of this cluster lie on so many nodes: " + nodesBefore);
+          "--cassandra-nodes cannot be changed. This cluster was created with --cassandra-nodes " + nodesBefore);
     }
     return store == MessageStoreType.POSTGRES
         ? 0
@@ -156,7 +153,7 @@ final class ClusterCommand {
   private void prepareReconfiguration(ClusterPlan before) {
     if (cluster(before).components().stream().anyMatch(ClusterComponent::isRunning)) {
       throw new LocalClusterException(
-          "a cluster of another shape runs here; stop it first: ./kodama cluster down");
+          "A cluster with a different configuration is running. Stop it first: ./kodama cluster down");
     }
     // Delete the state of the services that store each other's ports.
     SystemPrograms.deleteRecursively(data.toAbsolutePath().resolve("epmd"));
@@ -171,17 +168,15 @@ final class ClusterCommand {
     List<Integer> taken = plan.allPorts().filter(ClusterComponent::isListening).toList();
     if (!taken.isEmpty()) {
       throw new LocalClusterException(
-          "these ports are in use by something else: "
-              + taken
-              + "; choose others with --port-base");
+          "These ports are already in use: " + taken + ". Choose others with --port-base.");
     }
   }
 
   @Command(
       name = "status",
-      description = "Says what runs; exits with 0 when all is ready.",
+      description = "Show the status of each component. Exits with 0 if all are ready.",
       mixinStandardHelpOptions = true)
-  int status(@Option(names = "--json", description = "for programs") boolean json) {
+  int status(@Option(names = "--json", description = "Print the status as JSON.") boolean json) {
     LocalCluster cluster = loadCluster();
     List<ClusterComponent> components = cluster.components();
     boolean ready = true;
@@ -219,7 +214,7 @@ final class ClusterCommand {
 
   @Command(
       name = "down",
-      description = "Stops everything; data stay.",
+      description = "Stop all components and keep their data.",
       mixinStandardHelpOptions = true)
   int down() {
     loadCluster().down(out()::println);
@@ -228,43 +223,43 @@ final class ClusterCommand {
 
   @Command(
       name = "restart",
-      description = "Stops one part in order and starts it again.",
+      description = "Restart one component gracefully.",
       mixinStandardHelpOptions = true)
-  int restart(@Parameters(paramLabel = "PART") String name) {
+  int restart(@Parameters(paramLabel = "COMPONENT") String name) {
     ClusterComponent component = loadCluster().component(name);
     component.stop();
     component.start();
-    out().println(name + " answers again");
+    out().println(name + " is ready");
     return 0;
   }
 
   @Command(
       name = "promote",
       description = {
-        "Has a standby of PostgreSQL take the primary's place, which is stopped for good first.",
-        "It comes back as a standby with 'restart'."
+        "Stop the PostgreSQL primary and promote a standby.",
+        "Use 'restart' to make the old primary rejoin as a standby."
       },
       mixinStandardHelpOptions = true)
   int promote(
       @Parameters(
-              paramLabel = "PART",
+              paramLabel = "COMPONENT",
               arity = "0..1",
               description =
-                  "which one; without it the one that has received most, when all standbys answer")
+                  "Standby to promote. Default: the most up-to-date standby, which requires all standbys to be reachable.")
           @Nullable String name) {
     PostgresGroup group = loadCluster().postgresGroup();
     PostgresServer old = group.primary();
     PostgresServer next = name == null ? group.promote() : group.promote(group.member(name));
-    out().printf("%s is the primary now%n", next.name());
+    out().printf("%s is now the primary%n", next.name());
     out()
         .printf(
-            "Bring %s back as a standby: ./kodama cluster restart %s%n", old.name(), old.name());
+            "To make %s rejoin as a standby, run: ./kodama cluster restart %s%n", old.name(), old.name());
     return 0;
   }
 
   @Command(
       name = "scale",
-      description = "Adds or takes away servers while people chat; nobody is cut off.",
+      description = "Add or remove servers without downtime.",
       mixinStandardHelpOptions = true)
   int scale(
       @Option(names = "--gateways", paramLabel = "N") @Nullable Integer gateways,
@@ -282,23 +277,23 @@ final class ClusterCommand {
 
   @Command(
       name = "kill",
-      description = "Kills one part at once (kill -9); 'restart' brings it back.",
+      description = "Kill one component (SIGKILL). Use 'restart' to start it again.",
       mixinStandardHelpOptions = true)
-  int kill(@Parameters(paramLabel = "PART") String name) {
+  int kill(@Parameters(paramLabel = "COMPONENT") String name) {
     ClusterComponent component = loadCluster().component(name);
     if (!component.isRunning()) {
-      throw new LocalClusterException(name + " does not run");
+      throw new LocalClusterException(name + " is not running.");
     }
     component.kill();
-    out().println(name + " is killed");
+    out().println(name + " was killed");
     return 0;
   }
 
   @Command(
       name = "pause",
-      description = "Stops one part in its tracks (SIGSTOP).",
+      description = "Pause one component (SIGSTOP).",
       mixinStandardHelpOptions = true)
-  int pause(@Parameters(paramLabel = "PART") String name) {
+  int pause(@Parameters(paramLabel = "COMPONENT") String name) {
     loadCluster().component(name).pause();
     out().println(name + " is paused");
     return 0;
@@ -306,27 +301,27 @@ final class ClusterCommand {
 
   @Command(
       name = "resume",
-      description = "Lets a paused part go on.",
+      description = "Resume a paused component.",
       mixinStandardHelpOptions = true)
-  int resume(@Parameters(paramLabel = "PART") String name) {
+  int resume(@Parameters(paramLabel = "COMPONENT") String name) {
     loadCluster().component(name).resume();
-    out().println(name + " goes on");
+    out().println(name + " was resumed");
     return 0;
   }
 
   @Command(
       name = "logs",
-      description = "Prints the end of one part's log.",
+      description = "Print the last lines of a component's log.",
       mixinStandardHelpOptions = true)
   int logs(
-      @Parameters(paramLabel = "PART") String name,
+      @Parameters(paramLabel = "COMPONENT") String name,
       @Option(names = "--lines", paramLabel = "N", defaultValue = "50") int lines) {
     ClusterComponent component = loadCluster().component(name);
     out()
         .println(
             Files.exists(component.log())
                 ? component.tail(lines)
-                : name + " has written nothing yet");
+                : name + " has no log yet");
     return 0;
   }
 
@@ -336,7 +331,7 @@ final class ClusterCommand {
             .orElseThrow(
                 () ->
                     new LocalClusterException(
-                        "there is no cluster in " + data + "; start one: ./kodama cluster up"));
+                        "No cluster found in " + data + ". Start one with: ./kodama cluster up"));
     return cluster(plan);
   }
 

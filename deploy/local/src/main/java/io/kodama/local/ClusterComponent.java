@@ -124,7 +124,7 @@ public abstract class ClusterComponent implements AutoCloseable {
   /** Starts the process if needed, without waiting. */
   public final synchronized void launch() {
     if (isStartDisabled) {
-      throw new LocalClusterException(name + " is not to run any more");
+      throw new LocalClusterException(name + " was shut down and cannot be started again");
     }
     if (isRunning()) {
       return;
@@ -144,7 +144,7 @@ public abstract class ClusterComponent implements AutoCloseable {
       started = process;
       processFile.write(process.toHandle());
     } catch (IOException e) {
-      throw new LocalClusterException(name + " cannot be started: " + e.getMessage(), e);
+      throw new LocalClusterException("Failed to start " + name + ": " + e.getMessage(), e);
     }
   }
 
@@ -156,15 +156,15 @@ public abstract class ClusterComponent implements AutoCloseable {
     long deadline = System.nanoTime() + startTimeout().toNanos();
     while (!isReady()) {
       if (Thread.currentThread().isInterrupted()) {
-        throw new LocalClusterException("interrupted while " + name + " started");
+        throw new LocalClusterException("Interrupted while starting " + name);
       }
       if (!isRunning()) {
         throw new LocalClusterException(
-            name + " ended while it started; its log " + log() + " ends: " + tail(5));
+            name + " exited during startup. Last lines of " + log() + ": " + tail(5));
       }
       if (System.nanoTime() > deadline) {
         throw new LocalClusterException(
-            name + " does not answer after " + startTimeout() + "; see " + log());
+            name + " is not ready after " + startTimeout() + "; see " + log());
       }
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }

@@ -179,7 +179,7 @@ record ClusterPlan(
       return Optional.of(JSON.readValue(file.toFile(), ClusterPlan.class));
     } catch (IOException e) {
       throw new LocalClusterException(
-          "the plan " + file + " cannot be read; delete " + folder + " to start anew", e);
+          "Failed to read the cluster plan " + file + ". Delete " + folder + " to start over.", e);
     }
   }
 
@@ -188,7 +188,7 @@ record ClusterPlan(
       Files.createDirectories(folder);
       JSON.writerWithDefaultPrettyPrinter().writeValue(folder.resolve("plan.json").toFile(), this);
     } catch (IOException e) {
-      throw new LocalClusterException("the plan cannot be written to " + folder, e);
+      throw new LocalClusterException("Failed to write the cluster plan to " + folder, e);
     }
   }
 

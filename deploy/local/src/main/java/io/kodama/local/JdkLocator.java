@@ -25,7 +25,7 @@ final class JdkLocator {
         .orElseThrow(
             () ->
                 new LocalClusterException(
-                    "this needs a Java %d beside the newer one: install openjdk-%d-jre-headless, or name its folder in %s"
+                    "Java %d is also required. Install openjdk-%d-jre-headless, or set %s to its directory."
                         .formatted(version, version, HOME_VARIABLE)));
   }
 

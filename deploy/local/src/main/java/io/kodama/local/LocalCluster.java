@@ -230,19 +230,19 @@ public final class LocalCluster implements AutoCloseable {
     services.forEach(
         component -> {
           component.awaitReady();
-          progress.accept(component.name() + " answers");
+          progress.accept(component.name() + " is ready");
         });
     servers.forEach(ClusterComponent::launch);
     servers.forEach(
         component -> {
           component.awaitReady();
-          progress.accept(component.name() + " answers");
+          progress.accept(component.name() + " is ready");
         });
     nginx.start();
-    progress.accept("nginx answers");
+    progress.accept("nginx is ready");
     for (ClusterComponent monitoringProcess : monitoringProcesses) {
       monitoringProcess.awaitReady();
-      progress.accept(monitoringProcess.name() + " answers");
+      progress.accept(monitoringProcess.name() + " is ready");
     }
   }
 
@@ -340,10 +340,10 @@ public final class LocalCluster implements AutoCloseable {
     added.forEach(
         component -> {
           component.awaitReady();
-          progress.accept(component.name() + " answers");
+          progress.accept(component.name() + " is ready");
         });
     scaled.nginx.reload();
-    progress.accept("nginx knows of it");
+    progress.accept("nginx was reloaded");
     stop(removed, progress);
     return scaled;
   }
@@ -364,12 +364,7 @@ public final class LocalCluster implements AutoCloseable {
         .orElseThrow(
             () ->
                 new LocalClusterException(
-                    "there is no part "
-                        + name
-                        + "; there are "
-                        + components().stream()
-                            .map(ClusterComponent::name)
-                            .collect(Collectors.joining(", "))));
+                    "Unknown component " + name + ". The components are: " + components().stream() .map(ClusterComponent::name) .collect(Collectors.joining(", "))));
   }
 
   /** Returns the URL of the API and WebSocket, through Nginx. */
@@ -403,7 +398,7 @@ public final class LocalCluster implements AutoCloseable {
   /** Returns the PostgreSQL servers of a highly available cluster. */
   public PostgresGroup postgresGroup() {
     if (postgresGroup == null) {
-      throw new LocalClusterException("there is one PostgreSQL only; start the cluster with --ha");
+      throw new LocalClusterException("The cluster has no PostgreSQL standby. Start it with --ha.");
     }
     return postgresGroup;
   }
@@ -441,7 +436,7 @@ public final class LocalCluster implements AutoCloseable {
         .max(
             Comparator.comparingLong(
                 node -> leaders.lines().filter(line -> line.contains(node.nodeName())).count()))
-        .orElseThrow(() -> new LocalClusterException("no queue has a leader: " + leaders));
+        .orElseThrow(() -> new LocalClusterException("No queue has a leader: " + leaders));
   }
 
   public NginxServer nginx() {
@@ -501,7 +496,7 @@ public final class LocalCluster implements AutoCloseable {
       Files.createDirectories(folder.resolve("shared"));
       Files.writeString(folder.resolve("kodama.yaml"), yaml);
     } catch (IOException e) {
-      throw new LocalClusterException("the configuration cannot be written to " + folder, e);
+      throw new LocalClusterException("Failed to write the configuration to " + folder, e);
     }
   }
 }

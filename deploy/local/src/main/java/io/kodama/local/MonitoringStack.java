@@ -51,7 +51,7 @@ public final class MonitoringStack {
           Stream.concat(Stream.of(first), others).map(String::valueOf).toList());
     } catch (IOException e) {
       throw new LocalClusterException(
-          "the ports of the monitoring cannot be written to " + folder, e);
+          "Failed to write the monitoring ports to " + folder, e);
     }
   }
 
@@ -67,7 +67,7 @@ public final class MonitoringStack {
       return Optional.of(new MonitoringStack(folder, ports));
     } catch (IOException e) {
       throw new LocalClusterException(
-          "the ports of the monitoring cannot be read from " + folder, e);
+          "Failed to read the monitoring ports from " + folder, e);
     }
   }
 
@@ -135,7 +135,7 @@ public final class MonitoringStack {
       Files.writeString(folder.resolve("targets.yml"), text);
     } catch (IOException e) {
       throw new LocalClusterException(
-          "the configuration of Prometheus cannot be written to " + folder, e);
+          "Failed to write the Prometheus configuration to " + folder, e);
     }
   }
 

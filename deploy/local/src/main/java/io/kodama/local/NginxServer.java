@@ -98,13 +98,13 @@ public final class NginxServer extends ClusterComponent {
       configure();
     } catch (IOException e) {
       throw new LocalClusterException(
-          "the configuration of Nginx cannot be written: " + e.getMessage(), e);
+          "Failed to write the Nginx configuration: " + e.getMessage(), e);
     }
     SystemPrograms.signal("HUP", List.of(parent.pid()));
     long deadline = System.nanoTime() + RELOAD_TIMEOUT.toNanos();
     while (before.containsAll(workers(parent))) {
       if (System.nanoTime() > deadline) {
-        throw new LocalClusterException("Nginx keeps its old configuration; see " + log());
+        throw new LocalClusterException("Nginx did not reload its configuration; see " + log());
       }
       LockSupport.parkNanos(10_000_000);
     }

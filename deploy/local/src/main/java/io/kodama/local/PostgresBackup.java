@@ -75,7 +75,7 @@ public final class PostgresBackup extends ClusterComponent {
     try (Stream<Path> segments = Files.list(backupDirectory().resolve("wal"))) {
       return segments.findAny().isPresent();
     } catch (IOException e) {
-      throw new LocalClusterException("the backups cannot be read: " + backupDirectory(), e);
+      throw new LocalClusterException("Failed to read the backups in " + backupDirectory(), e);
     }
   }
 
@@ -112,7 +112,7 @@ public final class PostgresBackup extends ClusterComponent {
     try {
       Files.createDirectories(folder);
     } catch (IOException e) {
-      throw new LocalClusterException("there can be no folder " + folder, e);
+      throw new LocalClusterException("Failed to create the directory " + folder, e);
     }
     SystemPrograms.output(
         COPY_TIMEOUT,
@@ -143,7 +143,7 @@ public final class PostgresBackup extends ClusterComponent {
               COPY_TIMEOUT, environment(), script(command, more).toArray(String[]::new))
           .strip();
     } catch (IOException e) {
-      throw new LocalClusterException("the backup script cannot be written to " + folder(), e);
+      throw new LocalClusterException("Failed to write the backup script to " + folder(), e);
     }
   }
 }

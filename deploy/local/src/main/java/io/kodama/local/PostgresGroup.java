@@ -70,7 +70,7 @@ public final class PostgresGroup implements AutoCloseable {
       return member(name);
     } catch (IOException e) {
       throw new LocalClusterException(
-          "it cannot be read which PostgreSQL is the primary: " + primaryFile, e);
+          "Failed to read the name of the PostgreSQL primary from " + primaryFile, e);
     }
   }
 
@@ -78,7 +78,7 @@ public final class PostgresGroup implements AutoCloseable {
     return members.stream()
         .filter(member -> member.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> new LocalClusterException("there is no PostgreSQL " + name));
+        .orElseThrow(() -> new LocalClusterException("Unknown PostgreSQL server: " + name));
   }
 
   /**
@@ -97,7 +97,7 @@ public final class PostgresGroup implements AutoCloseable {
             .toList();
     if (!unreachable.isEmpty()) {
       throw new LocalClusterException(
-          "%s may hold commits that the other standbys lack; start it, or name the one to promote if it is lost for good"
+          "%s may have commits that the other standbys lack. Start it, or specify the standby to promote if it is permanently lost."
               .formatted(String.join(", ", unreachable)));
     }
     old.stop();
@@ -114,13 +114,13 @@ public final class PostgresGroup implements AutoCloseable {
   public PostgresServer promote(PostgresServer next) {
     PostgresServer old = primary();
     if (next == old) {
-      throw new LocalClusterException(next.name() + " is the primary already");
+      throw new LocalClusterException(next.name() + " is already the primary.");
     }
     old.stop();
     try {
       Files.writeString(primaryFile, next.name() + "\n");
     } catch (IOException e) {
-      throw new LocalClusterException("the new primary cannot be noted in " + primaryFile, e);
+      throw new LocalClusterException("Failed to record the new primary in " + primaryFile, e);
     }
     next.sql(
         "SELECT pg_promote(true, %d)".formatted(PROMOTION_TIMEOUT.toSeconds()),

@@ -74,7 +74,7 @@ public final class PostgresServer extends ClusterComponent {
           "--file=" + SystemPrograms.extractResource("postgres/roles.sql", folder()));
     } catch (IOException e) {
       throw new LocalClusterException(
-          "the roles of " + name() + " cannot be written to " + folder(), e);
+          "Failed to write the roles of " + name() + " to " + folder(), e);
     }
   }
 
@@ -162,7 +162,7 @@ public final class PostgresServer extends ClusterComponent {
             "--locale=C",
             "--data-checksums"));
     if (SystemPrograms.run(Duration.ofMinutes(1), initdb.toArray(String[]::new)) != 0) {
-      throw new LocalClusterException("PostgreSQL could not create its data folder " + data);
+      throw new LocalClusterException("PostgreSQL failed to create its data directory " + data);
     }
     Files.move(staging, data);
   }

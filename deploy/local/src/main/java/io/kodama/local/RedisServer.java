@@ -106,7 +106,7 @@ public final class RedisServer extends ClusterComponent {
   public void flush() {
     String response = execute("FLUSHALL", 3);
     if (!response.equals("+OK")) {
-      throw new LocalClusterException("Redis could not be emptied: " + response);
+      throw new LocalClusterException("Failed to flush Redis: " + response);
     }
   }
 

@@ -176,7 +176,7 @@ final class SystemPrograms {
   static Path extractResource(String name, Path folder) throws IOException {
     try (InputStream in = SystemPrograms.class.getResourceAsStream("/" + name)) {
       if (in == null) {
-        throw new IOException(name + " is not in the jar");
+        throw new IOException(name + " is missing from the JAR");
       }
       Path file = folder.resolve(Path.of(name).getFileName());
       Files.write(file, in.readAllBytes());
@@ -206,7 +206,7 @@ final class SystemPrograms {
       return Path.of(
           SystemPrograms.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IOException("nobody knows where this program is", e);
+      throw new IOException("Cannot determine the location of this program", e);
     }
   }
 
@@ -246,7 +246,7 @@ final class SystemPrograms {
         Process process = builder.redirectOutput(outputFile.toFile()).start();
         try {
           if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new LocalClusterException(name + " takes longer than " + timeout);
+            throw new LocalClusterException(name + " timed out after " + timeout);
           }
         } finally {
           process.destroyForcibly(); // has no effect if it has exited
@@ -260,10 +260,10 @@ final class SystemPrograms {
         Files.deleteIfExists(outputFile);
       }
     } catch (IOException e) {
-      throw new LocalClusterException(name + " cannot be run: " + e.getMessage(), e);
+      throw new LocalClusterException("Failed to run " + name + ": " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new LocalClusterException("interrupted while " + name + " ran", e);
+      throw new LocalClusterException("Interrupted while running " + name, e);
     }
   }
 
@@ -284,7 +284,7 @@ final class SystemPrograms {
       try (ServerSocket socket = new ServerSocket(port)) {
         return socket.getLocalPort();
       } catch (IOException taken) {
-        LOG.log(System.Logger.Level.DEBUG, "port {0} is taken", port);
+        LOG.log(System.Logger.Level.DEBUG, "Port {0} is in use", port);
       }
     }
   }
@@ -296,7 +296,7 @@ final class SystemPrograms {
     } catch (BindException reserved) {
       return false;
     } catch (SocketException e) {
-      throw new LocalClusterException("port " + port + " cannot be reserved: " + e.getMessage(), e);
+      throw new LocalClusterException("Failed to reserve port " + port + ": " + e.getMessage(), e);
     }
     if (RESERVATIONS.size() > MAX_RESERVATIONS) {
       RESERVATIONS.removeFirst().close();

@@ -101,7 +101,7 @@ class ClusterComponentsIT {
       // A paused server never responds, so any timeout expires.
       assertThatThrownBy(() -> postgres.sql("select 1", Duration.ofMillis(300)))
           .isInstanceOf(LocalClusterException.class)
-          .hasMessageContaining("takes longer");
+          .hasMessageContaining("timed out after");
 
       postgres.resume();
       assertThat(postgres.sql("select 1", timeout).strip()).isEqualTo("1");

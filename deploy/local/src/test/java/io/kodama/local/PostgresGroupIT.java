@@ -42,7 +42,7 @@ class PostgresGroupIT {
 
       assertThatThrownBy(group::promote)
           .isInstanceOf(LocalClusterException.class)
-          .hasMessageStartingWith("postgres-3 may hold commits");
+          .hasMessageStartingWith("postgres-3 may have commits");
       stoppedStandby.start();
       first.kill();
       PostgresServer second = group.promote();

@@ -46,7 +46,7 @@ public final class BackupRestorer {
    */
   public static void restore(Config config, Path file) throws StartupException {
     if (config.composition() != Composition.EMBEDDED) {
-      throw new StartupException("only one process with everything inside is brought back by this");
+      throw new StartupException("This command restores only an embedded server. For a cluster, see docs/admin/disaster-recovery.md.");
     }
     Path data = config.dataDir().toAbsolutePath().normalize();
     if (Files.exists(data.resolve(DATABASE))) {
@@ -81,7 +81,7 @@ public final class BackupRestorer {
       }
     } catch (IOException e) {
       throw new StartupException(
-          "%s could not be brought back (%s)".formatted(file, StartupException.rootMessage(e)), e);
+          "Failed to restore %s (%s).".formatted(file, StartupException.rootMessage(e)), e);
     }
   }
 
@@ -146,7 +146,7 @@ public final class BackupRestorer {
       }
     }
     if (!hasDatabase) {
-      throw new IOException("it has no database in it");
+      throw new IOException("the archive contains no database");
     }
   }
 
@@ -154,7 +154,7 @@ public final class BackupRestorer {
     if (keys != null && Files.exists(stagingPath(keys))) {
       if (Files.exists(keys) && Files.mismatch(keys, stagingPath(keys)) >= 0) {
         throw new IOException(
-            "%s has the signing keys of another server: move it away, or name another with auth.key-file"
+            "%s contains the signing keys of another server; move it away, or set auth.key-file to another path"
                 .formatted(keys));
       }
       Files.move(stagingPath(keys), keys, StandardCopyOption.ATOMIC_MOVE);
@@ -183,7 +183,7 @@ public final class BackupRestorer {
     Path root = folder.toAbsolutePath().normalize();
     Path path = root.resolve(name).normalize();
     if (!path.startsWith(root)) {
-      throw new IOException("it names a file outside its folder: " + entry.getName());
+      throw new IOException("the archive contains a path outside the target directory: " + entry.getName());
     }
     if (entry.isDirectory()) {
       Files.createDirectories(path);

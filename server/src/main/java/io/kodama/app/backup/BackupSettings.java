@@ -28,44 +28,37 @@ public final class BackupSettings {
           "backup.at",
           "",
           matching("|([01]?[0-9]|2[0-3]):[0-5][0-9]", "a time of day such as 03:30"),
-          "When an embedded server writes everything into one file, each day, while people chat, and tries"
-              + " whether it can be brought back. The first one is made at once. A cluster's database"
-              + " has `./kodama backup take`.");
+          "Time of day at which an embedded server writes its daily online backup and verifies it with a test restore. The first backup is made immediately. If empty, no backups are scheduled. For a cluster's database, use `./kodama backup take`.");
   private static final Setting<Path> DIR =
       GROUP.add(
           "backup.dir",
           "",
           path(),
-          "Folder in which your backups are, whatever makes them: the page of operations tells when"
-              + " the newest was made, and warns when that is two days ago. Without it, those of"
-              + " backup.at go to `backups` in `data.dir`: best name another disk.");
+          "Directory that contains the backups, including those made by other tools. The Operations page shows the time of the newest backup and warns when it is two days old. If empty, scheduled backups (backup.at) are written to `backups` in `data.dir`. A directory on a separate disk is recommended.");
   private static final Setting<Duration> KEEP =
       GROUP.add(
           "backup.keep",
           "14d",
           duration("1d", "3650d"),
-          "How long those of backup.at are kept. The newest one always is.");
+          "Retention period for scheduled backups (backup.at). The newest backup is never deleted.");
   private static final Setting<String> BUCKET =
       GROUP.add(
           "backup.s3.bucket",
           "",
           S3Settings.BUCKET_NAME,
-          "Where those of backup.at go instead of the folder: a bucket of the store that the other"
-              + " files.s3 settings name.");
+          "S3 bucket that receives scheduled backups (backup.at) instead of backup.dir. The endpoint and credentials come from the files.s3 settings.");
   private static final Setting<String> PREFIX =
       GROUP.add(
           "backup.s3.prefix",
           "kodama-backups/",
           S3Settings.PREFIX_NAME,
-          "Stands before their names there.");
+          "Key prefix for backups in backup.s3.bucket.");
   private static final Setting<Boolean> BEFORE_UPGRADE =
       GROUP.add(
           "backup.before-upgrade",
           "true",
           flag(),
-          "Copies the database of an embedded server before a new release changes its schema, since the"
-              + " release before cannot read it any more. The copy is in `before-upgrade` in `data.dir`,"
-              + " and stays until the next one.");
+          "Whether an embedded server copies its database before an upgrade migrates the schema. The previous release cannot read a migrated database, so the copy is needed for a rollback. It is stored in `before-upgrade` in `data.dir` and kept until the next copy replaces it.");
 
   private BackupSettings() {}
 
@@ -91,8 +84,7 @@ public final class BackupSettings {
     backup.s3().ifPresent(store -> S3Settings.requireKeys(problems, "backup.s3.bucket", store));
     if (config.composition() == Composition.CLUSTER && backup.at().isPresent()) {
       problems.add(
-          "backup.at: only one process with everything inside backs itself up; for a cluster see"
-              + " 'Backup and restore' in docs/operations.md");
+          "backup.at: scheduled backups are available only on an embedded server; for a cluster, see docs/admin/backup.md");
     }
   }
 }

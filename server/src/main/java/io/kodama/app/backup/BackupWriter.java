@@ -62,8 +62,7 @@ public final class BackupWriter {
   static long write(Config config, Path file, Contents contents) throws StartupException {
     if (config.composition() != Composition.EMBEDDED) {
       throw new StartupException(
-          "this backs up one process with everything inside; for a cluster see 'Backup and restore'"
-              + " in docs/operations.md");
+          "This command backs up only an embedded server. For a cluster, see docs/admin/backup.md.");
     }
     Path target = file.toAbsolutePath();
     Path tempFile = target.resolveSibling("." + target.getFileName() + ".unfinished");
@@ -88,7 +87,7 @@ public final class BackupWriter {
                       ? StartupException.rootMessage(e)
                       : "the directory does not exist. Create it first.");
       throw new StartupException(
-          "the backup could not be written to %s: %s".formatted(target, reason), e);
+          "Failed to write the backup to %s: %s".formatted(target, reason), e);
     } finally {
       deleteIfExists(tempFile);
     }
@@ -100,7 +99,7 @@ public final class BackupWriter {
     } catch (IOException e) {
       // On a read-only file system, deleting fails even though nothing was written.
       if (Files.exists(tempFile)) {
-        LOG.warn("{} is left over: {}", tempFile, e.toString());
+        LOG.warn("Failed to delete the temporary file {}: {}", tempFile, e.toString());
       }
     }
   }
@@ -108,7 +107,7 @@ public final class BackupWriter {
   private static long writeArchive(Config config, Path file, Contents contents) throws IOException {
     Optional<RunningPostgres> running = RunningPostgres.find(config.dataDir());
     if (running.isEmpty()) {
-      throw new IOException("its database ended meanwhile");
+      throw new IOException("the database stopped during the backup");
     }
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES);
         TarArchiveOutputStream tar = new TarArchiveOutputStream(new FastGzipOutputStream(out))) {

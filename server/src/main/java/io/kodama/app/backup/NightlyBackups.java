@@ -84,7 +84,7 @@ public final class NightlyBackups implements AutoCloseable {
   }
 
   private void warnOfProblem() {
-    storage.problem().ifPresent(problem -> LOG.warn("nightly backups will fail: {}", problem));
+    storage.problem().ifPresent(problem -> LOG.warn("Nightly backups will fail: {}", problem));
   }
 
   /** Returns the creation times of the stored backups. Blocks. */
@@ -124,7 +124,7 @@ public final class NightlyBackups implements AutoCloseable {
         notBefore = clock.instant().plus(RETRY_DELAY);
         pollTask.failed(new IOException("the nightly backup failed", e));
         LOG.error(
-            "the backup failed and is tried again in an hour: {}",
+            "The backup failed and will be retried in an hour: {}",
             storage
                 .problem()
                 .orElseGet(
@@ -156,7 +156,7 @@ public final class NightlyBackups implements AutoCloseable {
       long messages = RestoreCheck.run(tempFile, checkDirectory);
       storage.store(tempFile, name);
       LOG.info(
-          "wrote the backup {} ({} MB before compression, {} messages), verified by a test restore",
+          "Wrote the backup {} ({} MB before compression, {} messages), verified by a test restore",
           name,
           bytes / 1_000_000,
           messages);
@@ -169,7 +169,7 @@ public final class NightlyBackups implements AutoCloseable {
     long free = Files.getFileStore(folder).getUsableSpace();
     if (free < bytes + RESERVE_BYTES) {
       throw new IOException(
-          "%s has %,d MB free, and it may take %,d: make room, or name another disk with backup.dir"
+          "%s has %,d MB free, but the backup may need %,d MB. Free up space, or set backup.dir to another disk."
               .formatted(folder, free / 1_000_000, (bytes + RESERVE_BYTES) / 1_000_000));
     }
   }

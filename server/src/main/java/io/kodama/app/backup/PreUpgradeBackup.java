@@ -41,12 +41,12 @@ public final class PreUpgradeBackup {
       long free = Files.getFileStore(folder).getUsableSpace();
       if (free < needed) {
         throw new StartupException(
-            "this release changes the database, which the one before cannot read then, and there is no room for a copy in %s (%,d MB free, %,d needed): make room, or have a backup and set backup.before-upgrade to false"
+            "This release migrates the database, and the previous release cannot read it afterward. There is not enough space for a pre-upgrade copy in %s (%,d MB free, %,d needed). Free up space, or make a backup and set backup.before-upgrade to false."
                 .formatted(folder, free / 1_000_000, needed / 1_000_000));
       }
       List<Path> earlier = listFiles(folder);
       Path file = folder.resolve("kodama-schema-" + schema + ".tar.gz");
-      LOG.info("copying the database to {} before it is changed: {} MB", file, needed / 1_000_000);
+      LOG.info("Copying the database to {} before migrating it: {} MB", file, needed / 1_000_000);
       BackupWriter.write(config, file, BackupWriter.Contents.DATABASE);
       for (Path old : earlier) {
         if (!old.equals(file)) {
@@ -55,7 +55,7 @@ public final class PreUpgradeBackup {
       }
     } catch (IOException e) {
       throw new StartupException(
-          "the database cannot be copied to %s before it is changed (%s)"
+          "Failed to copy the database to %s before migrating it (%s)."
               .formatted(folder, StartupException.rootMessage(e)),
           e);
     }

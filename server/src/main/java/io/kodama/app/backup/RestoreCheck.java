@@ -29,7 +29,7 @@ final class RestoreCheck {
       }
     } catch (IOException e) {
       throw new StartupException(
-          "what %s has cannot be read (%s)".formatted(file, StartupException.rootMessage(e)), e);
+          "The test restore of %s failed (%s).".formatted(file, StartupException.rootMessage(e)), e);
     }
   }
 }

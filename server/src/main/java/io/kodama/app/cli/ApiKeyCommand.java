@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "apikey",
     description = {
-      "With an API key an application's own backend makes users, tokens and rooms, and speaks for users.",
-      "A change is in effect within two seconds, also on servers that run."
+      "Manage API keys.",
+      "An application's backend uses an API key to create users, tokens and rooms, and to act on behalf of users. Changes take effect on running servers within two seconds."
     },
     subcommands = {
       ApiKeyCommand.Create.class,
@@ -46,7 +46,7 @@ final class ApiKeyCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Say what to do: create, list or revoke.");
+        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: create, list or revoke.");
   }
 
   /** The base class of the subcommands, which opens and closes the installation. */
@@ -75,15 +75,15 @@ final class ApiKeyCommand implements Runnable {
   @Command(
       name = "create",
       description = {
-        "Makes a key and prints it, this once: only a hash of it is kept.",
-        "Send it as: Authorization: Bearer kdm_…"
+        "Create an API key and print it.",
+        "The key is shown only once, because only its hash is stored. Send it in this header: Authorization: Bearer kdm_…"
       },
       sortOptions = false)
   static final class Create extends ApiKeySubcommand {
 
     @Parameters(
         paramLabel = "NAME",
-        description = "what the key is for: 1 to 64 of A-Z a-z 0-9 . _ -")
+        description = "Name of the key: 1 to 64 characters from A-Z a-z 0-9 . _ -")
     private String name = "";
 
     @Option(
@@ -91,8 +91,8 @@ final class ApiKeyCommand implements Runnable {
         split = ",",
         paramLabel = "RIGHT,…",
         description = {
-          "read: whatever only reads; write: what people do, in their name;",
-          "manage: what administrators do. Default: all three."
+          "Permissions of the key: read (read-only requests), write (user actions, on behalf of a user) and manage (administration).",
+          "Default: all three."
         })
     private Set<Right> rights = EnumSet.allOf(Right.class);
 
@@ -105,11 +105,11 @@ final class ApiKeyCommand implements Runnable {
         }
         case CreationResult.NameTaken() ->
             throw new StartupException(
-                "there is a key named %s already; revoke it first, or choose another name"
+                "An API key named %s already exists. Revoke it first, or choose another name."
                     .formatted(name));
         case CreationResult.InvalidName() ->
             throw new StartupException(
-                "'%s' cannot name a key: 1 to 64 of A-Z a-z 0-9 . _ - are allowed, but not the name %s"
+                "'%s' is not a valid key name. Use 1 to 64 characters from A-Z a-z 0-9 . _ - (the name %s is reserved)."
                     .formatted(name, ApiKeyService.CONFIGURED_NAME));
       };
     }
@@ -118,7 +118,7 @@ final class ApiKeyCommand implements Runnable {
   @Command(
       name = "list",
       description =
-          "Lists the keys by name, with their rights and when they were made and revoked.",
+          "List API keys with their permissions and their creation and revocation times.",
       sortOptions = false)
   static final class ListAll extends ApiKeySubcommand {
 
@@ -129,13 +129,13 @@ final class ApiKeyCommand implements Runnable {
     int execute(ApiKeyService keys, PrintWriter out) {
       List<ApiKey> all = keys.list();
       if (all.isEmpty()) {
-        out.println("There are no keys yet; make one with: kodama apikey create NAME");
+        out.println("There are no API keys. Create one with: kodama apikey create NAME");
         return 0;
       }
       int width = all.stream().mapToInt(key -> key.name().length()).max().orElse(0);
       for (ApiKey key : all) {
         out.printf(
-            "%-" + width + "s  made %s%s%s%n",
+            "%-" + width + "s  created %s%s%s%n",
             key.name(),
             TIME.format(key.createdAt()),
             key.revokedAt().map(at -> ", revoked " + TIME.format(at)).orElse(""),
@@ -151,21 +151,21 @@ final class ApiKeyCommand implements Runnable {
         ? ""
         : rights.stream()
             .map(right -> right.name().toLowerCase(Locale.ROOT))
-            .collect(Collectors.joining(",", ", only to ", ""));
+            .collect(Collectors.joining(",", ", rights: ", ""));
   }
 
-  @Command(name = "revoke", description = "Ends a key.", sortOptions = false)
+  @Command(name = "revoke", description = "Revoke an API key.", sortOptions = false)
   static final class Revoke extends ApiKeySubcommand {
 
-    @Parameters(paramLabel = "NAME", description = "of a key that is in use")
+    @Parameters(paramLabel = "NAME", description = "Name of an active key.")
     private String name = "";
 
     @Override
     int execute(ApiKeyService keys, PrintWriter out) throws StartupException {
       if (!keys.revoke(name)) {
-        throw new StartupException("there is no key named " + name + " in use");
+        throw new StartupException("There is no active API key named " + name + ".");
       }
-      out.println(name + " is revoked");
+      out.println("Revoked the API key " + name + ".");
       return 0;
     }
   }

@@ -13,13 +13,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Writes all that a server has into one file, while people chat: database, keys and files.",
-      "Bring it back with restore. Keep it as safe as the server: whoever has it can read all."
+      "Back up an embedded server's database, signing keys and files to one archive.",
+      "The server can keep running. Use the restore command to restore the archive. Store it securely, because it gives access to all data."
     },
     sortOptions = false)
 final class BackupCommand extends InstallationCommand {
 
-  @Parameters(paramLabel = "FILE", description = "Such as /backup/kodama.tar.gz.")
+  @Parameters(paramLabel = "FILE", description = "Archive to write, such as /backup/kodama.tar.gz.")
   private Path file = Path.of("");
 
   @Override

@@ -30,10 +30,10 @@ import picocli.CommandLine.Spec;
 /** Validates a configuration file and reports all problems. */
 @Command(
     name = "check-config",
-    description = "Checks a configuration file together with the environment.")
+    description = "Validate a configuration file together with the environment variables.")
 final class CheckConfigCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "FILE", description = "a YAML file, see docs/configuration.md")
+  @Parameters(paramLabel = "FILE", description = "YAML configuration file. See docs/admin/configuration.md.")
   private @Nullable Path file;
 
   @Spec private @Nullable CommandSpec spec;
@@ -49,11 +49,11 @@ final class CheckConfigCommand implements Callable<Integer> {
       warnings.addAll(sources.warnings());
       warnings.addAll(unwritableDirectories(config));
       warnings.forEach(warning -> out.println("warning: " + warning));
-      String verdict = warnings.isEmpty() ? "is good" : "can be used, with these warnings";
+      String verdict = warnings.isEmpty() ? "is valid" : "is valid, with warnings";
       out.printf("%s %s: %s%n", path, verdict, summary(config));
       return 0;
     } catch (ConfigException e) {
-      out.println(path + " cannot be used:");
+      out.println(path + " is invalid:");
       e.problems().forEach(line -> out.println("  " + line));
       return 1;
     }
@@ -97,8 +97,8 @@ final class CheckConfigCommand implements Callable<Integer> {
             .collect(Collectors.joining(", "));
     String kind =
         switch (config.composition()) {
-          case EMBEDDED -> "everything in one process, with its data in " + config.dataDir();
-          case CLUSTER -> "a cluster's process with the roles " + roles;
+          case EMBEDDED -> "embedded server with data directory " + config.dataDir();
+          case CLUSTER -> "cluster process with the roles " + roles;
         };
     return "%s, on port %d of %s".formatted(kind, config.http().port(), config.http().host());
   }

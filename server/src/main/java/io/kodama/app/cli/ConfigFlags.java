@@ -65,7 +65,7 @@ final class ConfigFlags {
         OptionSpec.builder("--config")
             .type(Path.class)
             .paramLabel("FILE")
-            .description("Settings in YAML, see docs/configuration.md; flags win over it.")
+            .description("YAML configuration file. Flags override its settings. See docs/admin/configuration.md.")
             .build());
     for (Setting<?> setting : SettingsCatalog.all()) {
       if (help.stream().noneMatch(visible -> visible.key().equals(setting.key()))) {

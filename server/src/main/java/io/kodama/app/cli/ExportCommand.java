@@ -17,13 +17,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = {
-      "Exports rooms with their users, messages and files to a zip, also while the server runs.",
-      "Passwords and other credentials are not exported; use the backup command for a full copy."
+      "Export rooms with their users, messages and files to a ZIP file.",
+      "The server can keep running. Passwords and other credentials are not exported; use the backup command for a full copy."
     },
     sortOptions = false)
 final class ExportCommand extends InstallationCommand {
 
-  @Parameters(paramLabel = "FILE", description = "The zip; it must not be there yet.")
+  @Parameters(paramLabel = "FILE", description = "ZIP file to create. It must not exist.")
   private Path file = Path.of("");
 
   @Option(
@@ -31,8 +31,8 @@ final class ExportCommand extends InstallationCommand {
       order = 1,
       paramLabel = "kodama|mattermost|html",
       description = {
-        "kodama: for the import command of another Kodama server.",
-        "mattermost: Mattermost's bulk import format. html: pages to read without a server.",
+        "Output format. kodama: for the import command of another Kodama server.",
+        "mattermost: Mattermost's bulk import format. html: static pages to read without a server.",
         "Default: ${DEFAULT-VALUE}"
       })
   private Exporter.OutputFormat kind = Exporter.OutputFormat.KODAMA;
@@ -41,14 +41,14 @@ final class ExportCommand extends InstallationCommand {
       names = "--room",
       order = 1,
       paramLabel = "NAME",
-      description = "Only this room, by its name or id; can be given again.")
+      description = "Export only this room, specified by name or ID. Can be repeated.")
   private List<String> rooms = List.of();
 
   @Option(
       names = "--person",
       order = 1,
       paramLabel = "NAME",
-      description = "Only what this user can see: their rooms, without email addresses.")
+      description = "Export only the rooms that this user can see, without email addresses.")
   private @Nullable String username;
 
   @Override
@@ -57,7 +57,7 @@ final class ExportCommand extends InstallationCommand {
         ExportRunner.run(
             installation.stores(), config, file, kind, rooms, username, this::printToStderr);
     summary.omitted().forEach(out::println);
-    out.printf("%s has %,d rooms with %,d messages%n", file, summary.rooms(), summary.messages());
+    out.printf("Wrote %s with %,d rooms and %,d messages.%n", file, summary.rooms(), summary.messages());
     return 0;
   }
 }

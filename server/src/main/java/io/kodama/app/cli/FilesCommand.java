@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** Manages file storage, whether or not the server is running. */
 @Command(
     name = "files",
-    description = "Looks after the files that people send.",
+    description = "Manage the storage of uploaded files.",
     subcommands = FilesCommand.Move.class)
 final class FilesCommand implements Runnable {
 
@@ -25,7 +25,7 @@ final class FilesCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Say what to do: move.");
+        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: move.");
   }
 
   private enum Destination {
@@ -36,8 +36,8 @@ final class FilesCommand implements Runnable {
   @Command(
       name = "move",
       description = {
-        "Copies all files from files.dir to files.s3.bucket, or back, and checks each copy.",
-        "People go on; it can be repeated, and removes nothing unless told."
+        "Copy all files from files.dir to files.s3.bucket, or back, and verify each copy.",
+        "Servers can keep running. The command is safe to repeat, and deletes nothing without --remove."
       },
       sortOptions = false)
   static final class Move extends InstallationCommand {
@@ -47,14 +47,14 @@ final class FilesCommand implements Runnable {
         order = 1,
         required = true,
         paramLabel = "s3|folder",
-        description = "Where the files are to be.")
+        description = "Destination storage.")
     private Destination to = Destination.S3;
 
     @Option(
         names = "--remove",
         order = 1,
         description =
-            "Removes each file from the other place, once it is read here as it was sent.")
+            "Delete each file from the source after its copy is verified.")
     private boolean deleteSource;
 
     @Override

@@ -14,7 +14,7 @@ final class HelpOption {
       names = {"-h", "--help"},
       order = 2,
       usageHelp = true,
-      description = "Shows this text.")
+      description = "Show this help message and exit.")
   private boolean requested;
 
   boolean isRequested() {

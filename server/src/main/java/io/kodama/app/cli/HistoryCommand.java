@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** Manages where messages are stored, whether or not the servers are running. */
 @Command(
     name = "history",
-    description = "Looks after where messages lie.",
+    description = "Manage message storage in PostgreSQL and Cassandra.",
     subcommands = {HistoryCommand.Move.class, HistoryCommand.Check.class})
 final class HistoryCommand implements Runnable {
 
@@ -27,7 +27,7 @@ final class HistoryCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Say what to do: move or check.");
+        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: move or check.");
   }
 
   private enum Destination {
@@ -38,8 +38,8 @@ final class HistoryCommand implements Runnable {
   @Command(
       name = "move",
       description = {
-        "Moves the messages from PostgreSQL to cassandra.nodes, or back, and" + " compares.",
-        "People go on; it can be repeated, and undone by moving the other way."
+        "Move messages from PostgreSQL to Cassandra (cassandra.nodes), or back, and verify them.",
+        "Servers can keep running. The command is safe to repeat. To undo it, move the messages in the other direction."
       },
       sortOptions = false)
   static final class Move extends InstallationCommand {
@@ -49,7 +49,7 @@ final class HistoryCommand implements Runnable {
         order = 1,
         required = true,
         paramLabel = "cassandra|postgres",
-        description = "Where the messages are to be.")
+        description = "Destination store.")
     private Destination to = Destination.CASSANDRA;
 
     @Override
@@ -63,9 +63,8 @@ final class HistoryCommand implements Runnable {
   @Command(
       name = "check",
       description = {
-        "Looks whether every message is in PostgreSQL or in cassandra.nodes, and names those that"
-            + " are in neither.",
-        "For after a restore, or the loss of disks. People go on."
+        "Check that every message exists in PostgreSQL or Cassandra, and list the missing ones.",
+        "Run it after a restore or a disk failure. Servers can keep running."
       },
       sortOptions = false)
   static final class Check extends InstallationCommand {
@@ -75,8 +74,7 @@ final class HistoryCommand implements Runnable {
         order = 1,
         paramLabel = "COUNT",
         description =
-            "Has them count as deleted, for good, if they are exactly so many. Their rooms can"
-                + " then be read again.")
+            "Permanently mark the missing messages as deleted, so that their rooms can be read again. COUNT must equal the number of missing messages.")
     private @Nullable Long giveUp;
 
     @Override

@@ -24,20 +24,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = {
-      "Imports users, rooms and messages from Kodama, Slack, Mattermost, LINE or a user list.",
-      "The format is detected from the content. The server can keep running; nobody is notified.",
+      "Import users, rooms and messages from Kodama, Slack, Mattermost, LINE or a user list.",
+      "The format is detected from the content. The server can keep running, and no notifications are sent.",
       "Running it again imports only what is new. Exits with 1 if nothing is recognized or a record fails."
     },
     sortOptions = false)
 final class ImportCommand extends InstallationCommand {
 
-  @Parameters(paramLabel = "FILE", description = "What another chat let somebody take along.")
+  @Parameters(paramLabel = "FILE", description = "Export file or user list to import.")
   private Path file = Path.of("");
 
   @Option(
       names = "--dry-run",
       order = 1,
-      description = "Says what would come, and changes nothing.")
+      description = "Report what would be imported without changing anything.")
   private boolean dryRun;
 
   @Option(
@@ -45,8 +45,8 @@ final class ImportCommand extends InstallationCommand {
       order = 1,
       paramLabel = "people.csv",
       description = {
-        "Who is who: a dry run writes the list, and the import takes the accounts from its last column.",
-        "People are found by their e-mail address without it, and never by a name alone."
+        "User mapping file. A dry run writes it, and the import reads the target accounts from its last column.",
+        "Without it, users are matched by email address, never by name alone."
       })
   private @Nullable Path userList;
 
@@ -54,7 +54,7 @@ final class ImportCommand extends InstallationCommand {
       names = "--time-zone",
       order = 1,
       paramLabel = "ZONE",
-      description = "Of times in a file that names none. Default: ${DEFAULT-VALUE}")
+      description = "Time zone for timestamps that have none. Default: ${DEFAULT-VALUE}")
   private ZoneId zone = ZoneId.of("Asia/Tokyo");
 
   @Option(
@@ -62,8 +62,8 @@ final class ImportCommand extends InstallationCommand {
       order = 1,
       paramLabel = "HOST",
       description = {
-        "Fetches the files that the export only names from this server, such as slack.com, and asks",
-        "for the token that it wants. The token is not kept."
+        "Download the files that the export links to from this host, such as slack.com.",
+        "Prompts for an access token, which is not stored."
       })
   private @Nullable String host;
 
@@ -110,7 +110,7 @@ final class ImportCommand extends InstallationCommand {
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
       return line == null ? "" : line.strip();
     } catch (IOException e) {
-      throw new StartupException("the token cannot be read: " + e, e);
+      throw new StartupException("Failed to read the token: " + e, e);
     }
   }
 }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 /** Creates invitations, whether or not the server is running. */
 @Command(
     name = "invite",
-    description = "Invites people to the server.",
+    description = "Manage invitation links.",
     subcommands = InviteCommand.Create.class)
 final class InviteCommand implements Runnable {
 
@@ -46,38 +46,38 @@ final class InviteCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Say what to do: create.");
+        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: create.");
   }
 
   /** Prints only the link, for use in scripts. */
   @Command(
       name = "create",
-      description = "Prints a link by which people make an account and come into channels.",
+      description = "Create an invitation link with which users register and join channels.",
       sortOptions = false)
   static final class Create extends InstallationCommand {
 
-    @Parameters(paramLabel = "NAME", description = "the user who invites")
+    @Parameters(paramLabel = "NAME", description = "Username of the inviting user.")
     private String name = "";
 
     @Option(
         names = "--channel",
         order = 1,
         paramLabel = "NAME",
-        description = "A channel that they will be in; made when there is none. May be repeated.")
+        description = "Add invited users to this channel, which is created if it does not exist. Can be repeated.")
     private List<String> channels = new ArrayList<>();
 
     @Option(
         names = "--days",
         order = 1,
         paramLabel = "N",
-        description = "How long it works: 1 to 30, 7 unless given.")
+        description = "Days until the link expires, 1 to 30. Default: 7.")
     private int days = 7;
 
     @Option(
         names = "--uses",
         order = 1,
         paramLabel = "N",
-        description = "How many people it lets in: 1 to 10000, any number unless given.")
+        description = "Maximum number of uses, 1 to 10000. Default: unlimited.")
     private @Nullable Integer uses;
 
     @Override
@@ -92,7 +92,7 @@ final class InviteCommand implements Runnable {
               .users()
               .findCredentials(name)
               .map(Credentials::user)
-              .orElseThrow(() -> new StartupException("there is no user named " + name))
+              .orElseThrow(() -> new StartupException("There is no user named " + name + "."))
               .userId();
       List<RoomId> rooms = new ArrayList<>();
       for (String channel : channels) {
@@ -104,7 +104,7 @@ final class InviteCommand implements Runnable {
               .orElseThrow(
                   () ->
                       new StartupException(
-                          "%s has %d invitations: end some first"
+                          "%s has reached the limit of %d active invitations. Revoke some first."
                               .formatted(name, InviteStore.MAX_ACTIVE_PER_USER)));
       out.println(link(config, "/invite/" + created.code()));
       return 0;
@@ -112,7 +112,7 @@ final class InviteCommand implements Runnable {
 
     private static void requireInRange(int value, int max, String flag) throws StartupException {
       if (value < 1 || value > max) {
-        throw new StartupException("%s must be 1 to %d".formatted(flag, max));
+        throw new StartupException("%s must be between 1 and %d.".formatted(flag, max));
       }
     }
 
@@ -144,7 +144,7 @@ final class InviteCommand implements Runnable {
           .orElseThrow(
               () ->
                   new StartupException(
-                      "%s does not administer the channel %s, and cannot invite to it"
+                      "%s cannot invite users to the channel %s. Only its owner and admins can."
                           .formatted(name, channel)));
     }
   }

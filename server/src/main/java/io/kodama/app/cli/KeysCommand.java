@@ -16,9 +16,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "keys",
     description = {
-      "Makes and changes the file of signing keys (auth.key-file) that all processes of a cluster"
-          + " share.",
-      "To replace a key: add, use, retire, with a restart of all processes after each."
+      "Create or rotate the signing keys (auth.key-file) that a cluster's processes share.",
+      "To rotate a key, run add, use and retire in that order, and restart all processes after each step."
     },
     sortOptions = false)
 final class KeysCommand implements Callable<Integer> {
@@ -26,10 +25,10 @@ final class KeysCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "add|use|retire",
-      description = "add a new key; have the newest sign; remove all that do not")
+      description = "add: add a new key. use: sign with the newest key. retire: remove all keys except the one that signs.")
   private @Nullable KeyRotation step;
 
-  @Parameters(index = "1", paramLabel = "FILE", description = "add makes it when it is not there")
+  @Parameters(index = "1", paramLabel = "FILE", description = "Key file. add creates it if it does not exist.")
   private @Nullable Path file;
 
   @Spec private @Nullable CommandSpec spec;
@@ -45,17 +44,15 @@ final class KeysCommand implements Callable<Integer> {
           switch (rotation) {
             case ADD ->
                 keys == 1
-                    ? path + " has its first key"
-                    : "Restart all processes one by one, so that each knows the new key; then: keys"
-                        + " use";
+                    ? "Created the first signing key in " + path + "."
+                    : "Added a key. Restart all processes one at a time so that they load it, then run: keys use";
             case USE ->
-                "Restart all processes one by one; when the old key's last token has expired"
-                    + " (auth.access-ttl): keys retire";
-            case RETIRE -> path + " has one key left, which signs";
+                "Restart all processes one at a time. After the old key's last token has expired (auth.access-ttl), run: keys retire";
+            case RETIRE -> path + " now contains only the active signing key.";
           });
       return 0;
     } catch (IOException e) {
-      throw new StartupException("the keys in %s cannot be changed: %s".formatted(path, e), e);
+      throw new StartupException("Failed to update the signing keys in %s: %s".formatted(path, e), e);
     }
   }
 }

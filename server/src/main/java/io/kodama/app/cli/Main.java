@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "kodama",
-    description = "A real-time chat server that you host yourself.",
+    description = "Kodama is a self-hosted real-time chat server.",
     subcommands = {
       RunCommand.class,
       MigrateCommand.class,
@@ -112,7 +112,7 @@ public final class Main implements Runnable {
       messages.forEach(err::println);
     }
     if (messages.isEmpty()) {
-      LOG.atError().setCause(failure).log("this should not have happened");
+      LOG.atError().setCause(failure).log("Unexpected error");
     }
     err.flush();
     return 1;
@@ -121,6 +121,6 @@ public final class Main implements Runnable {
   @Override
   public void run() {
     CommandLine line = Objects.requireNonNull(spec).commandLine();
-    throw new ParameterException(line, "What should it do?");
+    throw new ParameterException(line, "Missing command.");
   }
 }

@@ -17,10 +17,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "move",
     description = {
-      "Copies all that a server by itself has to a cluster's database and place for files.",
-      "Run it first while people chat: that shows how long it takes, and changes nothing for them. Then stop the",
-      "server, run it again, and start the cluster. It can be repeated until people write there.",
-      "Connect as the owner of the cluster's schema: KODAMA_DB_USER and KODAMA_DB_PASSWORD_FILE override the file."
+      "Migrate an embedded server's database and files to a cluster.",
+      "You can do a trial run while the server is running, to see how long it takes. Users are not affected.",
+      "Then stop the server, run the command again, and start the cluster. The command can be repeated until users write to the cluster.",
+      "Connect as the owner of the cluster's schema. KODAMA_DB_USER and KODAMA_DB_PASSWORD_FILE override the configuration file."
     },
     sortOptions = false)
 final class MoveCommand extends InstallationCommand {
@@ -30,7 +30,7 @@ final class MoveCommand extends InstallationCommand {
       order = 1,
       required = true,
       paramLabel = "FILE",
-      description = "The settings of the cluster, none of whose servers runs yet.")
+      description = "Configuration file of the cluster. Its servers must not be running yet.")
   private Path to = Path.of("");
 
   @Spec private @Nullable CommandSpec command;
@@ -43,8 +43,8 @@ final class MoveCommand extends InstallationCommand {
     new ClusterMigration(installation, config, cluster, linePrinter(out)).run();
     out.println(
         installation.isServerRunning()
-            ? "The server still runs, and what is written there from now on is missing in the cluster: stop it, and run this again."
-            : "All of it is there: start the cluster. Keep %s until you have seen that all is well."
+            ? "The server is still running, so the cluster will not have its new data. Stop the server and run this command again."
+            : "The migration is complete. Start the cluster, and keep %s until you have verified that it works."
                 .formatted(config.dataDir()));
     return 0;
   }

@@ -20,16 +20,15 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restore",
     description = {
-      "Brings back what backup wrote, where there is no server's data yet, and sees that it is"
-          + " whole.",
-      "Then start the server there."
+      "Restore a backup into an empty data directory and verify it.",
+      "Then start the server with that data directory."
     },
     sortOptions = false)
 final class RestoreCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "What backup wrote.")
+  @Parameters(paramLabel = "FILE", description = "Archive created by the backup command.")
   private Path file = Path.of("");
 
   @Override

@@ -31,13 +31,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "run",
     description = {
-      "Runs the server until Ctrl-C or SIGTERM.",
-      "Without any option the whole chat runs in this one process, with a database of its own."
+      "Run the server until it receives Ctrl-C or SIGTERM.",
+      "By default, it runs as an embedded server: one process with a bundled PostgreSQL database."
     },
     footer = {
       "",
-      "Every setting of docs/configuration.md is a flag too (--gateway.drain=5s),",
-      "and an environment variable (KODAMA_GATEWAY_DRAIN=5s)."
+      "Every setting in docs/reference/settings.md is also available as a flag",
+      "(--gateway.drain=5s) and as an environment variable (KODAMA_GATEWAY_DRAIN=5s)."
     },
     sortOptions = false)
 final class RunCommand implements Callable<Integer> {
@@ -48,8 +48,8 @@ final class RunCommand implements Callable<Integer> {
       names = "--demo",
       order = 1,
       description = {
-        "Shows a few users and conversations to look at, in a data folder of its own and to this",
-        "machine only, unless --data and --host say otherwise."
+        "Start with sample users and conversations.",
+        "The demo uses its own data directory and accepts only local connections, unless --data or --host is set."
       })
   private boolean demo;
 
@@ -65,7 +65,7 @@ final class RunCommand implements Callable<Integer> {
             ? ConfigFlags.loadForDemo(parsed, System.getenv())
             : ConfigFlags.load(parsed, System.getenv());
     if (demo && !config.roles().contains(ServerRole.API)) {
-      throw new StartupException("--demo needs the role api in this process");
+      throw new StartupException("--demo requires the api role in this process.");
     }
     Server server = demo ? Server.startForDemo(config) : Server.start(config);
     List<User> demoUsers = demo ? addDemo(server) : List.of();
@@ -103,7 +103,7 @@ final class RunCommand implements Callable<Integer> {
           config.roles().stream()
               .map(role -> role.name().toLowerCase(Locale.ROOT))
               .collect(Collectors.joining(", "));
-      Logging.ANNOUNCEMENTS.info("This process, {}, has the roles: {}", config.serverName(), roles);
+      Logging.ANNOUNCEMENTS.info("Process {} has the roles: {}", config.serverName(), roles);
     }
     if (!demoUsers.isEmpty()) {
       announceDemo(config, demoUsers);
@@ -111,10 +111,10 @@ final class RunCommand implements Callable<Integer> {
     if (SystemdService.isThisProcess()) {
       Logging.ANNOUNCEMENTS.info(
           CommandLinks.publicAddress(config.http())
-              .map(address -> "Users open it at " + address)
+              .map(address -> "Public URL: " + address)
               .orElse("Set http.public-url to the address that users open from other machines"));
     } else {
-      Logging.ANNOUNCEMENTS.info("Stop it with Ctrl-C");
+      Logging.ANNOUNCEMENTS.info("Press Ctrl-C to stop");
     }
   }
 
@@ -126,7 +126,7 @@ final class RunCommand implements Callable<Integer> {
     Logging.ANNOUNCEMENTS.info("Sign in as {}; the password is {}", names, DemoSeeder.PASSWORD);
     Logging.ANNOUNCEMENTS.info(
         DemoSettings.isLoopbackOnly(config)
-            ? "Only this machine reaches the demo; --host 0.0.0.0 lets others try it too"
-            : "Others reach the demo too, and everybody knows this password: keep nothing of yours in it");
+            ? "The demo accepts only local connections. Use --host 0.0.0.0 to allow other machines"
+            : "The demo is reachable from other machines and its password is public. Do not store private data in it");
   }
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** Manages the search index while the server is running. */
 @Command(
     name = "search",
-    description = "Looks after the index with which messages are found.",
+    description = "Manage the search index.",
     subcommands = SearchCommand.Rebuild.class)
 final class SearchCommand implements Runnable {
 
@@ -23,15 +23,14 @@ final class SearchCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Say what to do: rebuild.");
+        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: rebuild.");
   }
 
   @Command(
       name = "rebuild",
       description = {
-        "Has every server build its index anew from the database, within seconds or when it"
-            + " starts.",
-        "People search on in the old one until then."
+        "Rebuild the search index of every server from the database.",
+        "Running servers begin within seconds, and others at their next start. Searches use the old index until the new one is complete."
       },
       sortOptions = false)
   static final class Rebuild extends InstallationCommand {
@@ -39,7 +38,7 @@ final class SearchCommand implements Runnable {
     @Override
     int execute(Installation installation, Config config, PrintWriter out) {
       new PostgresSearchStore(installation.stores().database()).requestIndexRebuild();
-      out.println("Every server builds its search index anew; people search on meanwhile.");
+      out.println("Requested a rebuild of the search index on every server. Search remains available during the rebuild.");
       return 0;
     }
   }

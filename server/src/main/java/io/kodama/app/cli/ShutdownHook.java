@@ -41,15 +41,15 @@ final class ShutdownHook implements Runnable {
 
   @Override
   public void run() {
-    LOG.info("stopping");
+    LOG.info("Stopping");
     Thread watchdog =
         Thread.ofPlatform().name("shutdown-watchdog").daemon().start(this::haltOnTimeout);
     int status = 0;
     try {
       server.close();
-      LOG.info("stopped");
+      LOG.info("Stopped");
     } catch (Exception e) {
-      LOG.atError().setCause(e).log("the server did not stop cleanly");
+      LOG.atError().setCause(e).log("The server did not stop cleanly");
       status = 1;
     }
     watchdog.interrupt();
@@ -63,7 +63,7 @@ final class ShutdownHook implements Runnable {
       return;
     }
     LOG.error(
-        "stopping took longer than {}; giving up, which loses nothing that was acked", timeout);
+        "Shutdown took longer than {}; exiting now. No acknowledged messages are lost", timeout);
     exit.accept(1);
   }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 /** Shows and changes the server-wide settings, whether or not the server is running. */
 @Command(
     name = "team",
-    description = "What the team is called, who may join it, and what else holds for everybody.",
+    description = "Manage team settings, such as the team name, registration and quotas.",
     subcommands = {TeamCommand.Show.class, TeamCommand.Set.class})
 final class TeamCommand implements Runnable {
 
@@ -51,7 +51,7 @@ final class TeamCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Say what to do: show or set.");
+        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: show or set.");
   }
 
   private static TeamSettingsService settingsService(Installation installation, Config config) {
@@ -83,7 +83,7 @@ final class TeamCommand implements Runnable {
 
   @Command(
       name = "show",
-      description = "Prints what holds now, as NAME=VALUE.",
+      description = "Print the current team settings as NAME=VALUE.",
       sortOptions = false)
   static final class Show extends InstallationCommand {
 
@@ -96,8 +96,8 @@ final class TeamCommand implements Runnable {
   @Command(
       name = "set",
       description = {
-        "Changes what is named, and prints what holds then.",
-        "Running servers keep to it at once."
+        "Change team settings and print the result.",
+        "Changes take effect immediately on running servers."
       },
       sortOptions = false)
   static final class Set extends InstallationCommand {
@@ -107,10 +107,10 @@ final class TeamCommand implements Runnable {
         paramLabel = "NAME=VALUE",
         description = {
           "name=TEXT  registration=open|invite|closed  invites=members|admins",
-          "emoji=members|admins  edit-window=1h (0s: always)  max-file-size=100MiB",
-          "file-quota=500GiB  file-quota-per-person=5GiB (0: any number of bytes)",
-          "retention-days=365 (0: messages are kept for good)  room-retention=admins|owners",
-          "email-domains=example.com,example.org (*: any; only where e-mail is set up)"
+          "emoji=members|admins  edit-window=1h (0s: unlimited)  max-file-size=100MiB",
+          "file-quota=500GiB  file-quota-per-person=5GiB (0: unlimited)",
+          "retention-days=365 (0: keep forever)  room-retention=admins|owners",
+          "email-domains=example.com,example.org (*: any; requires mail.host)"
         })
     private Map<String, String> choices = new LinkedHashMap<>();
 
@@ -121,7 +121,7 @@ final class TeamCommand implements Runnable {
         String key = KEYS.get(choice.getKey());
         if (key == null) {
           throw new StartupException(
-              "there is no setting %s; there are %s"
+              "Unknown setting %s. The settings are: %s."
                   .formatted(choice.getKey(), String.join(", ", KEYS.keySet())));
         }
         settings.put(key, choice.getValue());
@@ -130,14 +130,14 @@ final class TeamCommand implements Runnable {
       if (config.get(MailSettings.GROUP).isEmpty()
           && requested.emailDomains().filter(d -> !d.isEmpty()).isPresent()) {
         throw new StartupException(
-            "email-domains needs a mail server (mail.host), as addresses are proved by a letter");
+            "email-domains requires a mail server (mail.host), because addresses are verified by email.");
       }
       TeamSettingsService teamSettings = settingsService(installation, config);
       teamSettings.update(requested, Actor.OPERATOR);
       TeamConfig current = teamSettings.current();
       if (!current.with(requested).equals(current)) {
         throw new StartupException(
-            "the configuration of the server says otherwise, and holds: change it there");
+            "The server's configuration overrides this setting. Change it there.");
       }
       return show(current, out);
     }

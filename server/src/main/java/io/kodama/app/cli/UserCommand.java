@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 /** Creates accounts and resets passwords, whether or not the server is running. */
 @Command(
     name = "user",
-    description = "Makes accounts, a new server's first too, and helps who cannot sign in.",
+    description = "Create user accounts and reset passwords.",
     subcommands = {UserCommand.Create.class, UserCommand.Reset.class})
 final class UserCommand implements Runnable {
 
@@ -40,39 +40,39 @@ final class UserCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Say what to do: create or reset.");
+        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: create or reset.");
   }
 
   private static String resetPath(CoreStores stores, User user) throws StartupException {
     return new PasswordResetCodes(new PasswordResetStore(stores.database()), CLOCK)
         .create(user.userId(), Actor.OPERATOR)
         .map(created -> "/reset/" + created.code())
-        .orElseThrow(() -> new StartupException("the user was removed at this moment"));
+        .orElseThrow(() -> new StartupException("The user was deleted while the command was running."));
   }
 
   /** Prints only the link, for use in scripts. */
   @Command(
       name = "create",
       description = {
-        "Makes an account and prints a link with which its owner chooses a password.",
-        "The link is good once, for a day. Exits with 3 when there is a user of that name."
+        "Create a user and print a link for setting the password.",
+        "The link can be used once and expires after one day. Exits with 3 if the user already exists."
       },
       sortOptions = false)
   static final class Create extends InstallationCommand {
 
     @Parameters(
         paramLabel = "NAME",
-        description = "a user name: letters, digits and . _ - ; 64 at most")
+        description = "Username: up to 64 letters, digits and . _ -")
     private String name = "";
 
-    @Option(names = "--admin", order = 1, description = "Have them administer the server.")
+    @Option(names = "--admin", order = 1, description = "Make the user a server administrator.")
     private boolean admin;
 
     @Option(
         names = "--display-name",
         order = 1,
         paramLabel = "TEXT",
-        description = "The name that others see; the user name unless given.")
+        description = "Display name. Default: the username.")
     private @Nullable String displayName;
 
     @Option(
@@ -80,9 +80,8 @@ final class UserCommand implements Runnable {
         order = 1,
         paramLabel = "FILE",
         description = {
-          "Takes the password from the first line of a file, and prints no link; /dev/stdin for"
-              + " one",
-          "that a program writes."
+          "Read the password from the first line of this file instead of printing a link.",
+          "Use /dev/stdin to read it from a pipe."
         })
     private @Nullable Path passwordFile;
 
@@ -99,7 +98,7 @@ final class UserCommand implements Runnable {
           yield 0;
         }
         case Outcome.UsernameTaken() -> {
-          printToStderr("there is a user named " + name + " already");
+          printToStderr("A user named " + name + " already exists.");
           yield EXIT_ALREADY_DONE;
         }
         case Outcome.Invalid(String reason) -> throw new StartupException(reason);
@@ -110,7 +109,7 @@ final class UserCommand implements Runnable {
       try (var lines = Files.lines(file)) {
         return lines.findFirst().orElse("");
       } catch (IOException | RuntimeException e) {
-        throw new StartupException("the password cannot be read from %s: %s".formatted(file, e), e);
+        throw new StartupException("Failed to read the password from %s: %s".formatted(file, e), e);
       }
     }
   }
@@ -119,20 +118,20 @@ final class UserCommand implements Runnable {
   @Command(
       name = "reset",
       description = {
-        "Prints a link with which a user chooses a new password.",
-        "It is good once, for a day, and ends all sign-ins of the user when it is used."
+        "Print a password reset link for a user.",
+        "The link can be used once and expires after one day. Using it ends all of the user's sessions."
       },
       sortOptions = false)
   static final class Reset extends InstallationCommand {
 
-    @Parameters(paramLabel = "NAME", description = "a user name")
+    @Parameters(paramLabel = "NAME", description = "Username.")
     private String name = "";
 
     @Option(
         names = "--second-step",
         order = 1,
         description =
-            "Ask them for the password alone again: they have lost their authenticator app.")
+            "Also disable two-factor authentication, for a user who has lost their authenticator app.")
     private boolean disableTwoFactor;
 
     @Override
@@ -143,7 +142,7 @@ final class UserCommand implements Runnable {
               .users()
               .findCredentials(name)
               .map(Credentials::user)
-              .orElseThrow(() -> new StartupException("there is no user named " + name));
+              .orElseThrow(() -> new StartupException("There is no user named " + name + "."));
       if (disableTwoFactor) {
         new TwoFactorStore(installation.stores().database())
             .disable(user.userId(), Actor.OPERATOR, CLOCK.instant());

@@ -42,14 +42,14 @@ class ApiKeyCommandIT {
       assertThat(canCreateUsers(server, during.out().strip())).isTrue();
       assertThat(canCreateUsers(server, "kdm_" + "x".repeat(43))).isFalse();
 
-      assertThat(apikey("revoke", "made-before").out()).isEqualTo("made-before is revoked\n");
+      assertThat(apikey("revoke", "made-before").out()).isEqualTo("Revoked the API key made-before.\n");
       await().until(() -> !canCreateUsers(server, before.out().strip()));
 
       assertThat(apikey("list").out().lines())
           .satisfiesExactly(
-              first -> assertThat(first).startsWith("made-before  made ").contains(", revoked "),
+              first -> assertThat(first).startsWith("made-before  created ").contains(", revoked "),
               second ->
-                  assertThat(second).startsWith("made-during  made ").doesNotContain("revoked"));
+                  assertThat(second).startsWith("made-during  created ").doesNotContain("revoked"));
       assertThat(apikey("list").out()).doesNotContain("kdm_");
     }
   }
@@ -64,7 +64,7 @@ class ApiKeyCommandIT {
             new Result(
                 1,
                 "",
-                "there is no Kodama data in %s; name the server's folder with --data or KODAMA_DATA_DIR\n"
+                "No Kodama data found in %s. Specify the server's data directory with --data or KODAMA_DATA_DIR.\n"
                     .formatted(wrong)));
     assertThat(wrong).doesNotExist();
   }
@@ -74,7 +74,7 @@ class ApiKeyCommandIT {
     TestServers.initDataDirectory(Files.createDirectory(folder.resolve("demo")));
 
     assertThat(apikey("create", "shop").err())
-        .endsWith("KODAMA_DATA_DIR (the demo's is %s)\n".formatted(folder.resolve("demo")));
+        .endsWith("KODAMA_DATA_DIR (the demo uses %s).\n".formatted(folder.resolve("demo")));
   }
 
   @Test
@@ -82,9 +82,9 @@ class ApiKeyCommandIT {
     TestServers.initDataDirectory(folder);
     apikey("create", "bench");
     assertThat(apikey("create", "bench").err())
-        .isEqualTo("there is a key named bench already; revoke it first, or choose another name\n");
-    assertThat(apikey("create", "no spaces").err()).startsWith("'no spaces' cannot name a key");
-    assertThat(apikey("revoke", "other").err()).isEqualTo("there is no key named other in use\n");
+        .isEqualTo("An API key named bench already exists. Revoke it first, or choose another name.\n");
+    assertThat(apikey("create", "no spaces").err()).startsWith("'no spaces' is not a valid key name");
+    assertThat(apikey("revoke", "other").err()).isEqualTo("There is no active API key named other.\n");
   }
 
   @Test

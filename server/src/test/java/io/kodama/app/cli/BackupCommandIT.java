@@ -132,9 +132,9 @@ class BackupCommandIT {
   @Test
   void shouldReportMissingDataAndInvalidBackup() throws IOException {
     Path broken = Files.writeString(folder.resolve("broken"), "no backup");
-    assertThat(kodama(folder.resolve("none"), "backup", "x").err()).contains("no Kodama data");
+    assertThat(kodama(folder.resolve("none"), "backup", "x").err()).contains("No Kodama data");
     assertThat(kodama(folder.resolve("new"), "restore", broken.toString()).err())
-        .contains("could not be brought back");
+        .contains("Failed to restore");
     assertThat(folder.resolve("new").resolve("postgres")).doesNotExist();
   }
 }

@@ -349,7 +349,7 @@ class ImportCommandIT {
     assertThat(status).isEqualTo(1);
     assertThat(err.toString())
         .isEqualTo(
-            "%s is neither an export of Slack or Mattermost nor a talk of LINE nor a table of people\n"
+            "%s is empty or not in a supported format: a Slack, Mattermost or Kodama export, a LINE chat history, or a CSV user list.\n"
                 .formatted(file));
   }
 }

@@ -27,7 +27,7 @@ class MainTest {
     assertThat(SettingsCatalog.all())
         .allSatisfy(s -> assertThat(run.getCommandSpec().findOption("--" + s.key())).isNotNull());
     assertThat(run.getUsageMessage())
-        .contains("--port", "--data", "--demo", "docs/configuration.md")
+        .contains("--port", "--data", "--demo", "docs/reference/settings.md")
         .doesNotContain("--db.url");
   }
 
@@ -56,7 +56,7 @@ class MainTest {
     assertThat(execute("run", "--redis.url=redis://:sesame@cache")).isEqualTo(1);
 
     assertThat(err.toString())
-        .contains("db.password: a secret on a command line", "KODAMA_REDIS_URL_FILE")
+        .contains("db.password: a secret on the command line", "KODAMA_REDIS_URL_FILE")
         .doesNotContain("sesame");
   }
 
@@ -69,7 +69,7 @@ class MainTest {
     assertThat(out.toString())
         .isEqualTo(
             file
-                + " is good: everything in one process, with its data in data, on port 9090 of 0.0.0.0\n");
+                + " is valid: embedded server with data directory data, on port 9090 of 0.0.0.0\n");
   }
 
   @Test
@@ -80,9 +80,9 @@ class MainTest {
     assertThat(execute("check-config", file.toString())).isZero();
 
     assertThat(out.toString())
-        .startsWith("warning: db.url is not used")
-        .contains("can be used, with these warnings")
-        .doesNotContain("good");
+        .startsWith("warning: db.url is ignored")
+        .contains("is valid, with warnings")
+        .doesNotContain("is valid:");
   }
 
   @Test
@@ -95,12 +95,12 @@ class MainTest {
 
     assertThat(out.toString().lines())
         .containsExactly(
-            file + " cannot be used:",
-            "  http.prot: there is no such setting (%s, line 2, column 9); did you mean http.port?"
+            file + " is invalid:",
+            "  http.prot: unknown setting (%s, line 2, column 9); did you mean http.port?"
                 .formatted(file),
-            "  http.tls-certificate: there is no file /no/cert.pem (%s, line 3, column 20)"
+            "  http.tls-certificate: file not found: /no/cert.pem (%s, line 3, column 20)"
                 .formatted(file),
-            "  http.tls-key: there is no file /no/key.pem (%s, line 4, column 12)".formatted(file));
+            "  http.tls-key: file not found: /no/key.pem (%s, line 4, column 12)".formatted(file));
   }
 
   @Test
@@ -109,7 +109,7 @@ class MainTest {
 
     assertThat(execute("check-config", file.toString())).isEqualTo(1);
 
-    assertThat(out.toString()).contains("cannot be used", "http.prot: there is no such setting");
+    assertThat(out.toString()).contains("is invalid", "http.prot: unknown setting");
   }
 
   @Test

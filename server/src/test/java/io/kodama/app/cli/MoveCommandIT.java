@@ -68,7 +68,7 @@ class MoveCommandIT {
       Path photo = Files.writeString(folder.resolve("photo.txt"), "all bytes of it");
       String file = open.as(ann.accessToken()).files().send(room, "photo.txt", photo).fileId();
 
-      assertThat(move(data, cluster)).contains("1 files, 1 new", "still runs");
+      assertThat(move(data, cluster)).contains("1 files, 1 new", "is still running");
 
       assertThat(TargetDatabase.usernames(database)).containsExactly("ann");
       assertThat(files.resolve(folderOf(file)).resolve(file)).hasContent("all bytes of it");
@@ -76,11 +76,11 @@ class MoveCommandIT {
       open.register("bob", "staple in the rain", null);
     }
 
-    assertThat(move(data, cluster)).contains("All of it is there");
+    assertThat(move(data, cluster)).contains("The migration is complete");
     assertThat(TargetDatabase.usernames(database)).containsExactly("ann", "bob");
 
     TargetDatabase.insertMessage(database);
-    assertThat(move(data, cluster)).contains("it is left as it is");
+    assertThat(move(data, cluster)).contains("has been written to since the last migration");
   }
 
   @Test
@@ -109,7 +109,7 @@ class MoveCommandIT {
         open.register("ann", "staple in the rain", null);
 
         assertThat(move(data, cluster)).as("without a schema").contains(refusal, "KODAMA_DB_USER");
-        assertThat(move(data, cluster, "--db.user=" + TestRoles.OWNER)).contains("still runs");
+        assertThat(move(data, cluster, "--db.user=" + TestRoles.OWNER)).contains("is still running");
         assertThat(TargetDatabase.usernames(servers)).containsExactly("ann");
 
         open.register("bob", "staple in the rain", null);
@@ -117,7 +117,7 @@ class MoveCommandIT {
       }
 
       assertThat(moveAsOwnerFromEnvironment(data, cluster, password))
-          .contains("All of it is there");
+          .contains("The migration is complete");
       assertThat(TargetDatabase.usernames(servers)).containsExactly("ann", "bob");
     }
   }

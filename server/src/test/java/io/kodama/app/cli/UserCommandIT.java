@@ -53,7 +53,7 @@ class UserCommandIT {
     TestServers.initDataDirectory(folder);
     String first = code("reset", kodama("user", "create", "boss", "--admin"));
     assertThat(kodama("user", "create", "Boss"))
-        .isEqualTo(new Result(3, "", "there is a user named Boss already\n"));
+        .isEqualTo(new Result(3, "", "A user named Boss already exists.\n"));
 
     try (Server server = TestServers.start(folder)) {
       KodamaApi open = TestServers.api(server);
@@ -92,12 +92,12 @@ class UserCommandIT {
     Path password = Files.writeString(folder.resolve("password"), "short\n");
 
     assertThat(kodama("user", "reset", "nobody"))
-        .isEqualTo(new Result(1, "", "there is no user named nobody\n"));
-    assertThat(kodama("user", "create", "no body").err()).contains("cannot be a user name");
+        .isEqualTo(new Result(1, "", "There is no user named nobody.\n"));
+    assertThat(kodama("user", "create", "no body").err()).contains("is not a valid username");
     assertThat(kodama("user", "create", "ann", "--password-file=" + password).err())
         .contains("8 to 256");
     assertThat(kodama("team", "set", "registration=maybe").err()).contains("team.registration");
-    assertThat(kodama("team", "set", "colour=red").err()).contains("no setting colour");
+    assertThat(kodama("team", "set", "colour=red").err()).contains("Unknown setting colour");
     assertThat(kodama("team", "show", "--team.name=Fixed").out()).startsWith("name=Fixed\n");
     assertThat(kodama("team", "set", "name=Free", "--team.name=Fixed").status()).isEqualTo(1);
     assertThat(kodama("invite", "create", "nobody").status()).isEqualTo(1);

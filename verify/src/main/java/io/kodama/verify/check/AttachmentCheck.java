@@ -20,7 +20,7 @@ final class AttachmentCheck implements GuaranteeCheck {
 
   private record Reading(Event.FinalAttachments event, long line) {}
 
-  private final ViolationCollector findings = new ViolationCollector("Messages have their files");
+  private final ViolationCollector findings = new ViolationCollector("Attachment integrity");
   private final UploadIndex files;
   private final OperationIndex operations;
 
@@ -74,7 +74,7 @@ final class AttachmentCheck implements GuaranteeCheck {
                             .noneMatch(other -> other != operation && mayHaveAttached(other)));
     if (allAttachable) {
       findings.addViolation(
-          "message %d was refused, though its files had been kept".formatted(operation.event.n()),
+          "message %d was rejected although its files were stored".formatted(operation.event.n()),
           attached.getFirst().responseLine,
           operation.line,
           operation.responseLine);
@@ -94,7 +94,7 @@ final class AttachmentCheck implements GuaranteeCheck {
     long n = operation.event.n();
     if (reading == null) {
       findings.addViolation(
-          "message %d was accepted with files and is not there".formatted(n),
+          "message %d was accepted with files but is missing".formatted(n),
           operation.line,
           operation.responseLine);
       return;
@@ -106,7 +106,7 @@ final class AttachmentCheck implements GuaranteeCheck {
     for (TrackedFile file : files.filesOf(operation)) {
       if (!actual.remove(file.event.file()) && !file.mayBeWithdrawn()) {
         findings.addViolation(
-            "message %d lacks its file %d".formatted(n, file.event.file()),
+            "message %d is missing its file %d".formatted(n, file.event.file()),
             operation.line,
             operation.responseLine,
             reading.line());

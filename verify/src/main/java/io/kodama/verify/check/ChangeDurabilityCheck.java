@@ -17,7 +17,7 @@ final class ChangeDurabilityCheck implements GuaranteeCheck {
 
   private record Reading(MessageState state, long line) {}
 
-  private final ViolationCollector findings = new ViolationCollector("Changes are kept");
+  private final ViolationCollector findings = new ViolationCollector("Change durability");
   private final OperationIndex operations;
 
   /** Fresh reads by reader, then by message. */
@@ -73,11 +73,11 @@ final class ChangeDurabilityCheck implements GuaranteeCheck {
     findings.countCase();
     if (reading == null) {
       findings.addViolation(
-          "message %d was accepted and is not there".formatted(n), last.line, last.responseLine);
+          "message %d was accepted but is missing".formatted(n), last.line, last.responseLine);
     } else if (deleted != null && reading.state().wording() != MessageState.NONE) {
-      reportViolation("message %d was deleted and has a text".formatted(n), deleted, reading);
+      reportViolation("message %d was deleted but still has content".formatted(n), deleted, reading);
     } else if (!maybeDeleted && reading.state().wording() != last.textId()) {
-      reportViolation("message %d has another text than the last".formatted(n), last, reading);
+      reportViolation("message %d does not have its latest content".formatted(n), last, reading);
     } else if (!maybeDeleted) {
       reactions.forEach((what, operation) -> checkReaction(reading, operation));
     }
@@ -95,7 +95,7 @@ final class ChangeDurabilityCheck implements GuaranteeCheck {
                   operation.event.what(),
                   operation.event.user(),
                   state.n(),
-                  on ? "missing" : "still there"),
+                  on ? "missing" : "still present"),
           operation,
           reading);
     }

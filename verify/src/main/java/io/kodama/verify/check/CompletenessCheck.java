@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompletenessCheck implements GuaranteeCheck {
 
-  private final ViolationCollector findings = new ViolationCollector("Everybody has everything");
+  private final ViolationCollector findings = new ViolationCollector("Complete delivery");
   private final Map<String, Map<Integer, BitSet>> receivedSeqs = new HashMap<>();
   private final Map<Integer, Long> open = new HashMap<>();
   private final SendIndex facts;
@@ -91,7 +91,7 @@ final class CompletenessCheck implements GuaranteeCheck {
         lines.add(facts.sendLine(row.n()));
       }
       findings.addViolation(
-          "device %s of user %d is connected and lacks %d of room %d, which has %d"
+          "device %s of user %d is connected but is missing seq %d of room %d, which has %d messages"
               .formatted(owner.device(), owner.user(), missing, room, last),
           lines,
           row == null ? List.of() : List.of(row));

@@ -15,7 +15,7 @@ final class ConvergenceCheck implements GuaranteeCheck {
 
   private record Copy(MessageState state, long line) {}
 
-  private final ViolationCollector findings = new ViolationCollector("One state");
+  private final ViolationCollector findings = new ViolationCollector("State convergence");
 
   /** States by reader, then by device, then by sequence number. */
   private final Map<Integer, Map<String, Map<Long, Copy>>> copies = new TreeMap<>();
@@ -54,7 +54,7 @@ final class ConvergenceCheck implements GuaranteeCheck {
       Copy now = fresh.get(seq);
       if (own == null || now == null || !own.state().text().equals(now.state().text())) {
         findings.addViolation(
-            "device %s of user %d has another message at %d than the room"
+            "device %s of user %d has a different message at seq %d than the server"
                 .formatted(device, user, seq),
             own == null ? 0 : own.line(),
             now == null ? 0 : now.line());

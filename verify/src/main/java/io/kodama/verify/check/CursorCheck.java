@@ -19,7 +19,7 @@ final class CursorCheck implements GuaranteeCheck {
       for (MessageRow row : page.rows()) {
         if (row.seq() != next) {
           findings.addViolation(
-              "a page of room %d after %d has %d where %d belongs"
+              "a page of room %d after seq %d has seq %d instead of %d"
                   .formatted(page.room(), page.after(), row.seq(), next),
               line);
           return;
@@ -28,7 +28,7 @@ final class CursorCheck implements GuaranteeCheck {
       }
       if (page.rows().isEmpty() && page.more()) {
         findings.addViolation(
-            "a page of room %d after %d is empty and says that there is more"
+            "a page of room %d after seq %d is empty but has has_more set"
                 .formatted(page.room(), page.after()),
             line);
       }

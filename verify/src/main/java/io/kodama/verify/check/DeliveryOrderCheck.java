@@ -30,7 +30,7 @@ final class DeliveryOrderCheck implements GuaranteeCheck {
             .put(received.room(), new Last(seq, line));
     if (before != null && seq <= before.seq()) {
       findings.addViolation(
-          "connection %d received %d of room %d after %d"
+          "connection %d received seq %d of room %d after seq %d"
               .formatted(received.conn(), seq, received.room(), before.seq()),
           before.line(),
           line);

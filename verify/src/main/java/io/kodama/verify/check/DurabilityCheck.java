@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class DurabilityCheck implements GuaranteeCheck {
 
-  private final ViolationCollector findings = new ViolationCollector("Acked is kept");
+  private final ViolationCollector findings = new ViolationCollector("Durability");
   private final SendIndex facts;
   private final MembershipTimeline memberships;
   private final History history;
@@ -41,13 +41,13 @@ final class DurabilityCheck implements GuaranteeCheck {
         overtaken++;
       } else {
         findings.addViolation(
-            "message %d was acked and is not in the history".formatted(n),
+            "message %d was acked but is not in the history".formatted(n),
             facts.sendLine(n),
             facts.ackLine(n));
       }
     }
     return findings.verdict(
-        overtaken == 0 ? "" : overtaken + " acked messages were overtaken by a removal");
+        overtaken == 0 ? "" : overtaken + " acked messages were rejected because their sender was removed first");
   }
 
   private void compare(int n, MessageRow row) {
@@ -55,7 +55,7 @@ final class DurabilityCheck implements GuaranteeCheck {
         || row.user() != facts.userOf(n)
         || row.sum() != facts.checksumOf(n)) {
       findings.addViolation(
-          "message %d is in the history, but not as it was sent".formatted(n),
+          "message %d in the history differs from the message sent".formatted(n),
           List.of(facts.sendLine(n), facts.ackLine(n)),
           List.of(row));
     }

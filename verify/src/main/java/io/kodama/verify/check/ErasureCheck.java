@@ -11,7 +11,7 @@ final class ErasureCheck implements GuaranteeCheck {
 
   private record TableScan(Event.StoredTexts found, long line) {}
 
-  private final ViolationCollector findings = new ViolationCollector("Gone is gone");
+  private final ViolationCollector findings = new ViolationCollector("Erasure");
   private final OperationIndex operations;
   private final List<TableScan> scans = new ArrayList<>();
   private final Set<Long> present = new HashSet<>();
@@ -37,7 +37,7 @@ final class ErasureCheck implements GuaranteeCheck {
         findings.countCase();
         if (!present.contains(textId) && !open.contains(textId)) {
           findings.addViolation(
-              "%s holds wording %d, which no message has any more"
+              "%s still contains text %d, which was deleted or replaced"
                   .formatted(scan.found().where(), textId),
               scan.line());
         }

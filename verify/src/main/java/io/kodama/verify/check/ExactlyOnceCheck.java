@@ -15,7 +15,7 @@ import java.util.Map;
  */
 final class ExactlyOnceCheck implements GuaranteeCheck {
 
-  private final ViolationCollector findings = new ViolationCollector("Once");
+  private final ViolationCollector findings = new ViolationCollector("Exactly once");
   private final SendIndex facts;
   private final History history;
 
@@ -57,7 +57,7 @@ final class ExactlyOnceCheck implements GuaranteeCheck {
       int room, MessageRow row, @org.jspecify.annotations.Nullable MessageRow before) {
     if (!facts.wasSent(row.n())) {
       findings.addViolation(
-          "room %d holds a message that nobody sent".formatted(room), List.of(), List.of(row));
+          "room %d contains a message that was never sent".formatted(room), List.of(), List.of(row));
     } else if (before != null) {
       findings.addViolation(
           "message %d is in the history twice".formatted(row.n()),

@@ -13,7 +13,7 @@ final class FileAccessCheck implements GuaranteeCheck {
 
   private static final int OK = 200;
 
-  private final ViolationCollector findings = new ViolationCollector("Files stay in their room");
+  private final ViolationCollector findings = new ViolationCollector("File access control");
   private final UploadIndex files;
   private final MembershipTimeline memberships;
 
@@ -36,7 +36,7 @@ final class FileAccessCheck implements GuaranteeCheck {
       findings.countCase();
       if (download.status() == OK) {
         findings.addViolation(
-            "user %d, who is no member, was given file %d"
+            "user %d, who is not a member, downloaded file %d"
                 .formatted(download.user(), download.file()),
             file.line,
             absence.line(),
@@ -46,7 +46,7 @@ final class FileAccessCheck implements GuaranteeCheck {
       findings.countCase();
       if (download.status() == OK) {
         findings.addViolation(
-            "user %d was given file %d, which no message has"
+            "user %d downloaded file %d, which is not attached to a message"
                 .formatted(download.user(), download.file()),
             file.line,
             line);

@@ -13,7 +13,7 @@ final class FileDeletionCheck implements GuaranteeCheck {
 
   private static final int OK = 200;
 
-  private final ViolationCollector findings = new ViolationCollector("Files go with their message");
+  private final ViolationCollector findings = new ViolationCollector("File deletion");
   private final UploadIndex files;
 
   FileDeletionCheck(UploadIndex files) {
@@ -29,7 +29,7 @@ final class FileDeletionCheck implements GuaranteeCheck {
           findings.countCase();
           if (download.status() == OK) {
             findings.addViolation(
-                "user %d was given file %d after it was gone"
+                "user %d downloaded file %d after its deletion"
                     .formatted(download.user(), download.file()),
                 removal.line,
                 removal.responseLine,
@@ -46,10 +46,10 @@ final class FileDeletionCheck implements GuaranteeCheck {
   private void checkStoredFile(int number, long at, long line) {
     TrackedOperation removal = removal(number, at);
     if (number == Event.FOREIGN) {
-      findings.addViolation("bytes lie there that belong to no file", line);
+      findings.addViolation("the storage contains data that belongs to no file", line);
     } else if (removal != null) {
       findings.addViolation(
-          "the bytes of file %d still lie there".formatted(number),
+          "the data of file %d is still in storage".formatted(number),
           removal.line,
           removal.responseLine);
     }

@@ -16,7 +16,7 @@ final class FileDurabilityCheck implements GuaranteeCheck {
 
   private record Reader(int user, int file) {}
 
-  private final ViolationCollector findings = new ViolationCollector("Files are kept");
+  private final ViolationCollector findings = new ViolationCollector("File durability");
   private final UploadIndex files;
   private final MembershipTimeline memberships;
 
@@ -52,7 +52,7 @@ final class FileDurabilityCheck implements GuaranteeCheck {
       due.remove(reader);
       if (!download.sha256().equals(file.event.sha256())) {
         findings.addViolation(
-            "user %d was given other bytes than file %d has"
+            "user %d downloaded wrong content for file %d"
                 .formatted(download.user(), download.file()),
             file.line,
             line);
@@ -63,7 +63,7 @@ final class FileDurabilityCheck implements GuaranteeCheck {
       findings.countCase();
       if (!file.mayBeDeletedAt(download.at()) && remainedMember(download)) {
         findings.addViolation(
-            "file %d was gone for user %d, whom a message had shown it"
+            "file %d was not found for user %d, who had seen it in a message"
                 .formatted(download.file(), download.user()),
             file.line,
             file.responseLine,
@@ -82,7 +82,7 @@ final class FileDurabilityCheck implements GuaranteeCheck {
     due.forEach(
         (reader, finalFiles) ->
             findings.addViolation(
-                "user %d cannot read file %d, which a message has"
+                "user %d cannot download file %d, which is attached to a message"
                     .formatted(reader.user(), reader.file()),
                 finalFiles,
                 lastAttempt.getOrDefault(reader, 0L)));

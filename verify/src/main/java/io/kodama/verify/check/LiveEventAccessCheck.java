@@ -15,7 +15,7 @@ final class LiveEventAccessCheck implements GuaranteeCheck {
   private static final long GRACE_PERIOD_MICROS =
       TimeUnit.NANOSECONDS.toMicros(MembersOnlyCheck.GRACE_PERIOD.toNanos());
 
-  private final ViolationCollector findings = new ViolationCollector("Nothing after leaving");
+  private final ViolationCollector findings = new ViolationCollector("Live event access control");
   private final SendIndex facts;
   private final MembershipTimeline memberships;
   private final LiveEventIndex values;
@@ -43,13 +43,13 @@ final class LiveEventAccessCheck implements GuaranteeCheck {
     Published value = values.find(received.n());
     if (absence.line() == 0) {
       findings.addViolation(
-          "user %d heard an event of room %d, of which they never were a member"
+          "user %d received an event of room %d without ever being a member"
               .formatted(user, received.room()),
           value == null ? 0 : value.line,
           line);
     } else if (value != null && value.event.at() > absence.from() + GRACE_PERIOD_MICROS) {
       findings.addViolation(
-          "user %d heard event %d of room %d, published %.1f s after their removal was answered"
+          "user %d received event %d of room %d, published %.1f s after their removal was confirmed"
               .formatted(
                   user, received.n(), received.room(), (value.event.at() - absence.from()) / 1e6),
           absence.line(),
@@ -61,6 +61,6 @@ final class LiveEventAccessCheck implements GuaranteeCheck {
   @Override
   public Verdict verdict() {
     return findings.verdict(
-        "bound after a removal: " + MembersOnlyCheck.GRACE_PERIOD.toSeconds() + " s");
+        "grace period after a removal: " + MembersOnlyCheck.GRACE_PERIOD.toSeconds() + " s");
   }
 }

@@ -38,7 +38,7 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
     }
   }
 
-  private final ViolationCollector findings = new ViolationCollector("Events in order");
+  private final ViolationCollector findings = new ViolationCollector("Live event order");
   private final Map<Integer, ReceiverState> receivers = new HashMap<>();
   private final LiveEventIndex values;
   private long missed;
@@ -76,7 +76,7 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
       receiver.last.put(origin, new Last(received.n(), line));
     } else if (!isSnapshotValue) {
       findings.addViolation(
-          "connection %d heard event %d of connection %d in room %d after %d"
+          "connection %d received event %d of connection %d in room %d after event %d"
               .formatted(received.conn(), received.n(), origin.from(), origin.room(), last.n()),
           last.line(),
           line);
@@ -86,6 +86,6 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
   @Override
   public Verdict verdict() {
     return findings.verdict(
-        missed == 0 ? "" : "%,d passing events were left out for slow readers".formatted(missed));
+        missed == 0 ? "" : "%,d transient events were dropped for slow readers".formatted(missed));
   }
 }

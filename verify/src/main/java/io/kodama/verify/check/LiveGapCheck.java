@@ -16,7 +16,7 @@ final class LiveGapCheck implements GuaranteeCheck {
 
   private record Last(long seq, long line) {}
 
-  private final ViolationCollector findings = new ViolationCollector("No hole in the live stream");
+  private final ViolationCollector findings = new ViolationCollector("No gaps in live delivery");
   private final Map<Integer, Map<Integer, Last>> last = new HashMap<>();
   private final SendIndex facts;
   private long largeGaps;
@@ -59,7 +59,7 @@ final class LiveGapCheck implements GuaranteeCheck {
       largeGaps++;
     } else if (seq > before.seq() + 1) {
       findings.addViolation(
-          "connection %d received %d of room %d next to %d"
+          "connection %d received seq %d of room %d next to seq %d"
               .formatted(received.conn(), seq, received.room(), before.seq()),
           before.line(),
           line);
@@ -89,6 +89,6 @@ final class LiveGapCheck implements GuaranteeCheck {
 
   @Override
   public Verdict verdict() {
-    return findings.verdict(largeGaps == 0 ? "" : largeGaps + " wide gaps were left to clients");
+    return findings.verdict(largeGaps == 0 ? "" : largeGaps + " large gaps were left for clients to sync");
   }
 }

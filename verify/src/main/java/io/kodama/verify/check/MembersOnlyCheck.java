@@ -43,7 +43,7 @@ final class MembersOnlyCheck implements GuaranteeCheck {
               received.row().n(),
               received.at(),
               line,
-              "a message that was sent");
+              "a message sent");
       case Event.Signal signal -> checkSignal(signal, line);
       case Event.Page page -> checkRead(page, line);
       case Event.PageRejected rejected -> {
@@ -66,7 +66,7 @@ final class MembersOnlyCheck implements GuaranteeCheck {
             row.n(),
             signal.at(),
             line,
-            "that somebody read what was sent");
+            "a read receipt for a message sent");
       }
       return;
     }
@@ -77,7 +77,7 @@ final class MembersOnlyCheck implements GuaranteeCheck {
     Absence absence = memberships.absenceAt(signal.room(), user, signal.at());
     if (absence != null && absence.line() == 0) {
       findings.addViolation(
-          "user %d heard typing in room %d, of which they never were a member"
+          "user %d received a typing indicator of room %d without ever being a member"
               .formatted(user, signal.room()),
           line);
     }
@@ -96,14 +96,14 @@ final class MembersOnlyCheck implements GuaranteeCheck {
     boolean never = absence.from() == Long.MIN_VALUE;
     if (never || facts.firstAt(n) > absence.from() + GRACE_PERIOD_MICROS) {
       findings.addViolation(
-          "user %d heard %s to room %d %s"
+          "user %d received %s to room %d %s"
               .formatted(
                   user,
                   description,
                   room,
                   never
                       ? "without ever being a member"
-                      : "%.1f s after their removal was answered"
+                      : "%.1f s after their removal was confirmed"
                           .formatted((facts.firstAt(n) - absence.from()) / 1e6)),
           absence.line(),
           facts.sendLine(n),
@@ -118,7 +118,7 @@ final class MembersOnlyCheck implements GuaranteeCheck {
     }
     findings.countCase();
     findings.addViolation(
-        "user %d read room %d, asked for after their removal was answered"
+        "user %d read room %d with a request sent after their removal was confirmed"
             .formatted(page.user(), page.room()),
         absence.line(),
         line);
@@ -138,7 +138,7 @@ final class MembersOnlyCheck implements GuaranteeCheck {
     var row = history.of(ack.n());
     if (absence != null && absence.contains(ack.at()) && row != null) {
       findings.addViolation(
-          "user %d wrote to room %d, sent after their removal was answered"
+          "user %d wrote to room %d with a message sent after their removal was confirmed"
               .formatted(facts.userOf(ack.n()), room),
           List.of(absence.line(), facts.sendLine(ack.n()), line),
           List.of(row));
@@ -148,6 +148,6 @@ final class MembersOnlyCheck implements GuaranteeCheck {
   @Override
   public Verdict verdict() {
     return findings.verdict(
-        "bound for live delivery after a removal: " + GRACE_PERIOD.toSeconds() + " s");
+        "grace period for live delivery after a removal: " + GRACE_PERIOD.toSeconds() + " s");
   }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
  */
 final class ResponseCheck implements GuaranteeCheck {
 
-  private final ViolationCollector findings = new ViolationCollector("Never silence");
+  private final ViolationCollector findings = new ViolationCollector("Every request answered");
   private final Map<Integer, Map<Long, Long>> sends = new HashMap<>();
   private final Map<Integer, Map<Long, Long>> pageRequests = new HashMap<>();
 
@@ -54,13 +54,13 @@ final class ResponseCheck implements GuaranteeCheck {
             lines.forEach(
                 (n, line) ->
                     findings.addViolation(
-                        "connection %d never heard of message %d".formatted(conn, n), line)));
+                        "connection %d received no response to message %d".formatted(conn, n), line)));
     pageRequests.forEach(
         (conn, lines) ->
             lines.forEach(
                 (room, line) ->
                     findings.addViolation(
-                        "connection %d was never answered about room %d".formatted(conn, room),
+                        "connection %d received no response to a request for room %d".formatted(conn, room),
                         line)));
     return findings.verdict();
   }

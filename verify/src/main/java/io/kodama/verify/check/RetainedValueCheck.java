@@ -42,7 +42,7 @@ final class RetainedValueCheck implements GuaranteeCheck {
   /** A closed connection. */
   private record ClosedConnection(long at, long line) {}
 
-  private final ViolationCollector findings = new ViolationCollector("The newest value arrives");
+  private final ViolationCollector findings = new ViolationCollector("Latest retained value");
   private final Map<Integer, Watcher> watchers = new HashMap<>();
   private final Map<Integer, ClosedConnection> ended = new HashMap<>();
   private final SendIndex facts;
@@ -111,7 +111,7 @@ final class RetainedValueCheck implements GuaranteeCheck {
               });
           watcher.values.forEach((slot, current) -> checkOwner(conn, slot, current));
         });
-    return findings.verdict("values from before Redis or the server lost its memory do not count");
+    return findings.verdict("values published before Redis or the server lost its state are excluded");
   }
 
   /**
@@ -132,7 +132,7 @@ final class RetainedValueCheck implements GuaranteeCheck {
     String description = "%s of room %d".formatted(slot.name(), slot.room());
     if (current == null) {
       findings.addViolation(
-          "connection %d watches and lacks %s, which is %d"
+          "connection %d is watching but is missing %s, whose value is %d"
               .formatted(conn, description, newest.event.n()),
           watcher.line,
           newest.line);
@@ -142,13 +142,13 @@ final class RetainedValueCheck implements GuaranteeCheck {
     ReceivedValue other = first.putIfAbsent(slot, current);
     if (has != null && has.firstReceivedAt < newest.event.at()) {
       findings.addViolation(
-          "connection %d has %d as %s, and %d is newer"
+          "connection %d has value %d for %s, but %d is newer"
               .formatted(conn, current.n(), description, newest.event.n()),
           current.line(),
           newest.line);
     } else if (other != null && other.n() != current.n()) {
       findings.addViolation(
-          "connection %d has %d as %s, and another has %d"
+          "connection %d has value %d for %s, but another connection has %d"
               .formatted(conn, current.n(), description, other.n()),
           other.line(),
           current.line());
@@ -159,7 +159,7 @@ final class RetainedValueCheck implements GuaranteeCheck {
     ClosedConnection end = ended.get(slot.conn());
     if (end != null && end.at() < now - CLOSE_DETECTION_MICROS) {
       findings.addViolation(
-          "connection %d still has %s of connection %d, which ended %.0f s ago"
+          "connection %d still has %s of connection %d, which closed %.0f s ago"
               .formatted(conn, slot.name(), slot.conn(), (now - end.at()) / 1e6),
           current.line(),
           end.line());

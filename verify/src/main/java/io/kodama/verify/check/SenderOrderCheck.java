@@ -51,7 +51,7 @@ final class SenderOrderCheck implements GuaranteeCheck {
       findings.countCase();
       if (before != null && row.seq() < before.seq()) {
         findings.addViolation(
-            "message %d stands before message %d, which the same connection sent first"
+            "message %d is ordered before message %d, which the same connection sent first"
                 .formatted(n, before.n()),
             List.of(facts.sendLine(before.n()), facts.sendLine(n)),
             List.of(row, before));

@@ -11,7 +11,7 @@ import java.util.List;
  */
 final class TotalOrderCheck implements GuaranteeCheck {
 
-  private final ViolationCollector findings = new ViolationCollector("One order");
+  private final ViolationCollector findings = new ViolationCollector("Total order");
   private final History history;
 
   TotalOrderCheck(History history) {
@@ -32,12 +32,12 @@ final class TotalOrderCheck implements GuaranteeCheck {
     MessageRow stored = history.at(room, seen.seq());
     if (stored == null) {
       findings.addViolation(
-          "somebody saw a message at %d of room %d, where in the end there is none"
+          "a client saw a message at seq %d of room %d, but the final history has none"
               .formatted(seen.seq(), room),
           line);
     } else if (!stored.equals(seen)) {
       findings.addViolation(
-          "at %d of room %d somebody saw another message than stands there in the end"
+          "at seq %d of room %d, a client saw a different message than the final history has"
               .formatted(seen.seq(), room),
           List.of(line),
           List.of(stored));
@@ -53,7 +53,7 @@ final class TotalOrderCheck implements GuaranteeCheck {
               for (int i = 0; i < rows.size(); i++) {
                 if (rows.get(i).seq() != i + 1) {
                   findings.addViolation(
-                      "room %d has no message at %d, but later ones".formatted(room, i + 1),
+                      "room %d has a gap at seq %d".formatted(room, i + 1),
                       List.of(),
                       List.of(rows.get(i)));
                   break;

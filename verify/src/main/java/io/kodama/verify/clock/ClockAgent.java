@@ -71,7 +71,7 @@ public final class ClockAgent implements ClassFileTransformer {
     long offset = InstantSource.system().millis() - System.currentTimeMillis();
     WallClock.set(0);
     if (offset < HOUR_MILLIS / 2) {
-      throw new IllegalStateException("the clocks of this JVM cannot be set");
+      throw new IllegalStateException("Failed to set the clocks of this JVM");
     }
   }
 

@@ -54,19 +54,19 @@ final class DisasterScenario {
     long before = System.nanoTime();
     Instant noted = Instant.now();
     String recoveryPoint = primary.sql("SELECT clock_timestamp()", SQL_TIMEOUT).strip();
-    progress.accept("Noting the moment, " + recoveryPoint + "; people chat on.");
+    progress.accept("Recording the recovery point " + recoveryPoint + "; the workload continues.");
     Drill.letWorkloadRun();
     DrillUser renewed = workload.users().getFirst();
     renewed.refreshSession();
     Drill.letWorkloadRun();
-    progress.accept("Somebody deletes messages with files; that will not have been.");
+    progress.accept("Deleting messages with files, which the restore must undo.");
     workload.uploads().deleteSome(noted);
-    progress.accept("Making a mistake: DELETE FROM messages.");
+    progress.accept("Simulating an operator error: DELETE FROM messages.");
     primary.sql("DELETE FROM messages", SQL_TIMEOUT);
     long waiting = destroyAllData(primary);
     long lost = System.nanoTime();
 
-    progress.accept("Restoring the moment before the mistake:");
+    progress.accept("Restoring to the recovery point:");
     cluster.postgresGroup().restore(backup, recoveryPoint).lines().forEach(this::reportDetail);
     backup.restoreFiles(cluster.filesFolder());
     cluster.up(this::reportDetail);
@@ -74,7 +74,7 @@ final class DisasterScenario {
     long back = System.nanoTime();
     workload.awaitRecovery(back);
     downtime = Duration.ofNanos(System.nanoTime() - lost);
-    progress.accept("People chat again; looking at what they find.");
+    progress.accept("The workload has resumed; checking the restored data.");
     return Stream.of(
             checkMessages(before, waiting, back),
             List.of(checkFiles(before)),
@@ -94,12 +94,12 @@ final class DisasterScenario {
     Drill.letWorkloadRun();
     if (!DrillWorkload.await(() -> backup.isCaughtUpWith(primary))) {
       throw new LocalClusterException(
-          "the backup never got all of the database's log; see " + backup.log());
+          "The backup did not catch up with the write-ahead log; see " + backup.log());
     }
     workload.pause();
     workload.awaitAcks(workload.sentBetween(waiting, System.nanoTime()));
-    reportDetail("new files are copied once more: " + backup.copyFiles(cluster.filesFolder()));
-    progress.accept("Stopping everything, and deleting the data of all databases and all files.");
+    reportDetail("copying new files: " + backup.copyFiles(cluster.filesFolder()));
+    progress.accept("Stopping the cluster and deleting all databases and files.");
     cluster.down();
     backup.stop();
     cluster.postgresGroup().deleteData();
@@ -119,7 +119,7 @@ final class DisasterScenario {
             .filter(one -> !restored.contains(one))
             .toList();
     reportDetail(
-        "%,d messages that were stored after that moment are gone; of these %,d had been acked before it"
+        "%,d messages stored after the recovery point are lost; %,d of them were acked before it"
             .formatted(
                 gone.size(), gone.stream().filter(one -> one.isAckedBefore(before)).count()));
 
@@ -130,17 +130,17 @@ final class DisasterScenario {
     Collection<ReceivedDrillMessage> known = workload.receivedBefore(before);
     return List.of(
         new RestoreCheck(
-            "messages stored before the moment: in their places",
+            "messages stored before the recovery point keep their `seq`",
             known.size(),
             (int) known.stream().filter(one -> !all.contains(one)).count()),
         checkExactlyOnce(
-            "messages that waited in RabbitMQ when all was lost: follow them, once", queued, all),
-        checkExactlyOnce("new messages: follow them, once", fresh, all),
-        checkExactlyOnce("messages sent again with the same `client_id`: there, once", resent, all),
+            "messages queued in RabbitMQ during the outage are stored once", queued, all),
+        checkExactlyOnce("new messages are stored once", fresh, all),
+        checkExactlyOnce("messages resent with the same `client_id` are stored once", resent, all),
         new RestoreCheck(
-            "places in the history: without a gap", all.messageCount(), all.countMisplaced()),
+            "`seq` has no gaps", all.messageCount(), all.countMisplaced()),
         new RestoreCheck(
-            "new messages: heard by everybody, though told of later ones before",
+            "new messages reach all clients, including those that saw a higher `seq` before",
             fresh.size() * workload.users().size(),
             workload.countUndelivered(fresh)));
   }
@@ -148,7 +148,7 @@ final class DisasterScenario {
   private RestoreCheck checkFiles(long before) {
     DrillUploads uploads = workload.uploads();
     return uploads.check(
-        "files of messages that are there: whole, byte for byte",
+        "files of restored messages are intact",
         uploads.fileNamesOf(workload.receivedBefore(before)));
   }
 
@@ -159,10 +159,10 @@ final class DisasterScenario {
   private RestoreCheck checkSessions(DrillUser renewed) {
     List<DrillUser> others = workload.users().stream().filter(one -> one != renewed).toList();
     if (!renewed.refreshSession()) {
-      reportDetail("whoever has renewed a sign-in after that moment has to sign in again");
+      reportDetail("users who refreshed their session after the recovery point must sign in again");
     }
     return new RestoreCheck(
-        "people whose sign-in the backup has: stay signed in",
+        "sessions in the backup remain valid",
         others.size(),
         (int) others.stream().filter(one -> !one.refreshSession()).count());
   }

@@ -35,12 +35,12 @@ final class Drill {
   }
 
   DrillReport run() {
-    progress.accept("Starting a cluster in which every service has a spare.");
+    progress.accept("Starting a high-availability cluster.");
     cluster.up(line -> progress.accept("  " + line));
     backup.start();
-    progress.accept("The log of the database is streamed to a backup; people begin to chat.");
+    progress.accept("Streaming the write-ahead log to a backup and starting the workload.");
     try (DrillWorkload workload = new DrillWorkload(URI.create(cluster.apiUrl()))) {
-      progress.accept("Taking a full copy: " + backup.takeBaseBackup());
+      progress.accept("Taking a base backup: " + backup.takeBaseBackup());
       progress.accept("Copying the files: " + backup.copyFiles(cluster.filesFolder()));
       List<FailoverResult> failovers = runFailovers(workload);
       DisasterScenario disaster = new DisasterScenario(cluster, backup, workload, progress);
@@ -52,12 +52,12 @@ final class Drill {
   private List<FailoverResult> runFailovers(DrillWorkload workload) {
     PostgresGroup databases = cluster.postgresGroup();
     List<FailoverResult> failovers = new ArrayList<>();
-    failovers.add(failOver(workload, "the Redis in use", cluster.redis()));
-    failovers.add(failOver(workload, "the RabbitMQ of three that leads", cluster.leadingRabbit()));
+    failovers.add(failOver(workload, "the Redis primary", cluster.redis()));
+    failovers.add(failOver(workload, "the RabbitMQ leader", cluster.leadingRabbit()));
     failovers.add(
         failOver(
             workload,
-            "a standby of PostgreSQL",
+            "a PostgreSQL standby",
             databases.members().stream()
                 .filter(member -> member != databases.primary())
                 .findFirst()
@@ -76,12 +76,12 @@ final class Drill {
 
   /** Kills the primary. A standby takes over only after a manual promotion, which takes time. */
   private FailoverResult failOverPrimary(DrillWorkload workload, PostgresGroup databases) {
-    String description = "the primary of PostgreSQL";
+    String description = "the PostgreSQL primary";
     ClusterComponent primary = databases.primary();
     long lost = kill(description, primary);
     letWorkloadRun();
     long decided = System.nanoTime();
-    progress.accept("  " + databases.promote().name() + " takes its place");
+    progress.accept("  " + databases.promote().name() + " was promoted");
     Optional<Duration> recovery = workload.awaitRecovery(decided);
     return restartAndCheck(
         workload,
@@ -89,7 +89,7 @@ final class Drill {
         primary,
         lost,
         recovery,
-        " after a standby was told to take its place");
+        " after the promotion of a standby");
   }
 
   private long kill(String description, ClusterComponent node) {

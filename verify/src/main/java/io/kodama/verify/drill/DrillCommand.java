@@ -22,9 +22,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "drill",
     description = {
-      "Rehearses a disaster on a cluster of its own while people chat: each service is lost, and",
-      "then, after a mistake, all data, which a backup brings back. Takes some minutes. Exits with 0",
-      "only if nothing was missing."
+      "Run a disaster recovery drill on a temporary cluster under load.",
+      "The drill kills each service in turn, then deletes all data and restores it from a backup.",
+      "It takes several minutes, and exits with 0 only if no data is missing."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)
@@ -32,7 +32,7 @@ public final class DrillCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  @Option(names = "--out", description = "Folder for the result and logs: ${DEFAULT-VALUE}.")
+  @Option(names = "--out", description = "Output directory for the report and logs. Default: ${DEFAULT-VALUE}.")
   private Path out = Path.of("drill-results");
 
   @Option(
@@ -51,7 +51,7 @@ public final class DrillCommand implements Callable<Integer> {
       report.lines().forEach(this::print);
       return report.passed() ? 0 : 1;
     } catch (LocalClusterException e) {
-      print("BROKEN: the drill came to no end: " + e.getMessage());
+      print("BROKEN: the drill did not complete: " + e.getMessage());
       return 1;
     }
   }
@@ -64,7 +64,7 @@ public final class DrillCommand implements Callable<Integer> {
       try {
         return new Drill(cluster, backup, this::print).run();
       } finally {
-        print("Stopping everything.");
+        print("Stopping the cluster.");
         Thread.interrupted(); // Clears the interrupt flag so that it does not abort the cleanup.
       }
     }

@@ -18,17 +18,17 @@ record DrillReport(List<FailoverResult> failovers, List<RestoreCheck> checks, Du
         new ArrayList<>(
             List.of(
                 "",
-                "| lost | acked | of these missing or doubled | longest wait for an ack | messages flowed again |",
+                "| failed service | acked | missing or duplicated | longest ack wait | recovery time |",
                 "|---|---:|---:|---:|---:|"));
     failovers.forEach(failover -> lines.add(failover.row()));
-    lines.addAll(List.of("", "| after the restore | cases | broken |", "|---|---:|---:|"));
+    lines.addAll(List.of("", "| check after the restore | cases | failures |", "|---|---:|---:|"));
     checks.forEach(check -> lines.add(check.row()));
     lines.addAll(List.of("", summary()));
     return lines;
   }
 
   private String summary() {
-    return "%s: %d services lost while %,d messages were acked; all data lost and brought back in %s"
+    return "%s: %d services failed while %,d messages were acked; all data deleted and restored in %s"
         .formatted(
             passed() ? "HELD" : "BROKEN",
             failovers.size(),

@@ -32,14 +32,14 @@ record FailoverResult(
         .formatted(
             description,
             acked,
-            unacked == 0 ? "" : ", **%,d not**".formatted(unacked),
+            unacked == 0 ? "" : ", **%,d not acked**".formatted(unacked),
             missing + duplicated,
             DrillReport.seconds(longestWait),
             recovery.map(DrillReport::seconds).orElse("**never**") + since);
   }
 
   String summary() {
-    return "%,d messages acked since, %d missing or doubled, the longest wait %s"
+    return "%,d messages acked since the failure, %d missing or duplicated, longest ack wait %s"
         .formatted(acked, missing + duplicated, DrillReport.seconds(longestWait));
   }
 }

@@ -31,7 +31,7 @@ final class InterruptOnShutdown implements AutoCloseable {
   private void awaitClosed() {
     try {
       if (!closed.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        System.err.println("It takes too long to stop everything; something may still run.");
+        System.err.println("Shutdown timed out. Some processes may still be running.");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

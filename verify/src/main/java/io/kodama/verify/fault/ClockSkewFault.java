@@ -26,6 +26,6 @@ record ClockSkewFault(String target, Duration offset, Duration duration) impleme
   private static ClockSkewController clock(FaultEnvironment site) {
     return site.clock()
         .orElseThrow(
-            () -> new LocalClusterException("clocks cannot be set: the agent was not built"));
+            () -> new LocalClusterException("Cannot set clocks: the clock agent was not built"));
   }
 }

@@ -31,6 +31,6 @@ record DatabaseDiskFullFault(Duration duration) implements Fault {
   private static LoopbackDisk disk(FaultEnvironment site) {
     return site.disk()
         .orElseThrow(
-            () -> new LocalClusterException("the database has no disk of its own: needs root"));
+            () -> new LocalClusterException("The database has no dedicated disk; this fault requires root"));
   }
 }

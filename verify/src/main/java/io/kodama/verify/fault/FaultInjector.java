@@ -166,7 +166,7 @@ public final class FaultInjector {
     try {
       fault.heal(environment);
     } catch (LocalClusterException e) {
-      progress.accept("could not be undone: " + e.getMessage());
+      progress.accept("failed to undo the fault: " + e.getMessage());
     }
   }
 
@@ -177,7 +177,7 @@ public final class FaultInjector {
         try {
           node.start();
         } catch (LocalClusterException e) {
-          progress.accept(node.name() + " does not come back: " + e.getMessage());
+          progress.accept(node.name() + " did not restart: " + e.getMessage());
         }
       }
     }

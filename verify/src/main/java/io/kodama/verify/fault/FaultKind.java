@@ -49,8 +49,8 @@ public enum FaultKind {
   PAUSE_RABBIT(
       "SIGSTOP of a RabbitMQ node for 5–30 s",
       random -> new PauseFault(pick(RABBITS, random), pauseDuration(random))),
-  REDIS_FLUSH("Redis emptied (FLUSHALL)", random -> new RedisFlushFault()),
-  RABBIT_LEADER("kill -9 of the RabbitMQ node that leads", random -> new RabbitKillFault(false)),
+  REDIS_FLUSH("Redis flushed (FLUSHALL)", random -> new RedisFlushFault()),
+  RABBIT_LEADER("kill -9 of the RabbitMQ leader", random -> new RabbitKillFault(false)),
   RABBIT_ALL("kill -9 of all RabbitMQ nodes at once", random -> new RabbitKillFault(true)),
   RABBIT_MEMORY(
       "memory alarm of a RabbitMQ node",
@@ -62,20 +62,20 @@ public enum FaultKind {
       random ->
           new RabbitAlarmFault(
               pick(RABBITS, random), RabbitAlarmFault.Resource.DISK, shortDuration(random))),
-  DB_CUT("PostgreSQL ends all connections", random -> new DatabaseDisconnectFault()),
-  DB_SLOW("table of messages locked for 5 s", random -> new DatabaseLockFault()),
-  DB_FULL("PostgreSQL's disk full", random -> new DatabaseDiskFullFault(shortDuration(random))),
+  DB_CUT("PostgreSQL terminates all connections", random -> new DatabaseDisconnectFault()),
+  DB_SLOW("messages table locked for 5 s", random -> new DatabaseLockFault()),
+  DB_FULL("PostgreSQL disk full", random -> new DatabaseDiskFullFault(shortDuration(random))),
   NET_CUT(
       "network cut between a server and a service",
       random -> networkFault(random, NetworkFault.Kind.CUT)),
   NET_SILENT(
-      "network silent between a server and a service",
+      "network black hole between a server and a service",
       random -> networkFault(random, NetworkFault.Kind.SILENT)),
   NET_SLOW(
-      "network 100 ms slower between a server and a service",
+      "100 ms of network delay between a server and a service",
       random -> networkFault(random, NetworkFault.Kind.SLOW)),
   CLOCK(
-      "clock of a server off by an hour",
+      "server clock skewed by one hour",
       random ->
           new ClockSkewFault(
               pick(CLOCK_SKEW_TARGETS, random),
@@ -83,13 +83,13 @@ public enum FaultKind {
               shortDuration(random))),
   NGINX_RELOAD("reload of Nginx", random -> new NginxReloadFault()),
   CLIENT_STALL(
-      "clients' network stalls",
+      "client network stalls",
       random -> new ClientNetworkFault(ClientNetworkFault.Kind.STALL, pauseDuration(random))),
   CLIENT_HALF_CLOSE(
-      "clients' network half-closes",
+      "client connections half-close",
       random -> new ClientNetworkFault(ClientNetworkFault.Kind.HALF_CLOSE, Duration.ZERO)),
   CLIENT_FLAP(
-      "clients' network flaps",
+      "client network flaps",
       random -> new ClientNetworkFault(ClientNetworkFault.Kind.FLAP, shortDuration(random))),
   ROLLING("rolling restart of all servers", random -> new RollingRestartFault()),
 
@@ -97,19 +97,19 @@ public enum FaultKind {
   PAUSE_CASSANDRA(
       "SIGSTOP of a Cassandra node for 5–30 s",
       random -> new PauseFault(CASSANDRA, pauseDuration(random))),
-  RESTART_CASSANDRA("orderly restart of a Cassandra node", random -> new RestartFault(CASSANDRA)),
+  RESTART_CASSANDRA("graceful restart of a Cassandra node", random -> new RestartFault(CASSANDRA)),
   CASSANDRA_CUT(
       "network cut between a server and Cassandra",
       random -> networkFault(random, List.of(Service.CASSANDRA), NetworkFault.Kind.CUT)),
   CASSANDRA_SILENT(
-      "network silent between a server and Cassandra",
+      "network black hole between a server and Cassandra",
       random -> networkFault(random, List.of(Service.CASSANDRA), NetworkFault.Kind.SILENT)),
   CASSANDRA_SLOW(
-      "network 100 ms slower between a server and Cassandra",
+      "100 ms of network delay between a server and Cassandra",
       random -> networkFault(random, List.of(Service.CASSANDRA), NetworkFault.Kind.SLOW)),
 
   /** Applies only to an embedded server. */
-  KILL_EMBEDDED("kill -9 of the plain server", random -> new KillFault("kodama"));
+  KILL_EMBEDDED("kill -9 of the embedded server", random -> new KillFault("kodama"));
 
   private final String description;
 

@@ -68,9 +68,9 @@ public record FaultSummary(
   public String row() {
     String assessment =
         injected == 0
-            ? "not done"
+            ? "not injected"
             : timedOut > 0
-                ? "**%d times not within 90 s**".formatted(timedOut)
+                ? "**no recovery within 90 s, %d times**".formatted(timedOut)
                 : worstIsolated.or(() -> worstOverlapping).map(this::compareToGoal).orElse("");
     return "| `%s` | %s | %d | %s | %s | %s | %s |"
         .formatted(

@@ -84,7 +84,7 @@ public final class LoopbackDisk implements AutoCloseable {
     try {
       Files.deleteIfExists(ballast());
     } catch (IOException e) {
-      throw new LocalClusterException("the ballast cannot be deleted", e);
+      throw new LocalClusterException("Failed to delete the filler file", e);
     }
   }
 
@@ -103,11 +103,11 @@ public final class LoopbackDisk implements AutoCloseable {
       // Falls back to a lazy unmount if a process still has a file open. The file system is
       // released when the file is closed.
       if (!run("umount", mount.toString()) && !run("umount", "--lazy", mount.toString())) {
-        throw new LocalClusterException("the small disk cannot be unmounted: " + mount);
+        throw new LocalClusterException("Failed to unmount the loopback disk " + mount);
       }
       Files.deleteIfExists(image);
     } catch (IOException e) {
-      throw new LocalClusterException("the small disk cannot be removed: " + mount, e);
+      throw new LocalClusterException("Failed to remove the loopback disk " + mount, e);
     }
   }
 }

@@ -27,7 +27,7 @@ public final class EventCodec {
     try {
       return WRITER.writeValueAsBytes(event);
     } catch (JsonProcessingException e) {
-      throw new UncheckedIOException("an event in memory cannot fail to be written", e);
+      throw new UncheckedIOException("Failed to encode an event", e);
     }
   }
 
@@ -57,7 +57,7 @@ public final class EventCodec {
         line = next;
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the log " + file + " cannot be read", e);
+      throw new UncheckedIOException("Failed to read the log " + file, e);
     }
   }
 }

@@ -31,7 +31,7 @@ public final class EventLog implements AutoCloseable {
     try {
       return new EventLog(new BufferedOutputStream(Files.newOutputStream(file), BUFFER_SIZE));
     } catch (IOException e) {
-      throw new UncheckedIOException("the log " + file + " cannot be written", e);
+      throw new UncheckedIOException("Failed to write the log " + file, e);
     }
   }
 
@@ -55,7 +55,7 @@ public final class EventLog implements AutoCloseable {
       }
       return stamped;
     } catch (IOException e) {
-      throw new UncheckedIOException("the log cannot be written", e);
+      throw new UncheckedIOException("Failed to write the log", e);
     } finally {
       lock.unlock();
     }
@@ -78,7 +78,7 @@ public final class EventLog implements AutoCloseable {
       closed = true;
       out.close();
     } catch (IOException e) {
-      throw new UncheckedIOException("the log cannot be closed", e);
+      throw new UncheckedIOException("Failed to close the log", e);
     } finally {
       lock.unlock();
     }

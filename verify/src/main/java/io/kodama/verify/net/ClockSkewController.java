@@ -47,7 +47,7 @@ public final class ClockSkewController {
           ? Optional.of(new ClockSkewController(agent, folder.toAbsolutePath(), servers))
           : Optional.empty();
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("this program is at no path", e);
+      throw new IllegalStateException("Cannot determine the location of this program", e);
     }
   }
 
@@ -62,7 +62,7 @@ public final class ClockSkewController {
       Files.writeString(next, offset.toMillis() + "\n");
       Files.move(next, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      throw new UncheckedIOException("the clock of " + server + " cannot be set", e);
+      throw new UncheckedIOException("Failed to set the clock of " + server, e);
     }
   }
 

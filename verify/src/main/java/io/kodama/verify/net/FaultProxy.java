@@ -78,7 +78,7 @@ public final class FaultProxy implements AutoCloseable {
       listener = new ServerSocket();
       listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1024);
     } catch (IOException e) {
-      throw new UncheckedIOException("no port to listen on", e);
+      throw new UncheckedIOException("Failed to open a listening port", e);
     }
     Thread.ofVirtual().name("proxy-" + port()).start(this::accept);
   }
@@ -226,7 +226,7 @@ public final class FaultProxy implements AutoCloseable {
     try {
       listener.close();
     } catch (IOException e) {
-      throw new UncheckedIOException("a listener cannot be closed", e);
+      throw new UncheckedIOException("Failed to close a listener", e);
     }
     cut();
   }

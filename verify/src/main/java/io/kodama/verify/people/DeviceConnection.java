@@ -110,7 +110,7 @@ final class DeviceConnection {
     } catch (ClosedByPeerException e) {
       return new CloseStatus(e.code(), e.reason());
     } catch (SocketTimeoutException e) {
-      return new CloseStatus(ABNORMAL_CLOSURE, "the server is silent");
+      return new CloseStatus(ABNORMAL_CLOSURE, "no data from the server");
     } catch (IOException e) {
       return new CloseStatus(
           ABNORMAL_CLOSURE, abortReason.isEmpty() ? String.valueOf(e.getMessage()) : abortReason);

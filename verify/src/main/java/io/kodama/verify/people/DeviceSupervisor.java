@@ -146,7 +146,7 @@ public final class DeviceSupervisor {
   }
 
   private static MessagePage withRetry(java.util.function.Supplier<MessagePage> call) {
-    RuntimeException failure = new IllegalStateException("never tried");
+    RuntimeException failure = new IllegalStateException("not attempted");
     for (int i = 0; i < 60; i++) {
       try {
         return call.get();

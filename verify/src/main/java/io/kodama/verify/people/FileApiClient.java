@@ -154,7 +154,7 @@ final class FileApiClient implements AutoCloseable {
       return answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
       answer.cancel(true);
-      throw new IOException("no answer", e);
+      throw new IOException("no response", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

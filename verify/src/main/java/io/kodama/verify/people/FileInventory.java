@@ -121,7 +121,7 @@ final class FileInventory {
     Map<String, Integer> deletedFiles = new HashMap<>();
     registry.inState(FileState.GONE).forEach(one -> deletedFiles.put(one.id(), one.number()));
     if (storage.listStoredIds().isEmpty() && !registry.inState(FileState.SENT).isEmpty()) {
-      throw new IOException("there are files, and no bytes where they are looked for");
+      throw new IOException("files exist, but no data was found in the storage location");
     }
     long deadline = System.nanoTime() + REMOVAL_TIMEOUT.toNanos();
     List<Integer> left = findLeftovers(storage, deletedFiles);

@@ -170,7 +170,7 @@ public final class FileWorkload implements AutoCloseable {
       long after = all.isEmpty() ? 0 : all.getLast().path("seq").asLong();
       Response page = calls.page(reader, room, after);
       if (!page.isSuccess()) {
-        throw new IOException("a page was refused: " + page);
+        throw new IOException("a history request was rejected: " + page);
       }
       page.body().path("messages").forEach(all::add);
       more = page.body().path("has_more").asBoolean();

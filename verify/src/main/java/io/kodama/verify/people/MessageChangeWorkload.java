@@ -137,7 +137,7 @@ public final class MessageChangeWorkload implements AutoCloseable {
         LockSupport.parkNanos(POLL_NANOS);
       }
     }
-    throw new IllegalStateException("the room could not be read in the end");
+    throw new IllegalStateException("Failed to read the final state of the room");
   }
 
   private void readPages(SimulatedUser person, RoomReplica into) throws IOException {
@@ -145,7 +145,7 @@ public final class MessageChangeWorkload implements AutoCloseable {
     while (more) {
       Response page = calls.page(person, room, into.seq());
       if (!page.isSuccess()) {
-        throw new IOException("a page was refused: " + page);
+        throw new IOException("a history request was rejected: " + page);
       }
       into.applyPage(page.body());
       more = page.body().path("has_more").asBoolean();

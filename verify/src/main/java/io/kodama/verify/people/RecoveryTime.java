@@ -22,7 +22,7 @@ public record RecoveryTime(Duration messages, Duration api) {
 
   @Override
   public String toString() {
-    return "messages flow again after %.1f s, the API answers after %.1f s"
+    return "messages recovered after %.1f s, the API after %.1f s"
         .formatted(messages.toMillis() / 1e3, api.toMillis() / 1e3);
   }
 }

@@ -121,7 +121,7 @@ final class ReplicatingDevice {
     try {
       return JSON.writeValueAsBytes(frame);
     } catch (IOException e) {
-      throw new UncheckedIOException("a frame in memory cannot fail to be written", e);
+      throw new UncheckedIOException("Failed to encode a frame", e);
     }
   }
 
@@ -131,7 +131,7 @@ final class ReplicatingDevice {
         handle(open, (ObjectNode) frames.next());
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the server sent what is no frame", e);
+      throw new UncheckedIOException("The server sent an invalid frame", e);
     }
   }
 
@@ -157,7 +157,7 @@ final class ReplicatingDevice {
       }
       case "reconnect" ->
           world.schedule(
-              frame.path("after_ms").asLong(), () -> open.abort("was asked to reconnect"));
+              frame.path("after_ms").asLong(), () -> open.abort("reconnect requested"));
       default -> {}
     }
   }
@@ -194,7 +194,7 @@ final class ReplicatingDevice {
       dropsOut = !stayConnected && random.nextInt(DISCONNECT_ONE_IN) == 0;
     }
     if (timedOut || dropsOut) {
-      disconnect(timedOut ? "no answer" : "goes away for a while");
+      disconnect(timedOut ? "response timed out" : "going offline");
     } else {
       requestMissing(false);
     }

@@ -154,7 +154,7 @@ public final class SimulatedDevice {
   public synchronized void returnToPreferredEndpoint() {
     if (online && endpointIndex != 0 && session != null) {
       endpointIndex = endpoints.size() - 1; // the next reconnect wraps around to the first
-      session.abort("goes home");
+      session.abort("returning to the preferred endpoint");
     }
   }
 
@@ -174,7 +174,7 @@ public final class SimulatedDevice {
     if (isOnline()
         && (unacked.isOverdue(RESPONSE_TIMEOUT_NANOS)
             || roomSync.isOverdue(RESPONSE_TIMEOUT_NANOS))) {
-      disconnect("an answer takes too long");
+      disconnect("response timed out");
     }
   }
 
@@ -219,7 +219,7 @@ public final class SimulatedDevice {
 
   /** Drops the connection, which triggers a reconnect. */
   void reconnect() {
-    disconnect("comes again");
+    disconnect("reconnecting");
   }
 
   /** Returns the connection number, or -1 while offline. */
@@ -256,7 +256,7 @@ public final class SimulatedDevice {
       case ServerFrame.Read read -> onSignal(open, read.roomId(), "read", read.seq());
       case ServerFrame.Typing typing -> onSignal(open, typing.roomId(), "typing", 0);
       case ServerFrame.Reconnect reconnect ->
-          world.schedule(reconnect.afterMs(), () -> open.abort("was asked to reconnect"));
+          world.schedule(reconnect.afterMs(), () -> open.abort("reconnect requested"));
       case ServerFrame.Presence presence -> {}
       case ServerFrame.Pong pong -> {}
       case ServerFrame.Unknown unknown -> {}

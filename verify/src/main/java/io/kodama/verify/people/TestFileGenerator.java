@@ -59,7 +59,7 @@ final class TestFileGenerator {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 

@@ -125,16 +125,16 @@ public final class ClusterRun {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.seconds());
         FaultInjector injector =
             new FaultInjector(site, harness.journal(), harness.canaries(), progress);
-        progress.accept("one fault after the other, for the time that each takes by itself");
+        progress.accept("injecting one fault at a time");
         injector.runSequentially(
             FaultSchedule.oneOfEach(plan.seed(), plan.faults()),
             Duration.ofSeconds(plan.seconds()).multipliedBy(3).dividedBy(4));
-        progress.accept("faults that overlap");
+        progress.accept("injecting overlapping faults");
         int left = (int) TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime());
         injector.runConcurrently(FaultSchedule.random(plan.seed(), left, plan.faults()));
         List<FaultResult> outcomes = injector.results();
         LockSupport.parkNanos(Math.max(0, end - System.nanoTime()));
-        progress.accept("no more trouble; everybody comes to rest");
+        progress.accept("faults stopped; waiting for clients to catch up");
         PostgresTextScanner store = store(bare.cluster().postgres());
         return harness.finish(
             outcomes,

@@ -61,7 +61,7 @@ record LocalFileStorageInspector(PostgresTextScanner store, Path folder)
         all.add(row);
       }
     } catch (SQLException e) {
-      throw new IOException("the store cannot be asked for its files", e);
+      throw new IOException("failed to list the stored files", e);
     }
     return all;
   }

@@ -114,7 +114,7 @@ final class RunHarness implements AutoCloseable {
     canaries.start();
     DeviceSupervisor.supervise(world, devices);
     if (canaries.awaitRecovery(SETTLE_TIMEOUT).isEmpty()) {
-      throw new IllegalStateException("messages never flowed, not even before any trouble");
+      throw new IllegalStateException("No messages were delivered, even before any fault was injected");
     }
     began = System.nanoTime();
     messages.start();
@@ -140,17 +140,17 @@ final class RunHarness implements AutoCloseable {
     double seconds = (System.nanoTime() - began) / 1e9;
     DeviceSupervisor supervisor = new DeviceSupervisor(world, population, api, devices);
     expect(guests.stop(SETTLE_TIMEOUT.toSeconds()), "a guest could not be added again");
-    expect(http.stop(SETTLE_TIMEOUT.toSeconds()), "a message over HTTP was never accepted");
+    expect(http.stop(SETTLE_TIMEOUT.toSeconds()), "a message sent over HTTP was never accepted");
     liveEvents.stop();
     canaries.stop();
-    expect(supervisor.awaitAcks(SETTLE_TIMEOUT), "not every message was answered");
+    expect(supervisor.awaitAcks(SETTLE_TIMEOUT), "some messages received no response");
     supervisor.readHistory(historyFile, SETTLE_TIMEOUT);
     History history = History.read(historyFile);
     supervisor.awaitCaughtUp(history, SETTLE_TIMEOUT);
     expect(
         liveEvents.awaitConvergence(SETTLE_TIMEOUT),
-        "rooms never stood the same for all who watch");
-    expect(changes.finish(SETTLE_TIMEOUT), "not every change was answered, or reached everybody");
+        "retained values did not converge for all watchers");
+    expect(changes.finish(SETTLE_TIMEOUT), "some changes received no response or did not reach all devices");
     checkFiles(storage);
     scanStores(storage.store(), cassandraScanners);
     journal.write(Event.End::new);
@@ -170,9 +170,9 @@ final class RunHarness implements AutoCloseable {
 
   private void checkFiles(LocalFileStorageInspector storage) throws InterruptedException {
     try {
-      expect(files.finish(SETTLE_TIMEOUT, storage), "not every file was answered for");
+      expect(files.finish(SETTLE_TIMEOUT, storage), "some file operations received no response");
     } catch (IOException e) {
-      problems.add("the files could not be looked through: " + e.getMessage());
+      problems.add("failed to inspect the files: " + e.getMessage());
     }
   }
 
@@ -184,7 +184,7 @@ final class RunHarness implements AutoCloseable {
         other.scan(changes.wordings(), journal);
       }
     } catch (SQLException | DriverException e) {
-      problems.add("the store could not be searched: " + e.getMessage());
+      problems.add("failed to scan the store: " + e.getMessage());
     }
   }
 

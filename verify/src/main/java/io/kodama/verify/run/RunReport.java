@@ -39,7 +39,7 @@ final class RunReport {
             .replace("@MACHINE@", machine)
             .replace("@TOTALS@", result.summary(plan.seed()))
             .replace("@HELD_BACK@", "%,d".formatted(result.skipped()))
-            .replace("@PROMISES@", guaranteeTable())
+            .replace("@GUARANTEES@", guaranteeTable())
             .replace("@FAULTS@", faultTable()));
     return verdicts;
   }
@@ -47,7 +47,7 @@ final class RunReport {
   private static String template() throws IOException {
     try (InputStream in = RunReport.class.getResourceAsStream("reliability.md.template")) {
       if (in == null) {
-        throw new IOException("the template of reliability.md is not in the jar");
+        throw new IOException("The template of reliability.md is missing from the JAR");
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -57,7 +57,7 @@ final class RunReport {
     StringBuilder table =
         new StringBuilder(
             """
-            | promise | outcome | checked | note |
+            | guarantee | outcome | checked | note |
             |---|---|---:|---|
             """);
     for (Verdict verdict : result.verdicts()) {
@@ -78,7 +78,7 @@ final class RunReport {
     StringBuilder table =
         new StringBuilder(
             """
-            | fault | what | done | recovery, by itself | among others, worst | what was killed took itself | goal |
+            | fault | description | injected | recovery, isolated | recovery, overlapping (worst) | restart time | goal |
             |---|---|---:|---:|---:|---:|---|
             """);
     for (FaultKind kind : plan.faults()) {

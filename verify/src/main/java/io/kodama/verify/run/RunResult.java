@@ -32,7 +32,7 @@ public record RunResult(
   public String summary(long seed) {
     long broken = verdicts.stream().filter(verdict -> !verdict.passed()).count();
     long done = outcomes.stream().filter(FaultResult::wasInjected).count();
-    return "%s seed %d: %,d messages (%,.0f a second), %,d lines of log, %d faults, %d promises held, %d broken%s"
+    return "%s seed %d: %,d messages (%,.0f per second), %,d log lines, %d faults, %d guarantees held, %d broken%s"
         .formatted(
             passed() ? "HELD" : "BROKEN",
             seed,

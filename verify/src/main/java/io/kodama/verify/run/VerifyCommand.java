@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "verify",
     description = {
-      "Starts a cluster of its own, has people chat on it while parts of it fail, and holds what",
-      "everybody saw against every promise. Exits with 0 only if all held."
+      "Inject faults into a temporary cluster under load, and check every guarantee.",
+      "The checks use what the clients observed. Exits with 0 only if all guarantees held."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false)
@@ -35,48 +35,48 @@ public final class VerifyCommand implements Callable<Integer> {
   @Option(
       names = "--seconds",
       defaultValue = "600",
-      description = "How long: ${DEFAULT-VALUE}; coming to rest and checking take longer.")
+      description = "Duration in seconds, excluding the final catch-up and checks. Default: ${DEFAULT-VALUE}.")
   private int seconds = 600;
 
   @Option(
       names = "--rate",
       defaultValue = "2000",
-      description = "Messages a second: ${DEFAULT-VALUE}.")
+      description = "Messages per second. Default: ${DEFAULT-VALUE}.")
   private double rate = 2000;
 
-  @Option(names = "--users", defaultValue = "60", description = "People: ${DEFAULT-VALUE}.")
+  @Option(names = "--users", defaultValue = "60", description = "Number of users. Default: ${DEFAULT-VALUE}.")
   private int users = 60;
 
   @Option(
       names = "--seed",
-      description = "The same seed draws the same faults; default: another each time.")
+      description = "Random seed. The same seed selects the same faults. Default: random.")
   private @Nullable Long seed;
 
-  @Option(names = "--faults", split = ",", description = "Only these; default: all. See --list.")
+  @Option(names = "--faults", split = ",", description = "Inject only these faults (see --list). Default: all.")
   private final List<String> faults = new ArrayList<>();
 
   @Option(
       names = "--store",
       paramLabel = "postgres|cassandra",
       defaultValue = "postgres",
-      description = "What keeps the messages: ${DEFAULT-VALUE}.")
+      description = "Message store. Default: ${DEFAULT-VALUE}.")
   private MessageStoreType store = MessageStoreType.POSTGRES;
 
   @Option(
       names = "--cassandra-nodes",
       paramLabel = "1|3",
-      description = "With --store cassandra: how many; default: 1.")
+      description = "With --store cassandra: number of nodes. Default: 1.")
   private @Nullable Integer cassandraNodes;
 
-  @Option(names = "--list", description = "Names every fault and does nothing.")
+  @Option(names = "--list", description = "List the available faults and exit.")
   private boolean list;
 
   @Option(
       names = "--embedded",
-      description = "The plain server in one process, killed again and again: 100 times in 600 s.")
+      description = "Test an embedded server by killing it repeatedly: 100 times in 600 s.")
   private boolean embedded;
 
-  @Option(names = "--out", description = "Folder for logs and results: ${DEFAULT-VALUE}.")
+  @Option(names = "--out", description = "Output directory for logs and results. Default: ${DEFAULT-VALUE}.")
   private Path out = Path.of("verify-results");
 
   @Option(
@@ -133,7 +133,7 @@ public final class VerifyCommand implements Callable<Integer> {
       return store.defaultCassandraNodes();
     }
     if (store != MessageStoreType.CASSANDRA || (requested != 1 && requested != 3)) {
-      throw usage("--cassandra-nodes is 1 or 3, and for --store cassandra");
+      throw usage("--cassandra-nodes must be 1 or 3, and requires --store cassandra.");
     }
     return requested;
   }
@@ -141,7 +141,7 @@ public final class VerifyCommand implements Callable<Integer> {
   private List<FaultKind> faultKinds() {
     if (embedded) {
       if (store != MessageStoreType.POSTGRES) {
-        throw usage("--store is of a cluster, not of --embedded");
+        throw usage("--store cannot be used with --embedded.");
       }
       return List.of(FaultKind.KILL_EMBEDDED);
     }
@@ -154,7 +154,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 FaultKind.ofCluster(cassandraNodeCount()).stream()
                     .filter(kind -> kind.flag().equals(name))
                     .findFirst()
-                    .orElseThrow(() -> usage("there is no fault " + name + "; see --list")))
+                    .orElseThrow(() -> usage("Unknown fault " + name + ". See --list.")))
         .toList();
   }
 

@@ -77,7 +77,7 @@ class CheckerTest {
               new Event.Send(scenario.tick(), scenario.connOf(0), 0, HistoryScenario.PAIR, n, 1));
           scenario.events.add(new Event.Ack(scenario.tick(), scenario.connOf(0), n));
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("Acked is kept");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Durability");
         });
   }
 
@@ -98,7 +98,7 @@ class CheckerTest {
                       && other.n() == send.n()
                       && other.at() < send.at());
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("Acked is kept");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Durability");
         });
   }
 
@@ -113,7 +113,7 @@ class CheckerTest {
           scenario.store(HistoryScenario.PAIR, first.user(), first.n());
           scenario.deliverAll();
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("Once");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Exactly once");
         });
   }
 
@@ -125,7 +125,7 @@ class CheckerTest {
           scenario.store(HistoryScenario.ALL, -1, Event.FOREIGN);
           scenario.deliverAll();
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("Once");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Exactly once");
         });
   }
 
@@ -141,7 +141,7 @@ class CheckerTest {
               old,
               new MessageRow(old.seq(), old.user(), old.n(), rows.getFirst().id(), old.sum()));
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("Once");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Exactly once");
         });
   }
 
@@ -156,7 +156,7 @@ class CheckerTest {
           MessageRow last = rows.removeLast();
           rows.add(new MessageRow(last.seq() + 1, last.user(), last.n(), last.id(), last.sum()));
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("One order");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Total order");
         });
   }
 
@@ -172,7 +172,7 @@ class CheckerTest {
               new MessageRow(row.seq(), row.user(), row.n(), row.id() + 1, row.sum());
           scenario.events.set(at, new Event.Received(seen.at(), seen.conn(), seen.room(), other));
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("One order");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Total order");
         });
   }
 
@@ -235,7 +235,7 @@ class CheckerTest {
                   List.of(left.row()),
                   true));
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("No hole in the live stream");
+          assertThat(scenario.violatedGuarantees()).containsExactly("No gaps in live delivery");
         });
   }
 
@@ -466,7 +466,7 @@ class CheckerTest {
           send(scenario, HistoryScenario.PAIR, 0);
           scenario.events.remove(lastIndex(scenario, event -> event instanceof Event.Received));
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("Everybody has everything");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Complete delivery");
         });
   }
 
@@ -500,7 +500,7 @@ class CheckerTest {
                   scenario.nextMessage(),
                   1));
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("Never silence");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Every request answered");
         });
   }
 
@@ -513,7 +513,7 @@ class CheckerTest {
               new Event.PageRequested(
                   scenario.tick(), scenario.connOf(0), 0, HistoryScenario.PAIR, 0));
 
-          assertThat(scenario.violatedGuarantees()).containsExactly("Never silence");
+          assertThat(scenario.violatedGuarantees()).containsExactly("Every request answered");
         });
   }
 }

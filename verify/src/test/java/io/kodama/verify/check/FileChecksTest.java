@@ -50,7 +50,7 @@ class FileChecksTest {
     HistoryScenario scenario = HistoryScenario.of(seed);
     download(scenario, MEMBER, KEPT_FILE, 200, "others");
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Files are kept");
+    assertThat(scenario.violatedGuarantees()).containsExactly("File durability");
   }
 
   @ForEachSeed
@@ -63,7 +63,7 @@ class FileChecksTest {
                     o.at(), MEMBER, ROOM, UNATTACHED_FILE, o.asked(), true, 404, "")
                 : event);
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Files are kept");
+    assertThat(scenario.violatedGuarantees()).containsExactly("File durability");
   }
 
   /** A database row without content: a message can reference it, but it cannot be downloaded. */
@@ -81,7 +81,7 @@ class FileChecksTest {
         event ->
             event instanceof Event.Download o && o.file() == UNATTACHED_FILE && o.status() == 200);
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Files are kept");
+    assertThat(scenario.violatedGuarantees()).containsExactly("File durability");
   }
 
   @ForEachSeed
@@ -89,7 +89,7 @@ class FileChecksTest {
     HistoryScenario scenario = HistoryScenario.of(seed);
     download(scenario, MEMBER, KEPT_FILE, 404, "");
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Files are kept");
+    assertThat(scenario.violatedGuarantees()).containsExactly("File durability");
   }
 
   @ForEachSeed
@@ -113,7 +113,7 @@ class FileChecksTest {
                 ? new Event.FinalAttachments(one.at(), one.user(), KEPT, false, List.of())
                 : one);
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Messages have their files");
+    assertThat(scenario.violatedGuarantees()).containsExactly("Attachment integrity");
   }
 
   @ForEachSeed
@@ -122,7 +122,7 @@ class FileChecksTest {
     scenario.events.removeIf(
         event -> event instanceof Event.FinalAttachments one && one.n() == KEPT);
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Messages have their files");
+    assertThat(scenario.violatedGuarantees()).containsExactly("Attachment integrity");
   }
 
   @ForEachSeed
@@ -135,7 +135,7 @@ class FileChecksTest {
                 ? new Event.FinalAttachments(one.at(), one.user(), KEPT, true, List.of())
                 : one);
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Messages have their files");
+    assertThat(scenario.violatedGuarantees()).containsExactly("Attachment integrity");
   }
 
   @ForEachSeed
@@ -149,7 +149,7 @@ class FileChecksTest {
                     one.at(), one.user(), KEPT, false, List.of(KEPT_FILE, UNATTACHED_FILE))
                 : one);
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Messages have their files");
+    assertThat(scenario.violatedGuarantees()).containsExactly("Attachment integrity");
   }
 
   @ForEachSeed
@@ -162,7 +162,7 @@ class FileChecksTest {
             scenario.tick(), 9_000, MEMBER, 9_000, OperationType.SEND_FILES, "900"));
     scenario.events.add(new Event.OperationResult(scenario.tick(), 9_000, false, 1, "422 invalid"));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Messages have their files");
+    assertThat(scenario.violatedGuarantees()).containsExactly("Attachment integrity");
   }
 
   /**
@@ -202,7 +202,7 @@ class FileChecksTest {
     HistoryScenario scenario = HistoryScenario.of(seed);
     download(scenario, MEMBER, DELETED_FILE, 200, sha256(DELETED_FILE));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Files go with their message");
+    assertThat(scenario.violatedGuarantees()).containsExactly("File deletion");
   }
 
   @ForEachSeed
@@ -210,7 +210,7 @@ class FileChecksTest {
     HistoryScenario scenario = HistoryScenario.of(seed);
     scenario.events.add(new Event.StoredFiles(scenario.tick(), List.of(KEPT_FILE, DELETED_FILE)));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Files go with their message");
+    assertThat(scenario.violatedGuarantees()).containsExactly("File deletion");
   }
 
   @ForEachSeed
@@ -218,7 +218,7 @@ class FileChecksTest {
     HistoryScenario scenario = HistoryScenario.of(seed);
     scenario.events.add(new Event.StoredFiles(scenario.tick(), List.of((int) Event.FOREIGN)));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Files go with their message");
+    assertThat(scenario.violatedGuarantees()).containsExactly("File deletion");
   }
 
   // --- file access control
@@ -228,7 +228,7 @@ class FileChecksTest {
     HistoryScenario scenario = HistoryScenario.of(seed);
     download(scenario, NON_MEMBER, KEPT_FILE, 200, sha256(KEPT_FILE));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Files stay in their room");
+    assertThat(scenario.violatedGuarantees()).containsExactly("File access control");
   }
 
   @ForEachSeed
@@ -241,6 +241,6 @@ class FileChecksTest {
 
     download(scenario, 20, 900, 200, sha256(900));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Files stay in their room");
+    assertThat(scenario.violatedGuarantees()).containsExactly("File access control");
   }
 }

@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 class LiveEventChecksTest {
 
-  private static final String IN_ORDER = "Events in order";
-  private static final String NEWEST = "The newest value arrives";
-  private static final String LEFT = "Nothing after leaving";
+  private static final String IN_ORDER = "Live event order";
+  private static final String NEWEST = "Latest retained value";
+  private static final String LEFT = "Live event access control";
 
   @Retention(RetentionPolicy.RUNTIME)
   @ParameterizedTest

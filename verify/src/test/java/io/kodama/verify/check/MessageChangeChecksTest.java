@@ -55,7 +55,7 @@ class MessageChangeChecksTest {
         copy -> copy.user() == 1 && copy.by().equals("b"),
         ofMessage(KEPT, state -> with(state, 0, state.own())));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("One state");
+    assertThat(scenario.violatedGuarantees()).containsExactly("State convergence");
   }
 
   @ForEachSeed
@@ -65,7 +65,7 @@ class MessageChangeChecksTest {
         new Event.OperationRequest(scenario.tick(), 900, 0, KEPT, OperationType.EDIT, "900"));
     scenario.events.add(new Event.OperationResult(scenario.tick(), 900, true, 1, "200"));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Changes are kept");
+    assertThat(scenario.violatedGuarantees()).containsExactly("Change durability");
   }
 
   @ForEachSeed
@@ -75,7 +75,7 @@ class MessageChangeChecksTest {
         new Event.OperationRequest(scenario.tick(), 900, 0, KEPT, OperationType.DELETE, ""));
     scenario.events.add(new Event.OperationResult(scenario.tick(), 900, true, 3, "204"));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Changes are kept");
+    assertThat(scenario.violatedGuarantees()).containsExactly("Change durability");
   }
 
   @ForEachSeed
@@ -92,7 +92,7 @@ class MessageChangeChecksTest {
               return with(state, state.wording(), own);
             }));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Changes are kept");
+    assertThat(scenario.violatedGuarantees()).containsExactly("Change durability");
   }
 
   @ForEachSeed
@@ -110,6 +110,6 @@ class MessageChangeChecksTest {
     HistoryScenario scenario = HistoryScenario.of(seed);
     scenario.events.add(new Event.StoredTexts(scenario.tick(), "notices", List.of(800L)));
 
-    assertThat(scenario.violatedGuarantees()).containsExactly("Gone is gone");
+    assertThat(scenario.violatedGuarantees()).containsExactly("Erasure");
   }
 }

@@ -44,6 +44,6 @@ class DrillReportTest {
         new DrillReport(List.of(loss(0, 0, 0, Optional.of(SHORT))), List.of(), SHORT).lines();
 
     assertThat(lines).contains("| a service | 1,000 | 0 | 1.2 s | 1.2 s |");
-    assertThat(lines.getLast()).startsWith("HELD: 1 services lost while 1,000 messages");
+    assertThat(lines.getLast()).startsWith("HELD: 1 services failed while 1,000 messages");
   }
 }

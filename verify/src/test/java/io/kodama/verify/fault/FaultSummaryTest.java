@@ -57,7 +57,7 @@ class FaultSummaryTest {
             "");
 
     assertThat(FaultSummary.of(FaultKind.DB_CUT, List.of(stuck), List.of(stuck)).row())
-        .contains("1 times not within 90 s");
+        .contains("no recovery within 90 s, 1 times");
   }
 
   @Test
@@ -73,7 +73,7 @@ class FaultSummaryTest {
             "clocks cannot be set");
 
     assertThat(FaultSummary.of(FaultKind.CLOCK, List.of(impossible), List.of(impossible)).row())
-        .contains("not done")
+        .contains("not injected")
         .contains("clocks cannot be set");
   }
 }
