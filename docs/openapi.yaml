@@ -6002,7 +6002,7 @@ components:
                 type: about:blank
                 status: 404
                 title: Not found
-                detail: No such room.
+                detail: there is no such room
                 code: not_found
     MethodNotAllowed:
       description: The path does not support this method.

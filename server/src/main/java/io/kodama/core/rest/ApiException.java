@@ -123,7 +123,8 @@ public final class ApiException extends RuntimeException {
    * indistinguishable by design.
    */
   public static ApiException notFound(String resource) {
-    return new ApiException(Code.NOT_FOUND, "No such " + resource + ".", null);
+    // The recorded responses of earlier releases contain this text.
+    return new ApiException(Code.NOT_FOUND, "there is no such " + resource, null);
   }
 
   /**

@@ -24,7 +24,7 @@ public record AllowedOrigins(List<String> allowed) {
   /**
    * Returns whether a request's origin is allowed.
    *
-   * @param origin the {@code SignInOrigin} header; null if the request is not from a web page
+   * @param origin the {@code Origin} header; null if the request is not from a web page
    * @param host the {@code Host} header
    */
   public boolean allows(@Nullable String origin, @Nullable String host) {

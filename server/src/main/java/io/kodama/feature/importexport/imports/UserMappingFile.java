@@ -85,7 +85,7 @@ final class UserMappingFile {
           "name",
           "username",
           "email",
-          "same name here");
+          "account with same username");
       for (Row line : mappings) {
         SourceUser person = line.person();
         print(

@@ -83,7 +83,7 @@ class MajorUpgradeIT {
 
     assertThatThrownBy(() -> EmbeddedPostgres.start(folder))
         .isInstanceOf(UnusableDataDirectoryException.class)
-        .hasMessageContaining("PostgreSQL 17, whose programs are missing");
+        .hasMessageContaining("PostgreSQL 17, whose binaries are missing");
 
     assertThat(postgres.data().resolve("PG_VERSION")).hasContent("17");
   }
