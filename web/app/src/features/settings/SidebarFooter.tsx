@@ -43,13 +43,23 @@ export function SidebarFooter({
     );
   }
   return (
-    <div className={cx("flex items-center gap-0.5 py-1.5", rail && "justify-center")}>
+    <div className="py-1.5">
+      {!rail && (
+        <div className="flex gap-0.5">
+          <FooterLink to={{ page: "people" }} label={t("footer.people")}>
+            <UsersRound size={17} strokeWidth={1.75} aria-hidden="true" />
+          </FooterLink>
+          <FooterLink to={{ page: "settings" }} label={t("settings.title")}>
+            <SlidersHorizontal size={17} strokeWidth={1.75} aria-hidden="true" />
+          </FooterLink>
+        </div>
+      )}
       <Link
         to={{ page: "settings" }}
         title={rail ? t("profile.menu") : undefined}
         className={cx(
           "flex min-h-9 min-w-0 items-center gap-2.5 rounded-lg hover:bg-wash",
-          rail ? "px-1" : "flex-1 px-1.5",
+          rail ? "justify-center" : "px-1.5",
         )}
       >
         <Avatar id={self.userId} name={self.displayName} size="small" online={online} />
@@ -59,21 +69,11 @@ export function SidebarFooter({
         {!rail && <StatusBadge userId={self.userId} />}
         <span className="sr-only">{t("profile.menu")}</span>
       </Link>
-      {!rail && (
-        <>
-          <IconLink to={{ page: "people" }} label={t("footer.people")}>
-            <UsersRound size={18} strokeWidth={1.75} aria-hidden="true" />
-          </IconLink>
-          <IconLink to={{ page: "settings" }} label={t("settings.title")}>
-            <SlidersHorizontal size={18} strokeWidth={1.75} aria-hidden="true" />
-          </IconLink>
-        </>
-      )}
     </div>
   );
 }
 
-function IconLink({
+function FooterLink({
   to,
   label,
   children,
@@ -86,15 +86,16 @@ function IconLink({
   return (
     <Link
       to={to}
-      aria-label={label}
-      title={label}
       aria-current={here ? "page" : undefined}
       className={cx(
-        "flex size-8 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-wash hover:text-ink",
-        here && "bg-press text-ink",
+        "flex min-h-8 min-w-0 flex-1 items-center gap-2 rounded-lg px-2 text-sm",
+        here
+          ? "bg-raise text-ink shadow-[inset_0_0_0_1px_var(--line)]"
+          : "text-ink-soft hover:bg-wash",
       )}
     >
-      {children}
+      <span className="flex w-5 shrink-0 justify-center">{children}</span>
+      <span className="truncate">{label}</span>
     </Link>
   );
 }
