@@ -155,11 +155,11 @@ export function sidebar(page: Page) {
 
 /** The room details panel. */
 export function details(page: Page) {
-  return page.getByRole("complementary", { name: "About this conversation" });
+  return page.getByRole("complementary", { name: "Conversation details" });
 }
 
 export async function openDetails(page: Page): Promise<void> {
-  await page.getByRole("main").getByRole("button", { name: "About this conversation" }).click();
+  await page.getByRole("main").getByRole("button", { name: "Conversation details" }).click();
   await details(page).waitFor();
 }
 

@@ -60,12 +60,12 @@ test("sends an image and a document to another user, and deletes them", {
   await shown.and(focused(there.page)).waitFor();
   const [download] = await Promise.all([
     there.page.waitForEvent("download"),
-    came.getByRole("link", { name: "Save plan.txt" }).click(),
+    came.getByRole("link", { name: "Download plan.txt" }).click(),
   ]);
   expect(download.suggestedFilename()).toBe("plan.txt");
 
   await openDetails(there.page);
-  const stored = details(there.page).getByRole("region", { name: "Files and pictures" });
+  const stored = details(there.page).getByRole("region", { name: "Files and images" });
   await stored.getByRole("link", { name: "花見.png", exact: true }).waitFor();
   await stored.getByRole("link", { name: "plan.txt", exact: true }).waitFor();
 
@@ -185,7 +185,7 @@ test("resumes an upload after a reload and sends its message", async () => {
   });
   await addVideo(page);
   await sendMessage(page, "From the park");
-  await page.getByText("Goes as soon as the files have arrived").waitFor();
+  await page.getByText("Sends when the upload finishes").waitFor();
   await expect.poll(() => percent(page)).toBeGreaterThan(50);
   await expect.poll(() => offsets).toEqual([3_600_000]);
 
@@ -197,7 +197,7 @@ test("resumes an upload after a reload and sends its message", async () => {
 
   await message(page, "From the park").waitFor();
   await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${video}`]);
-  await page.getByText("Goes as soon as the files have arrived").waitFor({ state: "detached" });
+  await page.getByText("Sends when the upload finishes").waitFor({ state: "detached" });
   expect(await composer(page).inputValue()).toBe("");
   await visitor.page.context().close();
 });
@@ -207,7 +207,7 @@ test("sends a message once its files are uploaded, whichever room is open", asyn
   const other = await direct(ann, await account(url, "Mia"));
   await addVideo(page);
   await sendMessage(page, "From the park");
-  await page.getByText("Goes as soon as the files have arrived").waitFor();
+  await page.getByText("Sends when the upload finishes").waitFor();
   await page.getByRole("link", { name: /Mia/ }).click();
   await page.waitForURL(`**/r/${other.roomId}`);
   expect(await sent(ken, roomId)).toEqual([]);
@@ -221,6 +221,6 @@ test("sends a message once its files are uploaded, whichever room is open", asyn
 });
 
 async function percent(page: Page): Promise<number> {
-  const text = await page.getByText(/^\d+ % sent$/).textContent();
+  const text = await page.getByText(/^\d+% uploaded$/).textContent();
   return Number.parseInt(text ?? "", 10);
 }

@@ -61,14 +61,14 @@ test("a bot handles slash commands and button presses", async () => {
   await page.getByRole("button", { name: "Add a bot" }).click();
   await dialog.getByLabel("Display name").fill("Builds");
   await dialog.getByLabel("Username").fill("builds");
-  await dialog.getByLabel("Address of the program").fill(await startBot());
+  await dialog.getByLabel("Request URL").fill(await startBot());
   await dialog.getByRole("button", { name: "Add a command" }).click();
   await dialog.getByLabel("Name", { exact: true }).fill("deploy");
-  await dialog.getByLabel("What follows it").fill("[where]");
+  await dialog.getByLabel("Usage hint").fill("[where]");
   const found = await violations(page, "a new bot");
   await dialog.getByRole("button", { name: "Add a bot" }).click();
   expect(await dialog.getByLabel("Token").inputValue()).not.toBe("");
-  expect(await dialog.getByLabel("Secret").inputValue()).toMatch(/^whsec_/);
+  expect(await dialog.getByLabel("Signing secret").inputValue()).toMatch(/^whsec_/);
 
   const [bot] = await admin.api.admin.bots.list();
   const memberIds = [bot?.userId ?? ""];
@@ -92,13 +92,13 @@ test("a bot handles slash commands and button presses", async () => {
   await requested.getByRole("button", { name: "Go ahead" }).press("Enter");
   const done = message(page, "Deployed to staging");
   await done.getByRole("status").getByText("Thank you").waitFor();
-  expect(await done.getByRole("group", { name: "Buttons of this message" }).count()).toBe(0);
-  await done.getByRole("button", { name: "Put away" }).click();
+  expect(await done.getByRole("group", { name: "Message buttons" }).count()).toBe(0);
+  await done.getByRole("button", { name: "Dismiss" }).click();
   await done.getByText("Thank you").waitFor({ state: "detached" });
 
   await field.fill("/deploy nowhere");
   await field.press("Enter");
-  await page.getByRole("alert").getByText("The program did not answer.").waitFor();
+  await page.getByRole("alert").getByText("The bot did not respond.").waitFor();
   expect(await field.inputValue()).toBe("/deploy nowhere");
   await field.fill("/etc/hosts");
   await field.press("Enter");

@@ -42,14 +42,14 @@ test("keeps working correctly while the browser translates the page", async () =
     .poll(
       async () => {
         await composer(there.page).pressSequentially("Hm");
-        return page.getByText(/^Ken.*is writing/).count();
+        return page.getByText(/^Ken.*is typing/).count();
       },
       { interval: 250 },
     )
     .toBeGreaterThan(0);
   await sendMessage(there.page, "Tea at four, in `room-7`?");
   await message(page, "‹Tea at four, in ›room-7‹?›").waitFor();
-  await page.getByText(/is writing/).waitFor({ state: "detached" });
+  await page.getByText(/is typing/).waitFor({ state: "detached" });
   await sendMessage(page, "Gladly");
   await message(page, "Gladly").locator("[data-delivery=read]").waitFor();
 

@@ -98,13 +98,13 @@ test("shows who is typing", async () => {
     .poll(
       async () => {
         await composer(there.page).pressSequentially("Hm");
-        return here.page.getByText("Ken is writing").count();
+        return here.page.getByText("Ken is typing").count();
       },
       { interval: 250 },
     )
     .toBe(1);
   await composer(there.page).fill("");
-  await here.page.getByText("Ken is writing").waitFor({ state: "detached" });
+  await here.page.getByText("Ken is typing").waitFor({ state: "detached" });
   await Promise.all([here.page.context().close(), there.page.context().close()]);
 });
 

@@ -64,7 +64,7 @@ test("files that the browser cannot show have a name, a size and a download", as
   await sent.getByText("Cannot be played here").waitFor();
   expect(await sent.locator("video").isVisible()).toBe(false);
   for (const [name, { length }] of Object.entries(files)) {
-    const card = sent.getByRole("link", { name: `Save ${name}` });
+    const card = sent.getByRole("link", { name: `Download ${name}` });
     await card.getByText(`${length} bytes`).waitFor();
     const [download] = await Promise.all([page.waitForEvent("download"), card.click()]);
     expect(await download.failure()).toBeNull();
@@ -131,16 +131,18 @@ test("a folder and a deleted file are left out with an error", async () => {
   for (const type of ["dragEnter", "dragOver", "drop"] as const) {
     await devTools.send("Input.dispatchDragEvent", { type, x: 800, y: 400, data });
   }
-  await expect.poll(shown).toMatch(/“kodama-folder-\w+” is a folder or cannot be read/);
+  await expect
+    .poll(shown)
+    .toMatch(/“kodama-folder-\w+” was skipped: it is a folder or cannot be read/);
 
   const path = join(folder, "gone.txt");
   await writeFile(path, "soon deleted");
   await page.route("**/files?name=*", (route) => route.abort());
   await chooser(page).setInputFiles(path);
   await sendMessage(page, "Still sent");
-  await page.getByText("Goes as soon as the files have arrived").waitFor();
+  await page.getByText("Sends when the upload finishes").waitFor();
   await rm(path);
 
-  await expect.poll(shown).toContain("“gone.txt” is a folder or cannot be read");
+  await expect.poll(shown).toContain("“gone.txt” was skipped: it is a folder or cannot be read");
   await message(page, "Still sent").waitFor();
 });

@@ -19,18 +19,18 @@ test("exports all conversations and shows progress", async () => {
   const { page } = here;
   await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");
   await page.getByRole("radio", { name: "Settings" }).click();
-  await page.getByRole("radio", { name: "Reading" }).click();
+  await page.getByRole("radio", { name: "HTML" }).click();
 
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    page.getByRole("button", { name: "Save everything" }).click(),
+    page.getByRole("button", { name: "Export all" }).click(),
   ]);
 
   expect(download.suggestedFilename()).toBe("kodama-html.zip");
   expect(await download.failure()).toBeNull();
-  await page.getByText("The file is complete").waitFor();
-  await page.getByRole("radio", { name: "Log" }).click();
-  const told = page.getByText("All conversations saved").and(page.locator(":not(option)"));
+  await page.getByText("Export complete").waitFor();
+  await page.getByRole("radio", { name: "Audit log" }).click();
+  const told = page.getByText("All conversations exported").and(page.locator(":not(option)"));
   await told.first().waitFor();
 });
 
@@ -44,9 +44,9 @@ test("previews an import for an administrator and then runs it", async () => {
   await page.getByRole("button", { name: "Choose a file" }).click();
   const file = { name: "talk.txt", mimeType: "text/plain", buffer: Buffer.from(CONVERSATION) };
   await (await choosing).setFiles(file);
-  await page.getByText("This would come:").waitFor();
+  await page.getByText("Import preview:").waitFor();
   await page.getByRole("row", { name: "Messages 2 2 0 0 0" }).waitFor();
 
   await page.getByRole("button", { name: "Import now" }).click();
-  await page.getByText("It is all here.").waitFor();
+  await page.getByText("Import complete.").waitFor();
 });

@@ -139,7 +139,7 @@ test("supports all everyday tasks without a mouse", async () => {
   await message(page, "Hello Ken").waitFor();
 
   // Open the details. Escape closes them and returns focus to the button.
-  const opener = page.getByRole("main").getByRole("button", { name: "About this conversation" });
+  const opener = page.getByRole("main").getByRole("button", { name: "Conversation details" });
   await tabTo(page, opener, "Shift+Tab");
   await keyboard.press("Enter");
   await details(page).waitFor();

@@ -137,7 +137,7 @@ test("keeps the attachments when an edit removes the text", async () => {
   await editor.waitFor({ state: "detached" });
   await message(theirs, "Here it is").waitFor({ state: "detached" });
   await message(theirs, "plan.txt").getByText("edited").waitFor();
-  await message(mine, "plan.txt").getByRole("link", { name: "Save plan.txt" }).waitFor();
+  await message(mine, "plan.txt").getByRole("link", { name: "Download plan.txt" }).waitFor();
   expect(await mine.getByRole("dialog").count()).toBe(0);
   expect(await ann.api.changes.message(roomId, 2)).toMatchObject({ messageType: "file" });
   await Promise.all([mine, theirs].map((page) => page.context().close()));

@@ -77,11 +77,11 @@ test("an owner manages a group, and each member sees the changes", async () => {
   expect(await details(there.page).getByRole("button", { name: "Rename" }).count()).toBe(0);
   await act(page, "Ken", "Make admin");
   await details(there.page).getByRole("button", { name: "Rename" }).waitFor();
-  await act(page, "Ken", "Make ordinary member");
+  await act(page, "Ken", "Remove admin role");
   await details(there.page).getByRole("button", { name: "Rename" }).waitFor({ state: "detached" });
 
   // A removed member is notified and loses access to the room.
-  await act(page, "Ken", "Remove");
+  await act(page, "Ken", "Remove from the conversation");
   await dialog.getByRole("button", { name: "Remove" }).click();
   await there.page.getByText("Coffee").first().waitFor();
   await sidebar(there.page).getByRole("link", { name: "Coffee" }).waitFor({ state: "detached" });

@@ -85,13 +85,13 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
 
   await page.goto("/");
   await page.getByRole("button", { name: "Sign in" }).click();
-  await page.getByText("Please fill this in.").first().waitFor();
+  await page.getByText("This field is required.").first().waitFor();
   yield "sign in";
   await page.goto("/register");
   await page.getByRole("button", { name: "Create account" }).waitFor();
   yield "register";
   await page.goto(`/invite/${(await ken.api.invite()).code}`);
-  await page.getByRole("heading", { name: "invites you" }).waitFor();
+  await page.getByRole("heading", { name: "invited you" }).waitFor();
   yield "invitation";
   await page.goto("/invite/unknown");
   await page.getByText("no longer valid").waitFor();
@@ -120,10 +120,10 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   await page.getByText(`@${admin.username}`).waitFor();
   yield "search";
   await searchField(page).fill("nobody said that");
-  await page.getByText("No message says").waitFor();
+  await page.getByText("No messages match").waitFor();
   yield "search without results";
   await searchField(page).fill("from:");
-  await page.getByRole("region", { name: "Who wrote it?" }).waitFor();
+  await page.getByRole("region", { name: "Filter by sender" }).waitFor();
   yield "filter";
   await page.goto("/");
   await sidebar(page).waitFor();
@@ -138,7 +138,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   }
   await openSettings(page);
   yield "settings";
-  for (const name of ["Set a status", "Edit profile", "Password and devices"]) {
+  for (const name of ["Set a status", "Edit profile", "Password and security"]) {
     await page.getByRole("button", { name }).click();
     await dialog.waitFor();
     yield name;
@@ -150,7 +150,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   await page.getByRole("button", { name: "Invite" }).click();
   await dialog.waitFor();
   yield "invite people";
-  await page.getByRole("button", { name: "Make the link" }).click();
+  await page.getByRole("button", { name: "Create link" }).click();
   await dialog.getByRole("img", { name: "QR" }).waitFor();
   yield "an invitation to send";
   await giveUp();
@@ -197,7 +197,7 @@ async function* offices(visitor: Visitor): AsyncGenerator<string> {
   await page.getByRole("figure").first().waitFor();
   yield "operations";
   await page.goto("/start");
-  await page.getByLabel("What is your team called?").waitFor();
+  await page.getByLabel("Name your team").waitFor();
   yield "first questions";
   await page.goto("/manage");
   await page
@@ -206,15 +206,15 @@ async function* offices(visitor: Visitor): AsyncGenerator<string> {
     .waitFor();
   yield "manage people";
   await page.getByRole("button", { name: "Invite", exact: true }).click();
-  await page.getByRole("button", { name: "Withdraw" }).first().waitFor();
+  await page.getByRole("button", { name: "Revoke" }).first().waitFor();
   yield "invitations";
   await page.keyboard.press("Escape");
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await page.getByRole("radio", { name: "Settings" }).click();
-  await page.getByLabel("Name of the team").waitFor();
+  await page.getByLabel("Team name").waitFor();
   yield "settings of the server";
-  await page.getByRole("radio", { name: "Log" }).click();
-  await page.getByRole("listitem").getByText("Account made").first().waitFor();
+  await page.getByRole("radio", { name: "Audit log" }).click();
+  await page.getByRole("listitem").getByText("User registered").first().waitFor();
   yield "log";
 }
 

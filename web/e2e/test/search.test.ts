@@ -101,7 +101,7 @@ test("is a separate page with infinite scrolling on a phone", {
   await message(page, `${word} number 20`).waitFor();
 
   // Back returns to the same position in the results, and then to the room list.
-  await page.getByRole("link", { name: "Back to the search" }).tap();
+  await page.getByRole("link", { name: "Back to search" }).tap();
   await expect.poll(() => hits.count()).toBe(70);
   const { y = -1 } = (await requested.boundingBox()) ?? {};
   expect(y > 0 && y < PHONE.viewport.height).toBe(true);

@@ -37,7 +37,7 @@ test("signs in with a passkey, without a username or password", async () => {
   const { page } = visitor;
 
   await visitor.signIn(ann, "/settings");
-  await page.getByRole("button", { name: "Password and devices" }).click();
+  await page.getByRole("button", { name: "Password and security" }).click();
   await page.getByRole("button", { name: "Add a passkey" }).click();
   await page.getByLabel("Current password").first().fill(PASSWORD);
   await page.keyboard.press("Enter");

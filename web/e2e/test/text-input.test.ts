@@ -121,7 +121,7 @@ test("sends pasted cells as a table, and collapses a long text", async () => {
   await sendMessage(page, "the log");
   await delivery(page, "the log", "acked").waitFor();
   expect(await message(page, "the log").textContent()).not.toContain("line 80");
-  await message(page, "the log").getByRole("button", { name: "Show all of it" }).click();
+  await message(page, "the log").getByRole("button", { name: "Show more" }).click();
   await page.getByText("line 80").waitFor();
   await page.context().close();
 });

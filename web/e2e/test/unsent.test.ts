@@ -73,7 +73,9 @@ test("recovers rejected text in an archived room and after the room is deleted",
   await page.context().setOffline(false);
   await connectNow(page);
   await banner(page).getByText("4 messages or edits were not sent.").waitFor();
-  await message(page, "First message").getByText("This conversation is archived.").waitFor();
+  await message(page, "First message")
+    .getByText("This conversation is archived and read-only.")
+    .waitFor();
 
   await ken.api.updateRoom(roomId, { archived: false });
   await composer(page).waitFor();

@@ -29,7 +29,7 @@ test("guides the first user of a server to an invitation", async () => {
   const { page } = visitor;
 
   await page.goto("/");
-  await page.getByLabel("Name of the team").fill("Hinoki");
+  await page.getByLabel("Team name").fill("Hinoki");
   await page.keyboard.press("Enter");
   await page.getByLabel("Invited people").check();
   await page.keyboard.press("Enter");
@@ -42,9 +42,9 @@ test("guides the first user of a server to an invitation", async () => {
 
   const invited = await Visitor.open(browser, server.url);
   await invited.page.goto(new URL(link).pathname);
-  await invited.page.getByRole("heading", { name: "Ada invites you to Hinoki" }).waitFor();
+  await invited.page.getByRole("heading", { name: "Ada invited you to Hinoki" }).waitFor();
   await invited.page.getByText("Everyone").waitFor();
-  await page.getByRole("button", { name: "To the conversation" }).click();
+  await page.getByRole("button", { name: "Open conversation" }).click();
   await composer(page).waitFor();
   await sidebar(page).getByText("Hinoki", { exact: true }).waitFor();
   await expect.poll(() => page.title()).toBe("Hinoki");
@@ -62,11 +62,11 @@ test("admits a user by invitation and rejects registration without one", async (
   const { page } = visitor;
 
   await page.goto("/register");
-  await page.getByText("Ask somebody who is already here").waitFor();
+  await page.getByText("Ask a member for an invite link").waitFor();
   expect(await page.getByLabel("Username").count()).toBe(0);
 
   await page.goto(`/invite/${code}`);
-  await page.getByRole("heading", { name: "Ada invites you to Morino" }).waitFor();
+  await page.getByRole("heading", { name: "Ada invited you to Morino" }).waitFor();
   await page.getByText("Tea").waitFor();
   await page.getByLabel("Username").fill("ben");
   await page.getByLabel("Password", { exact: true }).fill(PASSWORD);
@@ -119,13 +119,13 @@ test("lets an administrator deactivate, reactivate and remove a user", async () 
   await page.getByText("Deactivated").waitFor();
   const asking = () => eve.api.me().catch((rejection) => rejection.status);
   await expect.poll(asking).toBe(401);
-  await choose("Let return");
+  await choose("Reactivate");
   await page.getByText("Deactivated").waitFor({ state: "detached" });
 
-  await choose("Remove for good");
+  await choose("Delete permanently");
   await dialog.getByRole("button", { name: "Continue" }).click();
-  await dialog.getByRole("button", { name: "Remove for good" }).click();
-  await page.getByText("Nothing found").waitFor();
+  await dialog.getByRole("button", { name: "Delete permanently" }).click();
+  await page.getByText("No results for").waitFor();
   expect(await ada.api.user(eve.userId)).toMatchObject({ username: "" });
   await page.context().close();
 });

@@ -31,9 +31,9 @@ test("an incoming webhook posts to a conversation until it is deleted", async ()
 
   await openDetails(page);
   await details(page).getByRole("button", { name: "Add an incoming webhook" }).click();
-  await dialog.getByLabel("Name of the program").fill("Tanuki CI");
+  await dialog.getByLabel("Webhook name").fill("Tanuki CI");
   await dialog.getByRole("button", { name: "Add an incoming webhook" }).click();
-  const address = await dialog.getByLabel("Address").inputValue();
+  const address = await dialog.getByLabel("Webhook URL").inputValue();
   await dialog.getByRole("button", { name: "Close" }).last().click();
   const write = () =>
     fetch(address, { method: "POST", body: JSON.stringify({ text: "*Green* again" }) });
@@ -104,8 +104,8 @@ test("shows who acknowledged an alert", async () => {
 
   expect(await call("/messages/1/buttons/take")).toEqual({ text: "Thank you." });
 
-  expect(await content()).toBe("✅ Disk full on db1\nAnn takes care of it.");
-  expect((await ended).stdout).toBe("Ann takes care of it.\n");
+  expect(await content()).toBe("✅ Disk full on db1\nAnn acknowledged the alert.");
+  expect((await ended).stdout).toBe("Ann acknowledged the alert.\n");
 });
 
 test("accepts the payloads of the examples", async () => {

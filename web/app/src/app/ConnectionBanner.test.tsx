@@ -59,10 +59,10 @@ describe("ConnectionBanner", () => {
     const { client, become, pass } = show();
     become(waiting(9_000));
     pass(1_000);
-    expect(screen.getByTestId("connection")).toHaveTextContent("Next try in 8 s");
+    expect(screen.getByTestId("connection")).toHaveTextContent("Retrying in 8 s");
     pass(3_000);
-    expect(screen.getByTestId("connection")).toHaveTextContent("Next try in 5 s");
-    expect(screen.getByRole("status")).not.toHaveTextContent("Next try");
+    expect(screen.getByTestId("connection")).toHaveTextContent("Retrying in 5 s");
+    expect(screen.getByRole("status")).not.toHaveTextContent("Retrying");
     fireEvent.click(screen.getByRole("button", { name: "Connect now" }));
     expect(client.reconnectNow).toHaveBeenCalledOnce();
   });
@@ -73,7 +73,7 @@ describe("ConnectionBanner", () => {
     pass(1_000);
     become(ONLINE);
     expect(screen.queryByTestId("connection")).toBeNull();
-    expect(screen.getByRole("status")).toHaveTextContent("Connected again");
+    expect(screen.getByRole("status")).toHaveTextContent("Reconnected");
   });
 
   it("reports the device limit until a connection succeeds", () => {

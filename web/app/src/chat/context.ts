@@ -11,7 +11,7 @@ export const ChatProvider = ChatContext.Provider;
 export function useChat(): Chat {
   const chat = useContext(ChatContext);
   if (chat === null) {
-    throw new Error("nobody is signed in here");
+    throw new Error("no signed-in user");
   }
   return chat;
 }

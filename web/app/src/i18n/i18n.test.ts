@@ -60,9 +60,7 @@ describe("translator", () => {
   });
 
   it("does not interpret interpolated values", () => {
-    expect(translator("en")("typing.one", { name: "{name} $& $1" })).toBe(
-      "{name} $& $1 is writing",
-    );
+    expect(translator("en")("typing.one", { name: "{name} $& $1" })).toBe("{name} $& $1 is typing");
   });
 });
 

@@ -49,7 +49,7 @@ export function loadLazyTexts(): Promise<void> {
 function dictionaryOf(language: Language): Dictionary {
   const dictionary = dictionaries.get(language) ?? [...dictionaries.values()][0];
   if (dictionary === undefined) {
-    throw new Error("no language was learnt");
+    throw new Error("no language is loaded");
   }
   return dictionary;
 }

@@ -127,7 +127,7 @@ beforeEach(() => useLanguage.getState().choose("en"));
 describe("user administration", () => {
   it("is available only to administrators", () => {
     const { api } = show(false);
-    expect(screen.getByText(/for the administrators/)).toBeVisible();
+    expect(screen.getByText(/Only administrators/)).toBeVisible();
     expect(api.people).not.toHaveBeenCalled();
   });
 
@@ -155,7 +155,7 @@ describe("user administration", () => {
       revokeObjectURL: () => undefined,
     });
     vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => undefined);
-    await userEvent.click(screen.getByRole("button", { name: "Save as CSV" }));
+    await userEvent.click(screen.getByRole("button", { name: "Export CSV" }));
     await waitFor(() => expect(saved).toHaveLength(1));
     const text = await new Promise<string>((resolve) => {
       const reader = new FileReader();
@@ -173,7 +173,7 @@ describe("user administration", () => {
     const question = screen.getByRole("dialog");
     await userEvent.click(within(question).getByRole("button", { name: "Deactivate" }));
     expect(await screen.findByText("Deactivated")).toBeVisible();
-    await choose("Let return");
+    await choose("Reactivate");
     expect(api.changePerson).toHaveBeenLastCalledWith("u-ben", { deactivated: false });
     await waitFor(() => expect(screen.queryByText("Deactivated")).toBeNull());
   });
@@ -181,19 +181,19 @@ describe("user administration", () => {
   it("creates a password reset link", async () => {
     const { choose } = show();
     await choose("Reset password");
-    expect(await screen.findByLabelText("Link for a new password")).toHaveValue(
+    expect(await screen.findByLabelText("Password reset link")).toHaveValue(
       "https://chat.example/reset/xyz",
     );
   });
 
   it("removes a user only after a second confirmation", async () => {
     const { api, choose } = show();
-    await choose("Remove for good");
+    await choose("Delete permanently");
     await userEvent.click(screen.getByRole("radio", { name: /Delete their messages/ }));
     await userEvent.click(screen.getByRole("button", { name: "Continue" }));
     expect(api.removePerson).not.toHaveBeenCalled();
-    expect(screen.getByText(/all their messages are deleted/)).toBeVisible();
-    await userEvent.click(screen.getByRole("button", { name: "Remove for good" }));
+    expect(screen.getByText(/all its messages are deleted/)).toBeVisible();
+    await userEvent.click(screen.getByRole("button", { name: "Delete permanently" }));
     expect(api.removePerson).toHaveBeenCalledWith("u-ben", "delete");
     await waitFor(() => expect(screen.queryByText("<i>Ben</i>")).toBeNull());
   });
@@ -207,14 +207,14 @@ describe("server settings", () => {
     await userEvent.click(within(invites).getByRole("radio", { name: "Administrators" }));
     expect(api.changeSettings).toHaveBeenCalledWith({ invites: "admins" });
     expect(screen.queryByRole("radiogroup", { name: "Who can register" })).toBeNull();
-    expect(screen.getByText(/Set in the configuration/)).toBeVisible();
+    expect(screen.getByText(/Set in the server configuration/)).toBeVisible();
     expect(screen.getByRole("option", { name: "10 minutes", selected: true })).toBeDefined();
   });
 
   it("update the team name across the app", async () => {
     show();
     await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
-    const name = await screen.findByRole("textbox", { name: "Name of the team" });
+    const name = await screen.findByRole("textbox", { name: "Team name" });
     await userEvent.clear(name);
     await userEvent.type(name, "Yakushima");
     await userEvent.click(screen.getByRole("button", { name: "Save" }));
@@ -240,11 +240,11 @@ it("lists a user's sessions and revokes one", async () => {
     endSignIn,
     credentials: async () => ({ credentials: [] }),
   });
-  await choose("Devices and tokens");
+  await choose("Sessions and tokens");
   sessions.mockResolvedValue([]);
   await userEvent.click(await screen.findByRole("button", { name: "Sign out" }));
   expect(endSignIn).toHaveBeenCalledWith("u-ben", "7");
-  expect(await screen.findByText("Not signed in anywhere")).toBeVisible();
+  expect(await screen.findByText("No active sessions")).toBeVisible();
 });
 
 it("lists every page of credentials and revokes one", async () => {
@@ -258,7 +258,7 @@ it("lists every page of credentials and revokes one", async () => {
     older = [];
   });
   Object.assign(api, { signIns: async () => [], credentials, revokeCredential });
-  await choose("Devices and tokens");
+  await choose("Sessions and tokens");
   expect(await screen.findByText("Assistant token (MCP)")).toBeVisible();
   await userEvent.click(screen.getByRole("button", { name: "Revoke" }));
   expect(revokeCredential).toHaveBeenCalledWith("u-ben", "8");
@@ -267,9 +267,9 @@ it("lists every page of credentials and revokes one", async () => {
 
 it("filters the audit log by user, action and inclusive dates", async () => {
   const { api } = show();
-  await userEvent.click(screen.getByRole("radio", { name: "Log" }));
-  await userEvent.type(screen.getByLabelText("Person"), "ben");
-  await userEvent.selectOptions(screen.getByLabelText("What was done"), "Settings changed");
+  await userEvent.click(screen.getByRole("radio", { name: "Audit log" }));
+  await userEvent.type(screen.getByLabelText("User"), "ben");
+  await userEvent.selectOptions(screen.getByLabelText("Action"), "Settings changed");
   await userEvent.type(screen.getByLabelText("To", { selector: "input" }), "2026-12-24");
   await waitFor(() =>
     expect(api.audit).toHaveBeenLastCalledWith(
@@ -285,8 +285,8 @@ it("filters the audit log by user, action and inclusive dates", async () => {
 
 it("pages through the audit log", async () => {
   show();
-  await userEvent.click(screen.getByRole("radio", { name: "Log" }));
-  expect(await screen.findByText("Deactivated", { selector: "span" })).toBeVisible();
+  await userEvent.click(screen.getByRole("radio", { name: "Audit log" }));
+  expect(await screen.findByText("User deactivated", { selector: "span" })).toBeVisible();
   await userEvent.click(screen.getByRole("button", { name: "Load more" }));
   expect(await screen.findByText("of_a_later_server")).toBeVisible();
   expect(screen.getAllByRole("listitem")).toHaveLength(2);
@@ -297,7 +297,7 @@ it("shows an invited registration without the invitation ID", async () => {
   const entry = { timestamp: "2026-01-02T03:00:00.000Z", userId: "u-ben", target: "u-ben" };
   const came = { ...entry, action: "user_registered", detail: "invitation 128884679599194112" };
   api.audit.mockResolvedValue({ entries: [{ ...came, address: "192.0.2.1" }] });
-  await userEvent.click(screen.getByRole("radio", { name: "Log" }));
+  await userEvent.click(screen.getByRole("radio", { name: "Audit log" }));
   expect(await screen.findByText("by invitation")).toBeVisible();
   expect(screen.queryByText(/128884679599194112/)).toBeNull();
 });
@@ -305,8 +305,8 @@ it("shows an invited registration without the invitation ID", async () => {
 it("asks for confirmation before shortening retention", async () => {
   const { api } = show();
   await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
-  const stored = await screen.findByLabelText("How long messages are kept");
-  expect(await screen.findByText(/Backups go back 7 days/)).toBeVisible();
+  const stored = await screen.findByLabelText("Message retention");
+  expect(await screen.findByText(/remain in backups for 7 days/)).toBeVisible();
   await userEvent.selectOptions(stored, "3 years");
   expect(api.changeSettings).toHaveBeenLastCalledWith({ retentionDays: 1095 });
   await userEvent.selectOptions(stored, "30 days");
@@ -317,8 +317,8 @@ it("asks for confirmation before shortening retention", async () => {
 
 it("assigns an external identity to a user", async () => {
   const { api, choose } = show();
-  await choose("Company account");
-  expect(await screen.findByText("None yet")).toBeVisible();
+  await choose("Single sign-on");
+  expect(await screen.findByText("No linked identities")).toBeVisible();
   await userEvent.type(screen.getByLabelText(/address/), "ben@morino.example{Enter}");
   expect(await screen.findByText("Not used yet")).toBeVisible();
   expect(api.expectIdentity).toHaveBeenCalledWith("u-ben", {
@@ -338,7 +338,7 @@ describe("room administration", () => {
   it("assigns an owner to an ownerless room", async () => {
     const { api, choose } = await open();
     expect(screen.getAllByText("No owner")).toHaveLength(2);
-    await choose("Choose an owner");
+    await choose("Change owner");
     await userEvent.click(await screen.findByRole("button", { name: /Cai/ }));
     expect(api.rooms.change).toHaveBeenCalledWith("r-design", { ownerId: "u-cai" });
     await waitFor(() => expect(screen.getAllByText("No owner")).toHaveLength(1));

@@ -55,13 +55,13 @@ afterEach(() => {
 test("retries a failed link request with backoff and shows the card until it succeeds", async () => {
   const { server, links } = show(<Attachments files={[IMAGE]} />, false);
   await advance(60_000);
-  expect(screen.getByLabelText("Save a.png")).toHaveTextContent("a.png9 bytes");
+  expect(screen.getByLabelText("Download a.png")).toHaveTextContent("a.png9 bytes");
   expect(links.mock.calls.length).toBeLessThan(10);
 
   server.isUp = true;
   await advance(31_000);
   expect(image()).toBeVisible();
-  expect(screen.queryByLabelText("Save a.png")).toBeNull();
+  expect(screen.queryByLabelText("Download a.png")).toBeNull();
 });
 
 test("retries at once on reconnect", async () => {
@@ -97,12 +97,12 @@ test("never downloads from an expired URL", async () => {
   await advance();
   server.isUp = false;
   vi.setSystemTime(Date.now() + 5 * HOUR);
-  expect(fireEvent.click(screen.getByLabelText("Save a.txt")), "default action").toBe(false);
+  expect(fireEvent.click(screen.getByLabelText("Download a.txt")), "default action").toBe(false);
   await advance();
   expect(notify).toHaveBeenCalledWith(expect.stringContaining("could not be downloaded"));
 
   Object.assign(server, { isUp: true, key: 2 });
-  fireEvent.click(screen.getByLabelText("Save a.txt"));
+  fireEvent.click(screen.getByLabelText("Download a.txt"));
   await advance();
   expect(downloads).toEqual(["/f?key=2"]);
 });
@@ -137,7 +137,7 @@ test("reports a deleted file and stops requesting it", async () => {
   fireEvent(window, new Event("online"));
   await advance(2 * HOUR);
   expect(screen.getByText("Deleted or no longer available")).toBeVisible();
-  expect(screen.queryByLabelText("Save a.png")).toBeNull();
+  expect(screen.queryByLabelText("Download a.png")).toBeNull();
   expect(links).toHaveBeenCalledTimes(2);
 });
 
@@ -163,7 +163,7 @@ test("shows a card for tiny and very tall images", async () => {
   const tall = { ...IMAGE, fileId: "2", width: 400, height: 20_000 };
   show(<Attachments files={[tiny, tall]} />);
   await advance();
-  expect(screen.getAllByRole("link", { name: "Save a.png" })).toHaveLength(2);
+  expect(screen.getAllByRole("link", { name: "Download a.png" })).toHaveLength(2);
 });
 
 test("retries the list of custom emoji and their images", async () => {

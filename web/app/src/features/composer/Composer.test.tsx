@@ -127,7 +127,7 @@ describe("Composer", () => {
     fireEvent.change(box, { target: { value: "👍👍👍👍👍" } });
     expect(screen.getByText("0 characters left")).toBeInTheDocument();
     fireEvent.change(box, { target: { value: "👍👍👍👍👍👍👍" } });
-    expect(screen.getByRole("alert")).toHaveTextContent("2 characters too many");
+    expect(screen.getByRole("alert")).toHaveTextContent("2 characters over the limit");
     fireEvent.keyDown(box, { key: "Enter", keyCode: 13 });
     expect(client.send).not.toHaveBeenCalled();
     expect(codePoints("a👍\n")).toBe(3);
@@ -257,7 +257,7 @@ describe("Composer", () => {
     fireEvent.paste(box, { clipboardData: { files: [image], getData: () => "" } });
     expect(await screen.findByText("花見.txt")).toBeInTheDocument();
     await userEvent.type(box, "look{Enter}");
-    expect(screen.getByText("Goes as soon as the files have arrived")).toBeInTheDocument();
+    expect(screen.getByText("Sends when the upload finishes")).toBeInTheDocument();
     expect(client.send).not.toHaveBeenCalled();
     await act(async () => arrive(file("7")));
     expect(client.send).toHaveBeenCalledExactlyOnceWith(
@@ -289,13 +289,13 @@ describe("Composer", () => {
     const many = Array.from({ length: 11 }, (_, index) => new File(["x"], `${index}.txt`));
     const dropped = { dataTransfer: { types: ["Files"], files: many } };
     fireEvent.dragOver(document.body, dropped);
-    expect(screen.getByText("Add to #general")).toBeVisible();
+    expect(screen.getByText("Upload to #general")).toBeVisible();
     fireEvent.dragLeave(document.body, dropped);
-    expect(screen.queryByText("Add to #general")).toBeNull();
+    expect(screen.queryByText("Upload to #general")).toBeNull();
     fireEvent.dragOver(document.body, dropped);
     expect(fireEvent.drop(document.body, dropped)).toBe(false);
-    expect(screen.queryByText("Add to #general")).toBeNull();
-    expect(screen.getByRole("alert")).toHaveTextContent("at most 10 files");
+    expect(screen.queryByText("Upload to #general")).toBeNull();
+    expect(screen.getByRole("alert")).toHaveTextContent("up to 10 files");
     await userEvent.click(await screen.findByRole("button", { name: "Remove 3.txt" }));
     expect(box).toHaveFocus();
     expect(files.remove).toHaveBeenCalledExactlyOnceWith("3.txt");
@@ -310,7 +310,7 @@ describe("Composer", () => {
     files.send.mockRejectedValueOnce(new ProblemError(413, "too_large", "too large", undefined));
     const dropped = { files: [new File(["x"], "film.mp4")], getData: () => "" };
     fireEvent.paste(box, { clipboardData: dropped });
-    expect(await screen.findByText("Larger than this server takes")).toBeInTheDocument();
+    expect(await screen.findByText("Exceeds the file size limit")).toBeInTheDocument();
     expect(screen.getByRole("button", { name: "Send" })).toBeDisabled();
   });
 });

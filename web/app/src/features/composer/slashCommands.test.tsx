@@ -56,7 +56,7 @@ test("keeps the draft when the bot fails to respond", async () => {
   const { run, store, box } = setUp();
   run.mockRejectedValueOnce(new ProblemError(502, "bot_failed", "timed out", undefined));
   await userEvent.type(box, "/deploy staging{Enter}");
-  expect(await screen.findByRole("alert")).toHaveTextContent("The program did not answer.");
+  expect(await screen.findByRole("alert")).toHaveTextContent("The bot did not respond.");
   expect(box).toHaveValue("/deploy staging");
   expect(store.getState().commandResponses.size).toBe(0);
 });

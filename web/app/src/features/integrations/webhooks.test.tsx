@@ -44,13 +44,10 @@ test("a new incoming webhook shows its URL once", async () => {
 
   await userEvent.click(screen.getByRole("button", { name: "Add an incoming webhook" }));
   const dialog = within(screen.getByRole("dialog"));
-  await userEvent.type(dialog.getByLabelText("Name of the program"), "Alarms");
-  await userEvent.type(
-    dialog.getByLabelText("Where button presses go"),
-    "https://ci.example/{Enter}",
-  );
-  expect(await dialog.findByLabelText("Address")).toHaveValue("https://chat.example/hook");
-  expect(dialog.getByLabelText("Secret")).toHaveValue("whsec_1");
+  await userEvent.type(dialog.getByLabelText("Webhook name"), "Alarms");
+  await userEvent.type(dialog.getByLabelText("Button callback URL"), "https://ci.example/{Enter}");
+  expect(await dialog.findByLabelText("Webhook URL")).toHaveValue("https://chat.example/hook");
+  expect(dialog.getByLabelText("Signing secret")).toHaveValue("whsec_1");
   expect(makeWebhook).toHaveBeenCalledWith("r1", "Alarms", { url: "https://ci.example/" });
   await userEvent.click(dialog.getAllByRole("button", { name: "Close" }).at(-1) as HTMLElement);
   expect(screen.getByText("Alarms")).toBeVisible();
@@ -69,14 +66,14 @@ test("an outgoing webhook redelivers failed events", async () => {
   expect(screen.getByText("2 messages could not be delivered.")).toBeVisible();
 
   outgoingWebhooks.mockResolvedValue([{ ...ARCHIVE, untold: 0 }]);
-  await userEvent.click(screen.getByRole("button", { name: "Send again" }));
+  await userEvent.click(screen.getByRole("button", { name: "Retry delivery" }));
   expect(retryFailedDeliveries).toHaveBeenCalledExactlyOnceWith("r1", "8");
   expect(screen.queryByText(/could not be delivered/)).toBeNull();
 });
 
 test.each([
   ["owner_lost_access", "Paused because its owner lost access."],
-  ["gone", "Paused because the receiver answered 410 Gone."],
+  ["gone", "Paused because the endpoint returned 410 Gone."],
 ])("an admin confirms an outgoing webhook that is paused as %s", async (paused, reason) => {
   const outgoingWebhooks = vi.fn(async (): Promise<OutgoingWebhook[]> => [{ ...ARCHIVE, paused }]);
   const confirmOutgoingWebhook = vi.fn(async () => undefined);

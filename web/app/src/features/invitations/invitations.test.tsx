@@ -54,14 +54,14 @@ describe("an invitation", () => {
     expect(screen.queryByRole("checkbox", { name: "News" })).toBeNull();
     await userEvent.click(screen.getByRole("checkbox", { name: "Tea" }));
     await userEvent.click(screen.getByRole("radio", { name: "1 day" }));
-    await userEvent.click(screen.getByRole("radio", { name: "10 people" }));
-    await userEvent.click(screen.getByRole("button", { name: "Make the link" }));
+    await userEvent.click(screen.getByRole("radio", { name: "10 uses" }));
+    await userEvent.click(screen.getByRole("button", { name: "Create link" }));
 
     expect(await screen.findByLabelText("Invite link")).toHaveValue(URL);
     expect(screen.getByRole("img", { name: /QR/ })).toBeVisible();
     expect(api.invite).toHaveBeenCalledWith({ expiresIn: 86_400, uses: 10, roomIds: ["mine"] });
     await userEvent.click(screen.getByRole("radio", { name: "日本語" }));
-    expect(screen.getByLabelText("Text to send")).toHaveTextContent(
+    expect(screen.getByLabelText("Invitation message")).toHaveTextContent(
       "SelfさんからMorinoへの招待です",
     );
   });
@@ -73,12 +73,12 @@ describe("an invitation", () => {
         <InviteDialog onClose={() => undefined} />
       </ChatProvider>,
     );
-    const box = await screen.findByLabelText("Or send it by e-mail to");
+    const box = await screen.findByLabelText("Or invite by email");
     await userEvent.type(box, "ann@example.com, ben");
-    expect(screen.getByText("This is no address: ben")).toBeVisible();
+    expect(screen.getByText("Invalid email address: ben")).toBeVisible();
     await userEvent.type(box, "@example.com");
     await userEvent.click(screen.getByRole("button", { name: "Send 2 invitations" }));
-    expect(await screen.findByText(/2 people each get a link/)).toBeVisible();
+    expect(await screen.findByText(/2 people will each receive/)).toBeVisible();
     expect(api.sendInvites).toHaveBeenCalledWith({
       emails: ["ann@example.com", "ben@example.com"],
       language: "en",
@@ -102,10 +102,10 @@ describe("an invitation", () => {
         <InviteDialog onClose={() => undefined} />
       </ChatProvider>,
     );
-    expect(await screen.findByText("for 3 more people")).toBeVisible();
-    await userEvent.click(screen.getByRole("button", { name: "Withdraw" }));
+    expect(await screen.findByText("3 uses left")).toBeVisible();
+    await userEvent.click(screen.getByRole("button", { name: "Revoke" }));
     expect(api.endInvite).toHaveBeenCalledWith("5");
-    await waitFor(() => expect(screen.queryByText("Links that work now")).toBeNull());
+    await waitFor(() => expect(screen.queryByText("Active invite links")).toBeNull());
   });
 
   it("has a message text in both languages", () => {
@@ -116,7 +116,7 @@ describe("an invitation", () => {
       invitedBy: "陽",
     };
     expect(invitationText(shareable, "en")).toMatch(
-      /^陽 invites you to 森野\..*abc.*8 January 2027/s,
+      /^陽 invited you to 森野\..*abc.*8 January 2027/s,
     );
     expect(invitationText(shareable, "ja")).toMatch(
       /^陽さんから森野への招待です。.*abc.*2027年1月8日/s,
@@ -148,17 +148,17 @@ describe("a bulk invitation", () => {
         <BulkInviteDialog onClose={() => undefined} />
       </ChatProvider>,
     );
-    await userEvent.upload(screen.getByLabelText("File with the list"), new File(["x"], "a.csv"));
-    expect(await screen.findByText("Has an account")).toBeVisible();
+    await userEvent.upload(screen.getByLabelText("CSV file"), new File(["x"], "a.csv"));
+    expect(await screen.findByText("Already has an account")).toBeVisible();
     expect(api.sendInvites).not.toHaveBeenCalled();
 
     await userEvent.click(screen.getByRole("button", { name: "Invite 2 people" }));
     await userEvent.click(await screen.findByRole("button", { name: "Invite 1 person" }));
 
-    expect(await screen.findByText("Everybody is invited")).toBeVisible();
+    expect(await screen.findByText("Invitations created")).toBeVisible();
     expect(api.sendInvites).toHaveBeenCalledTimes(1);
     expect(api.sendInvites.mock.calls[0]?.[0].emails).toEqual(["ann@a.example"]);
-    expect(screen.getByRole("button", { name: "Save the links as CSV" })).toBeVisible();
+    expect(screen.getByRole("button", { name: "Download links as CSV" })).toBeVisible();
   });
 });
 
@@ -173,10 +173,10 @@ describe("the initial setup", () => {
   it("ends with an invitation to the first room", async () => {
     const { api, value } = chat([]);
     show(value);
-    await userEvent.click(await screen.findByRole("button", { name: /invitation/ }));
+    await userEvent.click(await screen.findByRole("button", { name: "Continue" }));
     expect(api.admin.changeSettings).not.toHaveBeenCalled(); // The team has no name yet.
-    await userEvent.type(screen.getByLabelText(/team called/), "Morino");
-    await userEvent.click(screen.getByRole("button", { name: /invitation/ }));
+    await userEvent.type(screen.getByLabelText("Name your team"), "Morino");
+    await userEvent.click(screen.getByRole("button", { name: "Continue" }));
 
     expect(await screen.findByLabelText("Invite link")).toHaveValue(URL);
     expect(api.admin.changeSettings).toHaveBeenCalledWith({
@@ -190,7 +190,7 @@ describe("the initial setup", () => {
   it("skips settings that are fixed by configuration", async () => {
     const { api, value } = chat([room({ name: "Everyone" })], ["name", "registration"]);
     show(value);
-    await userEvent.click(await screen.findByRole("button", { name: /invitation/ }));
+    await userEvent.click(await screen.findByRole("button", { name: "Continue" }));
     expect(await screen.findByLabelText("Invite link")).toBeVisible();
     expect(api.admin.changeSettings).toHaveBeenCalledWith({});
     expect(api.createRoom).not.toHaveBeenCalled();

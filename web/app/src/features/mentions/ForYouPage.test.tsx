@@ -20,7 +20,7 @@ test("opens the tab with unread items, even if the counts load later", async () 
       <ForYouPage threadsSlot={<p>All threads</p>} />
     </ChatProvider>,
   );
-  expect(await screen.findByText("Nobody has mentioned you yet")).toBeVisible();
+  expect(await screen.findByText("No mentions yet")).toBeVisible();
 
   const loaded = (unreadThreads: number) =>
     store.setState({ roomsStatus: "ready", rooms: new Map([["r1", room({ unreadThreads })]]) });

@@ -79,7 +79,7 @@ it("asks a new user for their names", async () => {
 it("links the identity to an existing account", async () => {
   const { session, access, login } = server({ ...CONFIRMED, known: false });
   await comeBack(session, ENTER);
-  await userEvent.click(await screen.findByRole("button", { name: "Sign in and connect" }));
+  await userEvent.click(await screen.findByRole("button", { name: "Sign in and link" }));
   await userEvent.type(screen.getByLabelText("Username"), "ann");
   await userEvent.type(screen.getByLabelText("Password"), "correct horse{Enter}");
   expect(login).toHaveBeenCalled();
@@ -92,7 +92,7 @@ it("asks for the password before linking", async () => {
   await comeBack(session, { purpose: "link", path: "/settings" });
   await userEvent.type(await screen.findByLabelText("Current password"), "correct horse");
   expect(access.link).not.toHaveBeenCalled();
-  await userEvent.click(screen.getByRole("button", { name: "Connect" }));
+  await userEvent.click(screen.getByRole("button", { name: "Link" }));
   expect(access.link).toHaveBeenCalledExactlyOnceWith("who", "correct horse");
   await waitFor(() => expect(location.pathname).toBe("/settings"));
 });
@@ -100,7 +100,7 @@ it("asks for the password before linking", async () => {
 it("rejects a callback that this browser did not start", async () => {
   const { session, calls } = server(CONFIRMED);
   await comeBack(session, ENTER, "?state=of-somebody-else&code=xyz");
-  expect(await screen.findByText(/Please try again/)).toBeVisible();
+  expect(await screen.findByText(/Try again\./)).toBeVisible();
   expect(calls.mock.calls.some(([url]) => url.endsWith("/identity"))).toBe(false);
   expect(location.search).toBe("");
 });

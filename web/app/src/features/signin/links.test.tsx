@@ -56,7 +56,7 @@ describe("an invitation", () => {
     const { session, calls } = open(200, INVITATION);
     render(<InvitePage session={session} code="abc" />);
     const title = await screen.findByRole("heading");
-    expect(title.textContent).toBe("Ben invites you to Morino");
+    expect(title.textContent).toBe("Ben invited you to Morino");
     expect(screen.getByText("<b>Tea</b>")).toBeVisible();
 
     await fillIn("Create account");
@@ -90,8 +90,8 @@ describe("an invitation", () => {
   it("explains that it has expired", async () => {
     const { session } = open(404, { code: "not_found" });
     render(<InvitePage session={session} code="abc" />);
-    expect(await screen.findByText(/Ask whoever sent it for a new one/)).toBeVisible();
-    expect(screen.getByRole("link", { name: "To the chat" })).toBeVisible();
+    expect(await screen.findByText(/Ask the sender for a new one/)).toBeVisible();
+    expect(screen.getByRole("link", { name: "Go to chat" })).toBeVisible();
   });
 
   it("can be retried when the server is busy", async () => {
@@ -138,7 +138,7 @@ it("explains what to do when registration requires an invitation", async () => {
   );
   const { rerender } = render(page(true));
   await fillIn("Create account");
-  expect(await screen.findByText(/lets you create your account/)).toBeVisible();
+  expect(await screen.findByText(/to create your account/)).toBeVisible();
   rerender(page(false));
   expect(screen.queryByRole("link", { name: "Create account" })).toBeNull();
 });
@@ -152,10 +152,10 @@ describe("a forgotten password", () => {
     );
     render(<ForgotPasswordPage baseUrl="http://localhost" sendsMail />);
     await userEvent.type(
-      screen.getByLabelText("Username or e-mail address"),
+      screen.getByLabelText("Username or email address"),
       "ann@a.example{Enter}",
     );
-    expect(await screen.findByText(/If there is an account/)).toBeVisible();
+    expect(await screen.findByText(/If an account matches/)).toBeVisible();
     expect(vi.mocked(fetch).mock.calls[0]?.[1]?.body).toBe(
       '{"name":"ann@a.example","language":"en"}',
     );
@@ -188,9 +188,9 @@ describe("a new server", () => {
 
   it("asks the first user three questions and ends with an invitation", async () => {
     const { setUp } = first();
-    await userEvent.type(screen.getByLabelText("Name of the team"), " {Enter}");
+    await userEvent.type(screen.getByLabelText("Team name"), " {Enter}");
     expect(screen.getByText(/1 to 100 characters/)).toBeVisible();
-    await userEvent.type(screen.getByLabelText("Name of the team"), "Morino{Enter}");
+    await userEvent.type(screen.getByLabelText("Team name"), "Morino{Enter}");
     await userEvent.click(screen.getByLabelText("Anyone who can open this page"));
     await userEvent.click(screen.getByRole("button", { name: "Next" }));
     await userEvent.click(screen.getByRole("button", { name: "Back" }));

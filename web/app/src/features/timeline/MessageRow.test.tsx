@@ -78,8 +78,8 @@ describe("MessageRow", () => {
     const rejection = { code: "rate_limited", message: "too fast" };
     const { client } = show([], [entry({ clientId: "x", state: "refused", refusal: rejection })]);
     expect(delivery()).toBe("refused");
-    expect(screen.getByText("Too fast. Wait a moment.")).toBeInTheDocument();
-    fireEvent.click(screen.getByRole("button", { name: "Send again" }));
+    expect(screen.getByText("You are sending too fast. Wait a moment.")).toBeInTheDocument();
+    fireEvent.click(screen.getByRole("button", { name: "Resend" }));
     expect(client.retry).toHaveBeenCalledExactlyOnceWith("x");
     fireEvent.click(screen.getByRole("button", { name: "Discard" }));
     expect(client.discard).toHaveBeenCalledExactlyOnceWith("x");

@@ -1,3 +1,3 @@
 export const texts = {
-  "error.bot_failed": "The program did not answer. Please try again later.",
+  "error.bot_failed": "The bot did not respond. Try again later.",
 } as const;

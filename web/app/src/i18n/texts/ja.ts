@@ -27,7 +27,7 @@ export const texts: Translated<typeof english> = {
   "error.invalid": "サーバーが受け付けませんでした。入力した内容をご確認ください。",
   "error.not_allowed": "この操作を行う権限がありません。",
   "error.not_found": "存在しないか、表示する権限がありません。",
-  "error.too_large": "長すぎます。",
+  "error.too_large": "サイズの上限を超えています。",
   "error.over_quota": "ファイルを保存する容量がありません。",
   "error.unreachable": "サーバーに接続できません。通信環境をご確認ください。",
   "error.session": "ログアウトされました。",
@@ -48,10 +48,10 @@ export const texts: Translated<typeof english> = {
   "error.identity_invalid": "ログインを確認できませんでした。もう一度お試しください。",
   "error.identity_refused":
     "このアカウントでは参加できません。会社のアカウントでログインしてください。",
-  "error.identity_taken": "この会社のアカウントは、すでに別のアカウントと連携しています。",
-  "error.only_way_in": "ログインできなくなってしまいます。先にパスワードを設定してください。",
+  "error.identity_taken": "この外部IDは、すでに別のアカウントと連携しています。",
+  "error.only_way_in": "ほかにログイン方法がありません。先にパスワードを設定してください。",
   "error.deactivated": "このアカウントは利用を停止されています。管理者にお問い合わせください。",
-  "error.last_admin": "管理者がいなくなってしまいます。先にほかの人を管理者にしてください。",
+  "error.last_admin": "最後の管理者です。先にほかのユーザーを管理者にしてください。",
   "error.required": "入力してください。",
   "connection.connecting": "接続中…",
   "connection.reconnecting":
@@ -64,5 +64,5 @@ export const texts: Translated<typeof english> = {
   "connection.back": "再接続しました",
   "connection.now": "今すぐ接続",
   "connection.replaced": "この端末でKodamaがもう一度開かれたため、このタブは接続されていません。",
-  "app.saveCsv": "CSVで保存",
+  "app.saveCsv": "CSVでエクスポート",
 };

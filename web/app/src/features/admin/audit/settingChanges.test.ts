@@ -10,15 +10,15 @@ const ENGLISH: Formatters = {
 
 test("the audit log describes setting changes in words", () => {
   expect(describeSettingChanges("name: Bread, butter, registration: invite", ENGLISH)).toBe(
-    "Name of the team: Bread, butter · Who can register: Invited people",
+    "Team name: Bread, butter · Who can register: Invited people",
   );
   expect(
     describeSettingChanges("edit_window_s: 900, max_file_size: 25000000, file_quota: 0", ENGLISH),
   ).toBe(
-    "Messages can be edited for: 15 minutes · Largest file: 25 MB · Room for all files: Unlimited",
+    "Message edit time limit: 15 minutes · Maximum file size: 25 MB · Total storage quota: Unlimited",
   );
   expect(describeSettingChanges("retention_days: 365, room_retention: owners", ENGLISH)).toBe(
-    "How long messages are kept: 1 year · Who can choose otherwise for a conversation: Its owner too",
+    "Message retention: 1 year · Who can override retention for a conversation: Owners and administrators",
   );
 });
 

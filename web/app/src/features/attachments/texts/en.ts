@@ -1,4 +1,4 @@
 export const texts = {
-  "composer.drop": "Add to {name}",
+  "composer.drop": "Upload to {name}",
   "composer.drop.hint": "You can add a comment before sending.",
 } as const;

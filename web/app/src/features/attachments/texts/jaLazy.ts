@@ -2,12 +2,12 @@ import type { Translated } from "../../../i18n/dictionary";
 import type { texts as english } from "./enLazy";
 
 export const texts: Translated<typeof english> = {
-  "quota.own": "あなたのファイル",
+  "quota.own": "ストレージ使用量",
   "quota.used": "{all}のうち{used}を使用中",
   "files.title": "ファイルと画像",
   "file.show": "{name}を拡大",
   "file.open": "{name}を開く",
-  "file.save": "{name}を保存",
+  "file.save": "{name}をダウンロード",
   "file.save.failed":
     "「{name}」をダウンロードできませんでした。接続を確認して、もう一度お試しください。",
   "file.save.deleted": "「{name}」は削除されたか、アクセスできなくなりました。",

@@ -1,28 +1,29 @@
 export const texts = {
-  "data.save": "Take your data along",
-  "data.save.hint": "Your account, conversations, messages and saved ones, as a ZIP file.",
-  "data.save.do": "Save",
+  "data.save": "Export your data",
+  "data.save.hint":
+    "Download your account details, conversations, messages and saved messages as a ZIP file.",
+  "data.save.do": "Export",
   "hold.title": "Legal holds",
   "hold.make": "Legal hold",
-  "hold.make.title": "Hold what {name} has?",
+  "hold.make.title": "Place a legal hold on {name}?",
   "hold.make.hint":
-    "Nobody notices. What is edited, deleted or expires from now on stays readable to administrators, until the hold is released.",
+    "Users are not notified. Until the hold is released, administrators can export messages even after they are edited, deleted or expired.",
   "hold.reason": "Reason, such as a case number",
-  "hold.save": "Save messages",
+  "hold.save": "Export messages",
   "hold.release": "Release",
   "hold.release.title": "Release the hold on {name}?",
-  "hold.release.hint": "What only this hold kept is deleted for good.",
-  "admin.save": "Save this conversation",
-  "retention.label": "How long messages are kept",
-  "retention.forever": "For good",
-  "retention.server": "As everywhere ({time})",
+  "hold.release.hint": "Messages that were kept only by this hold are permanently deleted.",
+  "admin.save": "Export conversation",
+  "retention.label": "Message retention",
+  "retention.forever": "Forever",
+  "retention.server": "Server default ({time})",
   "retention.hint":
-    "Older ones are deleted for everyone. Backups have them until they are deleted too.",
+    "Older messages are deleted for everyone. They remain in backups until those are deleted.",
   "retention.hint.backups":
-    "Older ones are deleted for everyone. Backups go back {time}, and have them for as long.",
+    "Older messages are deleted for everyone. They remain in backups for {time}.",
   "retention.summary": "Messages older than {time} are deleted.",
   "retention.sure.title": "Delete older messages?",
   "retention.sure.hint":
-    "What is older than {time} is deleted for everyone, beginning now. This cannot be undone.",
+    "Messages older than {time} are deleted for everyone, starting now. This cannot be undone.",
   "retention.sure": "Delete older messages",
 } as const;

@@ -133,7 +133,7 @@ describe("the editor", () => {
   });
 
   test.each([
-    ["x".repeat(4002), "2 characters too many"],
+    ["x".repeat(4002), "2 characters over the limit"],
     ["```\n```", "A code block is empty."],
     [" ", "The message is empty."],
   ])("says why it does not save (%#)", async (text, reason) => {

@@ -4,8 +4,8 @@ import type { texts as english } from "./en";
 export const texts: Translated<typeof english> = {
   "thread.reply": "返信",
   "thread.write": "返信を書く",
-  "thread.inChannel": "チャンネルにも表示",
-  "thread.inRoom": "会話にも表示",
+  "thread.inChannel": "チャンネルにも投稿",
+  "thread.inRoom": "会話にも投稿",
   "composer.label": "{name}へのメッセージ",
   "composer.placeholder": "{name}へのメッセージ",
   "composer.send": "送信",
@@ -17,12 +17,12 @@ export const texts: Translated<typeof english> = {
   "composer.hint.breaks": "{key}+Enterで送信、Enterで改行",
   "composer.enter": "Enterキーの動作を切り替え",
   "composer.files": "1つのメッセージに添付できるファイルは10個までです。残りは添付されていません。",
-  "composer.waiting": "ファイルが届き次第、送信します",
+  "composer.waiting": "アップロードが完了すると送信されます",
   "composer.attach": "ファイルを添付",
   "composer.file.unreadable":
     "「{name}」はフォルダーか読み取れないファイルのため、添付されていません。",
   "composer.file.stuck":
-    "「{name}」を送信できないため、メッセージは送られていません。書いた場所に残っています。",
+    "「{name}」をアップロードできませんでした。メッセージは下書きに残っています。",
   "composer.all": "全員",
   "composer.emoji": "絵文字",
 };

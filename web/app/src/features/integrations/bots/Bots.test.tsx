@@ -55,7 +55,7 @@ test("creates a bot with its commands and shows its token and secret once", asyn
   await userEvent.click(await screen.findByRole("button", { name: "Add a bot" }));
   await write(dialog().getByLabelText("Display name"), "Builds");
   await write(dialog().getByLabelText("Username"), "builds");
-  await write(dialog().getByLabelText("Address of the program"), "https://ci.example/");
+  await write(dialog().getByLabelText("Request URL"), "https://ci.example/");
   await userEvent.click(dialog().getByLabelText("Read messages"));
   await press("Add a command");
   await write(dialog().getByLabelText("Name"), "/deploy");
@@ -68,13 +68,13 @@ test("creates a bot with its commands and shows its token and secret once", asyn
     commands: [{ name: "deploy" }],
   });
   expect(await dialog().findByLabelText("Token")).toHaveValue("kb_1");
-  expect(dialog().getByLabelText("Secret")).toHaveValue("whsec_1");
+  expect(dialog().getByLabelText("Signing secret")).toHaveValue("whsec_1");
 });
 
 test("edits a bot and removes its URL", async () => {
   const api = show([BUILDS]);
-  await choose("Change");
-  await userEvent.clear(dialog().getByLabelText("Address of the program"));
+  await choose("Edit");
+  await userEvent.clear(dialog().getByLabelText("Request URL"));
   await press("Remove the command deploy");
   await press("Save");
   expect(api.change).toHaveBeenCalledExactlyOnceWith("u-bot", {
@@ -88,9 +88,9 @@ test("edits a bot and removes its URL", async () => {
 
 test("renews a bot's token and removes the bot after confirmation", async () => {
   const api = show([BUILDS]);
-  await choose("Make a new token");
+  await choose("Regenerate token");
   expect(api.renew).not.toHaveBeenCalled();
-  await press("Make a new token");
+  await press("Regenerate token");
   expect(await dialog().findByLabelText("Token")).toHaveValue("kb_2");
   await userEvent.click(dialog().getAllByRole("button", { name: "Close" })[0] as HTMLElement);
 

@@ -54,7 +54,7 @@ test("a button is submitted once, and the bot's response can be dismissed", asyn
   await act(async () => answer({ text: "It is **under way**" }));
   expect(screen.getByRole("status")).toHaveTextContent("Only you can see thisIt is under way");
   expect(button("Deploy")).toHaveAttribute("aria-busy", "false");
-  await userEvent.click(button("Put away"));
+  await userEvent.click(button("Dismiss"));
   expect(screen.getByRole("status")).toBeEmptyDOMElement();
 });
 
@@ -63,7 +63,7 @@ test("a bot failure shows a readable error and can be retried", async () => {
   press.mockResolvedValueOnce({});
   show();
   await userEvent.click(button("Deploy"));
-  expect(screen.getByRole("status")).toHaveTextContent("The program did not answer.");
+  expect(screen.getByRole("status")).toHaveTextContent("The bot did not respond.");
   await userEvent.click(button("Deploy"));
   expect(press).toHaveBeenCalledTimes(2);
   expect(screen.getByRole("status")).toBeEmptyDOMElement();

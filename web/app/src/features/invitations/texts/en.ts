@@ -1,5 +1,5 @@
 export const texts = {
   "invite.open": "Invite",
-  "bulkInvite.open": "Invite a list",
+  "bulkInvite.open": "Bulk invite",
   "onboarding.open": "Set up and invite",
 } as const;

@@ -1,10 +1,10 @@
 export const texts = {
-  "mcp.title": "Assistants",
+  "mcp.title": "AI assistants (MCP)",
   "mcp.hint":
-    "An assistant that speaks the Model Context Protocol (MCP) can find, read and write messages for you: what you can see and do, and nothing else.",
-  "mcp.name": "Name of the assistant",
+    "An AI assistant that supports the Model Context Protocol (MCP) can search, read and send messages on your behalf. It can access only what you can.",
+  "mcp.name": "Assistant name",
   "mcp.add": "Add an assistant",
-  "mcp.url": "Address",
+  "mcp.url": "Server URL",
   "mcp.token.hint":
-    "Enter it in the assistant as a bearer token. It is shown only now, and works until you remove the assistant.",
+    "Enter it in the assistant as a bearer token. It is shown only once and is valid until you remove the assistant.",
 } as const;

@@ -2,12 +2,12 @@ import type { Translated } from "../../../i18n/dictionary";
 import type { texts as english } from "./enLazy";
 
 export const texts: Translated<typeof english> = {
-  "mcp.title": "アシスタント",
+  "mcp.title": "AIアシスタント（MCP）",
   "mcp.hint":
-    "Model Context Protocol（MCP）に対応したアシスタントは、あなたの代わりにメッセージを探し、読み、書くことができます。できるのは、あなたが見たりしたりできることだけです。",
-  "mcp.name": "アシスタントの名前",
+    "Model Context Protocol（MCP）に対応したAIアシスタントが、あなたの代わりにメッセージを検索、閲覧、送信できます。アクセスできる範囲は、あなたの権限内に限られます。",
+  "mcp.name": "アシスタント名",
   "mcp.add": "アシスタントを追加",
-  "mcp.url": "アドレス",
+  "mcp.url": "サーバーURL",
   "mcp.token.hint":
-    "アシスタントの設定に、Bearerトークンとして入れてください。表示されるのは今だけです。アシスタントを削除するまで使えます。",
+    "アシスタントにBearerトークンとして設定してください。一度しか表示されません。アシスタントを削除するまで有効です。",
 };

@@ -1,9 +1,9 @@
 export const texts = {
   "foryou.mentions": "Mentions",
-  "foryou.mentions.none": "Nobody has mentioned you yet",
-  "foryou.mentions.hint": "Messages with your @name or @all come here.",
+  "foryou.mentions.none": "No mentions yet",
+  "foryou.mentions.hint": "Messages that mention you or @all appear here.",
   "foryou.threads": "Threads",
-  "foryou.threads.none": "You follow no threads yet",
-  "foryou.threads.hint": "Threads that you begin or answer come here.",
+  "foryou.threads.none": "No followed threads yet",
+  "foryou.threads.hint": "Threads that you start or reply to appear here.",
   "foryou.markAllRead": "Mark all as read",
 } as const;

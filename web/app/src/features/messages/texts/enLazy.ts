@@ -9,9 +9,9 @@ export const texts = {
   "message.quoted": "In reply to",
   "message.copyText": "Copy text",
   "message.linkCopied": "Link copied",
-  "message.copyFailed": "This browser does not let the page copy.",
-  "message.reactors": "Who reacted",
-  "message.reactors.none": "Nobody at the moment.",
+  "message.copyFailed": "Could not copy. The browser blocked access to the clipboard.",
+  "message.reactors": "View reactions",
+  "message.reactors.none": "No reactions.",
   "message.pin": "Pin",
   "message.unpin": "Unpin",
 } as const;

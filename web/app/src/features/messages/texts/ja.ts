@@ -19,7 +19,7 @@ export const texts: Translated<typeof english> = {
   "message.gotIt": "了解",
   "message.willLook": "あとで見ます",
   "message.thumbsUp": "いいね",
-  "message.answers": "ひとことで返事",
+  "message.answers": "クイック返信",
   "message.edit": "編集",
   "message.save": "あとで",
   "message.markUnread": "ここから未読にする",

@@ -26,7 +26,7 @@ export const texts: Translated<typeof english> = {
   "room.two": "{first}、{second}",
   "room.more": { other: "{names}、ほか{count}人" },
   "room.members": { other: "メンバー{count}人" },
-  "room.details": "この会話について",
+  "room.details": "会話の詳細",
   "room.search": "この会話を検索",
   "room.select": "会話を選んでください",
   "room.select.hint": "新しく始めることもできます。",

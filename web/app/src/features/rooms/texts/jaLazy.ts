@@ -20,7 +20,7 @@ export const texts: Translated<typeof english> = {
   "members.remove.confirm": "{name}さんを外しますか？",
   "members.makeAdmin": "管理者にする",
   "members.makeMember": "一般メンバーにする",
-  "members.handOver": "オーナーにする",
+  "members.handOver": "オーナー権限を譲渡",
   "members.handOver.confirm": "{name}さんをオーナーにしますか？",
   "members.handOver.hint": "自分は管理者になります。自分で元に戻すことはできません。",
   "members.message": "ダイレクトメッセージを送る",

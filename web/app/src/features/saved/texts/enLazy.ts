@@ -1,4 +1,4 @@
 export const texts = {
   "saved.none": "Nothing saved for later",
-  "saved.hint": "The bookmark on a message keeps it here. Only you see it.",
+  "saved.hint": "Messages that you save for later appear here. Only you can see them.",
 } as const;

@@ -3,5 +3,5 @@ import type { texts as english } from "./enLazy";
 
 export const texts: Translated<typeof english> = {
   "saved.none": "あとで見るメッセージはありません",
-  "saved.hint": "メッセージのしおりを押すと、ここに残ります。ほかの人には見えません。",
+  "saved.hint": "「あとで」に保存したメッセージがここに表示されます。ほかの人には見えません。",
 };

@@ -3,7 +3,7 @@ import type { texts as english } from "./enLazy";
 
 export const texts: Translated<typeof english> = {
   "search.hint":
-    '名前や言葉を入力してください。"引用符"で囲むとその通りの言葉を、-を付けるとその言葉を含まないものを探します。',
+    '名前やキーワードを入力してください。"引用符"で囲むと完全一致、先頭に-を付けると除外になります。',
   "search.places": "メンバーと会話",
   "search.people": "メンバー",
   "search.yours": "参加中の会話",
@@ -15,7 +15,7 @@ export const texts: Translated<typeof english> = {
   "search.count.none": "メッセージは見つかりませんでした",
   "search.none": "「{query}」は見つかりませんでした",
   "search.messages.none": "「{query}」を含むメッセージはありません",
-  "search.none.hint": "言葉を減らすか、絞り込みを外してみてください。",
+  "search.none.hint": "キーワードを減らすか、絞り込みを解除してください。",
   "search.offline": "オフラインです。つながり次第、メッセージを検索します。",
   "search.failed": "今はメッセージを検索できません。",
   "search.incomplete":
@@ -32,8 +32,8 @@ export const texts: Translated<typeof english> = {
   "search.filters": "絞り込み",
   "search.filter.from": "送信者",
   "search.filter.in": "会話",
-  "search.filter.after": "いつから",
-  "search.filter.before": "いつより前",
+  "search.filter.after": "指定日以降",
+  "search.filter.before": "指定日より前",
   "search.has.file": "ファイルあり",
   "search.has.image": "画像あり",
   "search.has.link": "リンクあり",
@@ -42,13 +42,13 @@ export const texts: Translated<typeof english> = {
   "search.is.after": "{date}から",
   "search.is.before": "{date}より前",
   "search.is.not": "除外：{filter}",
-  "search.ask.from": "だれのメッセージですか",
-  "search.ask.in": "どの会話ですか",
-  "search.ask.after": "いつからのメッセージですか",
-  "search.ask.before": "いつより前のメッセージですか",
-  "search.ask.has": "何が付いていますか",
+  "search.ask.from": "送信者で絞り込む",
+  "search.ask.in": "会話で絞り込む",
+  "search.ask.after": "開始日で絞り込む",
+  "search.ask.before": "終了日で絞り込む",
+  "search.ask.has": "内容で絞り込む",
   "search.day.week": "1週間前",
   "search.day.month": "1か月前",
   "search.day.year": "1年前",
-  "search.day.other": "ほかの日",
+  "search.day.other": "日付を指定",
 };

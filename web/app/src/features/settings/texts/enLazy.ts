@@ -1,7 +1,7 @@
 export const texts = {
-  "settings.display": "Writing and display",
+  "settings.display": "Preferences",
   "settings.enter": "Enter key",
-  "settings.enter.sends": "Sends",
+  "settings.enter.sends": "Send message",
   "settings.enter.breaks": "New line",
   "settings.account": "Account",
   "profile.edit": "Edit profile",
@@ -11,6 +11,6 @@ export const texts = {
   "profile.theme.light": "Light",
   "profile.theme.dark": "Dark",
   "keys.title": "Keyboard shortcuts",
-  "keys.onMessage": "On a message (Shift+Tab from where you write)",
+  "keys.onMessage": "On a focused message (Shift+Tab from the message box)",
   "sidebar.ops": "Operations",
 } as const;

@@ -19,6 +19,6 @@ export const texts: Translated<typeof english> = {
   "keys.editLast": "入力欄が空のとき、自分の最新のメッセージを編集",
   "keys.often": "よく使うリアクション4つ",
   "keys.pin": "ピン留め・解除",
-  "keys.close": "開いているものを閉じる",
+  "keys.close": "ダイアログやパネルを閉じる",
   "keys.this": "この一覧を表示",
 };

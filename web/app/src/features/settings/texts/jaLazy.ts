@@ -14,6 +14,6 @@ export const texts: Translated<typeof english> = {
   "profile.theme.light": "ライト",
   "profile.theme.dark": "ダーク",
   "keys.title": "キーボードショートカット",
-  "keys.onMessage": "メッセージの上で（入力欄からShift+Tab）",
+  "keys.onMessage": "メッセージの選択中（入力欄からShift+Tab）",
   "sidebar.ops": "運用状況",
 };

@@ -25,7 +25,7 @@ export const texts: Translated<typeof english> = {
   "auth.closed.short": "はじめての方は、すでに参加している人に招待を頼んでください。",
   "sso.or": "または",
   "sso.with": "{name}でログイン",
-  "twoFactor.title": "2段階認証",
+  "twoFactor.title": "二要素認証",
   "twoFactor.code": "確認コード",
   "twoFactor.code.hint": "認証アプリに表示されている6桁の数字か、リカバリーコード",
   "twoFactor.back": "戻る",

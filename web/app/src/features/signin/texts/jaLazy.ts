@@ -4,15 +4,15 @@ import type { texts as english } from "./enLazy";
 export const texts: Translated<typeof english> = {
   "sso.connect": "ログインして連携",
   "sso.connect.hint":
-    "このサーバーのアカウントにログインすると、次からは会社のアカウントでも同じアカウントに入れます。",
-  "sso.confirm": "会社のアカウントと連携",
+    "既存のアカウントにログインして連携すると、次回からシングルサインオンを使えます。",
+  "sso.confirm": "シングルサインオンの連携",
   "sso.confirm.hint":
-    "連携すると、次からは会社のアカウントでもログインできます。ご本人であることを確認してください。",
+    "本人確認をしてください。連携すると、次回からシングルサインオンでログインできます。",
   "sso.confirm.do": "連携する",
   "sso.failed": "ログインできませんでした",
   "sso.failed.hint":
-    "始めてから時間がたちすぎたか、別のブラウザーで始めたようです。もう一度お試しください。",
-  "sso.title": "会社のアカウント",
+    "タイムアウトしたか、別のブラウザーでログインが開始されました。もう一度お試しください。",
+  "sso.title": "シングルサインオン",
   "sso.link": "{name}と連携",
   "sso.unlink": "連携を解除",
   "twoFactor.off": "ログインするときに、パスワードに加えて認証アプリのコードも確認します。",
@@ -59,8 +59,8 @@ export const texts: Translated<typeof english> = {
   "forgotPassword.admin":
     "このサーバーの管理者に頼んでください。新しいパスワードを設定するリンクを作ってもらえます。",
   "forgotPassword.back": "ログインに戻る",
-  "security.title": "パスワードと端末",
-  "security.signIns": "ログイン中の端末",
+  "security.title": "パスワードとセキュリティ",
+  "security.signIns": "有効なセッション",
   "security.here": "このブラウザー",
   "security.unknown": "不明な端末",
   "security.endOthers": "ほかのすべての端末からログアウト",

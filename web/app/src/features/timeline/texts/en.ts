@@ -1,5 +1,5 @@
 export const texts = {
-  "search.back": "Back to the search",
+  "search.back": "Back to search",
   "history.label": "Messages",
   "history.loading": "Loading messages…",
   "history.failed": "Messages could not be loaded.",
@@ -34,9 +34,9 @@ export const texts = {
     other: "{count} people have read up to here",
   },
   "message.refused": "Not sent",
-  "message.retry": "Send again",
+  "message.retry": "Resend",
   "message.edited": "edited",
-  "typing.one": "{name} is writing",
-  "typing.two": "{first} and {second} are writing",
-  "typing.many": "Several people are writing",
+  "typing.one": "{name} is typing",
+  "typing.two": "{first} and {second} are typing",
+  "typing.many": "Several people are typing",
 } as const;
