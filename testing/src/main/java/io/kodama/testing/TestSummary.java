@@ -2,6 +2,7 @@ package io.kodama.testing;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -26,6 +28,13 @@ import org.xml.sax.SAXException;
 public final class TestSummary {
 
   private static final int SLOWEST = 20;
+
+  /** CI keeps only the console output, so the first failures are printed with their cause. */
+  private static final int DETAILED_FAILURES = 5;
+
+  private static final int MAX_DETAIL_LINES = 60;
+  private static final int MAX_LINE_LENGTH = 240;
+  private static final Pattern FOREIGN_FRAME = Pattern.compile("\\tat (?!io\\.kodama\\.)");
 
   private final Map<String, Double> secondsBySuite = new HashMap<>();
   private final List<String> failures = new ArrayList<>();
@@ -56,7 +65,8 @@ public final class TestSummary {
   private void addCase(Element test) {
     String suite = test.getAttribute("classname");
     if (has(test, "failure") || has(test, "error")) {
-      failures.add(suite + " " + test.getAttribute("name"));
+      String detail = failures.size() < DETAILED_FAILURES ? failureDetail(test) : "";
+      failures.add(suite + " " + test.getAttribute("name") + detail);
     } else if (has(test, "skipped")) {
       Element skipped = (Element) test.getElementsByTagName("skipped").item(0);
       String reason = skipped.getAttribute("message");
@@ -64,6 +74,15 @@ public final class TestSummary {
     } else {
       passed++;
     }
+  }
+
+  private static String failureDetail(Element test) {
+    return elements(test.getElementsByTagName(has(test, "failure") ? "failure" : "error"))
+        .flatMap(failure -> failure.getTextContent().lines())
+        .filter(line -> !line.isBlank() && !FOREIGN_FRAME.matcher(line).lookingAt())
+        .limit(MAX_DETAIL_LINES)
+        .map(line -> "\n      " + line.substring(0, Math.min(line.length(), MAX_LINE_LENGTH)))
+        .collect(joining());
   }
 
   /** Returns whether at least one test passed and none failed or, if asked, was skipped. */

@@ -49,6 +49,24 @@ class TestSummaryTest {
   }
 
   @Test
+  void shouldPrintTheCauseOfAFailure() throws IOException {
+    add(
+        """
+        <testsuite><testcase classname="RoomsIT" name="throws"><error>IOException: disk full
+        \tat java.base/java.nio.file.Files.write(Files.java:1)
+        \tat io.kodama.RoomsIT.throws(RoomsIT.java:2)
+        Caused by: ENOSPC</error></testcase></testsuite>
+        """);
+
+    assertThat(printed())
+        .containsSequence(
+            "  RoomsIT throws",
+            "      IOException: disk full",
+            "      \tat io.kodama.RoomsIT.throws(RoomsIT.java:2)",
+            "      Caused by: ENOSPC");
+  }
+
+  @Test
   void shouldListOnlyTheTwentySlowestSuites() throws IOException {
     for (int i = 1; i <= 25; i++) {
       add("<testsuite name='Suite%d' time='%d'/>".formatted(i, i));
