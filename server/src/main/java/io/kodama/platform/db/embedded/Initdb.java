@@ -10,6 +10,11 @@ final class Initdb {
 
   private Initdb() {}
 
+  /** Returns the argument that identifies a process that initializes this directory. */
+  static String dataArgument(Path data) {
+    return "--pgdata=" + data;
+  }
+
   /**
    * Runs {@code initdb}.
    *
@@ -24,7 +29,7 @@ final class Initdb {
     command.addAll(
         List.of(
             bin.resolve("initdb").toString(),
-            "--pgdata=" + data,
+            dataArgument(data),
             "--username=" + RunningPostgres.USER,
             "--pwfile=" + passwordFile,
             "--auth=scram-sha-256",

@@ -18,6 +18,7 @@ public final class OrphanedPostgres {
 
   private static final Logger LOG = LoggerFactory.getLogger(OrphanedPostgres.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration INITDB_TIMEOUT = Duration.ofSeconds(60);
 
   private OrphanedPostgres() {}
 
@@ -31,6 +32,7 @@ public final class OrphanedPostgres {
    * decides whether it can start.
    */
   static void terminate(Path data) throws IOException {
+    terminateInitdb(data);
     Path pidFile = data.resolve("postmaster.pid");
     if (!Files.exists(pidFile)) {
       return;
@@ -47,6 +49,21 @@ public final class OrphanedPostgres {
     }
     awaitChildren(data);
     Files.deleteIfExists(pidFile);
+  }
+
+  /**
+   * Stops an {@code initdb} that outlived its server, and would write to the directory or delete it
+   * while the next one is created. On SIGTERM, it finishes its current step and exits.
+   */
+  private static void terminateInitdb(Path data) throws IOException {
+    for (SystemProcess initdb : SystemProcess.withArgument(Initdb.dataArgument(data)).toList()) {
+      initdb.handle().destroy();
+      if (!awaitCondition(INITDB_TIMEOUT, () -> !initdb.isRunning())) {
+        throw new IOException(
+            "initdb from an earlier start (process %d) does not exit. Kill it and start again."
+                .formatted(initdb.pid()));
+      }
+    }
   }
 
   private static void terminate(SystemProcess orphan) throws IOException {

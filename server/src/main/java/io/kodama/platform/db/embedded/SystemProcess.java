@@ -31,6 +31,13 @@ record SystemProcess(ProcessHandle handle) {
         .filter(process -> process.mayRun(program));
   }
 
+  /** Returns the visible processes that have this argument before their last one. */
+  static Stream<SystemProcess> withArgument(String argument) {
+    return ProcessHandle.allProcesses()
+        .filter(process -> process.info().commandLine().orElse("").contains(" " + argument + " "))
+        .map(SystemProcess::new);
+  }
+
   long pid() {
     return handle.pid();
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests PID files whose process is not a running PostgreSQL. {@link EmbeddedPostgresCrashIT} covers
+ * Tests leftover processes other than a running PostgreSQL. {@link EmbeddedPostgresCrashIT} covers
  * the other cases.
  */
 class OrphanedPostgresIT {
@@ -65,6 +65,24 @@ class OrphanedPostgresIT {
 
     assertThat(pidFileAfterEnd(other)).doesNotExist();
     assertThat(process.isRunning()).isTrue();
+  }
+
+  @Test
+  void shouldStopInitdbOfThisDirectoryOnly() throws Exception {
+    SystemProcess orphan = startBlockedInitdb(data);
+    SystemProcess other = startBlockedInitdb(folder.resolve("data2"));
+
+    OrphanedPostgres.terminate(data);
+
+    assertThat(orphan.isRunning()).isFalse();
+    assertThat(other.isRunning()).isTrue();
+  }
+
+  /** Starts a process with the arguments of {@code initdb} that runs until it is stopped. */
+  private SystemProcess startBlockedInitdb(Path directory) throws IOException {
+    String arguments = Initdb.dataArgument(directory) + " --locale=C";
+    long pid = pidFrom("exec sh -c 'echo $$; read -r _' initdb " + arguments);
+    return SystemProcess.of(pid).orElseThrow();
   }
 
   private Path pidFileAfterEnd(long pid) throws IOException {
