@@ -116,6 +116,7 @@ async function openPage(path) {
 function isServers(path) {
   return [
     "/api/",
+    "/api-docs",
     "/embed/",
     "/ws",
     "/health/",

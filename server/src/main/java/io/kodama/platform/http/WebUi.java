@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves the web app's static files from memory. Only files found under {@code /web} on the class
  * path at startup can be served, whatever path is requested. A browser navigation to a path without
- * a file is treated as a client-side route and receives the index page. Callable from any event
- * loop.
+ * a file is treated as a client-side route and receives the index page. A directory with an {@code
+ * index.html}, such as the API reference, serves that file. Callable from any event loop.
  */
 public final class WebUi implements Handler<HttpServerRequest> {
 
@@ -109,7 +109,13 @@ public final class WebUi implements Handler<HttpServerRequest> {
   @Override
   public void handle(HttpServerRequest request) {
     String path = request.path();
-    StaticFile file = files.get(path);
+    if (files.containsKey(path + PAGE)) {
+      // The location is relative, so that it also works below a base path.
+      String name = path.substring(path.lastIndexOf('/') + 1);
+      request.response().setStatusCode(308).putHeader("Location", name + "/").end();
+      return;
+    }
+    StaticFile file = files.get(path.endsWith("/") ? path + "index.html" : path);
     if (isPage(request, path, file)) {
       file = page.file(request);
     }

@@ -63,6 +63,7 @@ class WebUiIT {
                 Map.entry("manifest.webmanifest", bytes("{}")),
                 Map.entry("fonts/a.woff2", bytes("font".repeat(1000))),
                 Map.entry("odd", bytes("?")),
+                Map.entry("api-docs/index.html", bytes("the reference")),
                 Map.entry("embed/room.html", bytes("a room")),
                 Map.entry("data.gz", bytes("a file that is compressed by itself"))),
             new ClientAddress("127.0.0.1"::equals),
@@ -244,6 +245,14 @@ class WebUiIT {
   @ValueSource(strings = {"/api", "/api/v1/users/me", "/api/none", "/openapi.yaml"})
   void shouldPassApiPathsToApi(String path) throws Exception {
     assertThat(get(path, "Accept", "text/html").statusCode()).isEqualTo(418);
+  }
+
+  @Test
+  void shouldServeIndexFileOfDirectory() throws IOException {
+    assertThat(raw("GET /api-docs/ HTTP/1.1")).startsWith("HTTP/1.1 200").endsWith("the reference");
+    assertThat(raw("GET /api-docs HTTP/1.1"))
+        .startsWith("HTTP/1.1 308")
+        .containsIgnoringCase("Location: api-docs/");
   }
 
   @Test

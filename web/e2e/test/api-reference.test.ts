@@ -1,0 +1,31 @@
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { launch, Visitor } from "../src/browser.js";
+
+let browser: Browser;
+
+beforeAll(async () => {
+  browser = await launch();
+});
+afterAll(async () => {
+  await browser.close();
+});
+
+test("the API reference renders and sends requests without contacting another host", async () => {
+  const url = inject("url");
+  const { page, consoleErrors } = await Visitor.open(browser, url);
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(request.url()));
+
+  await page.goto("/api-docs");
+  await page.getByRole("heading", { name: "Kodama HTTP API" }).waitFor();
+  await page.locator(".opblock-get [data-path='/server']").click();
+  await page.getByRole("button", { name: "Try it out" }).click();
+  await page.getByRole("button", { name: "Execute" }).click();
+  await page.locator(".live-responses-table").getByText("200", { exact: true }).waitFor();
+
+  expect(requests).toContain(`${url}/api/v1/server`);
+  const foreign = requests.filter((one) => one.startsWith("http") && !one.startsWith(`${url}/`));
+  expect(foreign).toEqual([]);
+  expect(consoleErrors).toEqual([]);
+});
