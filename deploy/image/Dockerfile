@@ -19,7 +19,7 @@ COPY . ./
 COPY --from=web /src/web/app/dist web/app/dist
 RUN --mount=type=cache,target=/root/.m2 mvn -B -q -Dquick -pl cassandra -am package
 # The build starts the server once, and its embedded PostgreSQL does not run as root.
-RUN install -d -o nobody /opt/kodama
+RUN install -d -o nobody /opt/kodama && deploy/image/manual /manual
 USER nobody
 RUN deploy/image/assemble /opt/kodama && cp -r server/target/cassandra /opt/kodama/
 
@@ -35,6 +35,7 @@ COPY --from=system /image /
 COPY --from=server /opt/kodama/java /opt/kodama/java
 COPY --from=server /opt/kodama/lib /opt/kodama/lib
 COPY --from=server /opt/kodama/cassandra /opt/kodama/cassandra
+COPY --from=server /manual /usr/share/doc/kodama
 COPY --from=server /opt/kodama/kodama /opt/kodama/
 COPY --from=server /opt/kodama/kodama.jar /opt/kodama/kodama.aot /opt/kodama/
 ENV PATH=/opt/kodama:/usr/bin KODAMA_DATA_DIR=/data KODAMA_LOG_FORMAT=json
