@@ -26,53 +26,9 @@ class ReleasedMetricsTest {
   /** JVM metrics that appear only after their first event. */
   private static final Pattern LAZY_METRICS = Pattern.compile("jvm_gc_(pause|concurrent).*");
 
-  private enum ConsumerName {
-    PUSH,
-    SEARCH
-  }
-
   @Test
   void shouldKeepAllReleasedMetrics() throws IllegalAccessException {
-    try (Metrics metrics = new Metrics()) {
-      metrics.registerIngestWindow(this, any -> 0, any -> 0);
-      metrics.registerIngestQueue(this, any -> 0, any -> 0);
-      metrics.registerIngestFrames(this, any -> 0);
-      metrics.registerConnections(this, any -> 0, any -> 0, any -> 0, any -> 0);
-      metrics.registerPartitions(this, any -> 0);
-      Arrays.stream(ConsumerName.values())
-          .forEach(name -> metrics.registerConsumerLag(name, this, any -> 0));
-      declaredMeters().forEach(meter -> expose(metrics, meter));
-      Arrays.stream(PushStage.values()).forEach(hop -> hop.record(metrics, PushKind.WEBPUSH, 1));
-
-      CompatibilityList.assertCompatible(
-          "metrics.txt", read(metrics.scrape()), CompatibilityList.SAME_LINES);
-    }
-  }
-
-  /** Returns the {@link Meter} constants of all server classes. */
-  private static List<Meter> declaredMeters() throws IllegalAccessException {
-    List<Meter> meters = new ArrayList<>();
-    for (JavaClass type : new ClassFileImporter().importPath(Path.of("target", "classes"))) {
-      for (JavaField field : type.getFields()) {
-        if (field.getRawType().isAssignableTo(Meter.class)) {
-          Field constant = field.reflect();
-          constant.setAccessible(true);
-          meters.add((Meter) constant.get(null));
-        }
-      }
-    }
-    return meters;
-  }
-
-  private static void expose(Metrics metrics, Meter meter) {
-    switch (meter) {
-      case Meter.Gauge gauge -> metrics.register(gauge, () -> 0);
-      case Meter.Histogram histogram -> metrics.register(histogram);
-      case Meter.Counters counters -> metrics.register(counters);
-      case Meter.Timers timers ->
-          Arrays.stream(timers.values().getEnumConstants())
-              .forEach(label -> metrics.record(timers, label, Duration.ZERO));
-    }
+    CompatibilityList.assertCompatible("metrics.txt", read(AllMetrics.scrape()), CompatibilityList.SAME_LINES);
   }
 
   /**

@@ -1,0 +1,33 @@
+package io.kodama.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A page in {@code docs/reference} that is generated from the code below a marker line. */
+public final class GeneratedPage {
+
+  private static final String MARKER =
+      "<!-- Generated from the code. Update with: ./kodama test reference -Dkodama.docs.write=true -->\n";
+
+  private GeneratedPage() {}
+
+  /** Asserts that the page ends with the content, after writing it if that was requested. */
+  public static void assertCurrent(String name, String content) throws IOException {
+    Path file = Path.of("..", "docs", "reference", name);
+    String page = Files.readString(file);
+    assertThat(page).contains(MARKER);
+    String expected = page.substring(0, page.indexOf(MARKER)) + MARKER + content;
+    if (Boolean.getBoolean("kodama.docs.write")) {
+      Files.writeString(file, expected);
+    }
+    assertThat(Files.readString(file)).as("%s is outdated. %s", file, MARKER).isEqualTo(expected);
+  }
+
+  /** Escapes a text for a table cell. */
+  public static String cell(String text) {
+    return text.replace("|", "\\|");
+  }
+}

@@ -1,0 +1,81 @@
+package io.kodama.docs;
+
+import static io.kodama.docs.GeneratedPage.cell;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+
+import io.kodama.app.SettingsCatalog;
+import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
+import io.kodama.platform.config.Setting;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Checks that docs/reference/settings.md matches the declared settings. */
+class SettingsReferenceTest {
+
+  private static final String SECTION =
+      """
+
+      ## %s
+
+      | Setting | Environment variable | Default | Allowed values | Description |
+      |---|---|---|---|---|
+      %s""";
+
+  @Test
+  void shouldListEverySetting() throws IOException {
+    List<Setting<?>> settings = new ArrayList<>(SettingsCatalog.all());
+    settings.addAll(OpenIdProviderSettings.GROUP.settingsOf("ID"));
+    Map<String, String> rowsBySection =
+        settings.stream()
+            .collect(
+                groupingBy(
+                    SettingsReferenceTest::section,
+                    LinkedHashMap::new,
+                    mapping(SettingsReferenceTest::row, joining())));
+
+    StringBuilder page = new StringBuilder();
+    rowsBySection.forEach((section, rows) -> page.append(SECTION.formatted(section, rows)));
+
+    GeneratedPage.assertCurrent("settings.md", page.toString());
+  }
+
+  private static String section(Setting<?> setting) {
+    return switch (setting.key().replaceAll("\\..*", "")) {
+      case "api-key", "auth" -> "Authentication";
+      case "backup" -> "Backups";
+      case "cassandra" -> "Cassandra";
+      case "db" -> "PostgreSQL";
+      case "files" -> "File storage";
+      case "gateway", "presence" -> "WebSocket gateway and presence";
+      case "http" -> "HTTP and HTTPS";
+      case "ingest", "worker" -> "Message queue and workers";
+      case "limits" -> "Rate limits";
+      case "live" -> "Live events";
+      case "log", "metrics", "tracing" -> "Logs, metrics and tracing";
+      case "mail" -> "Email";
+      case "openid" -> "Single sign-on";
+      case "outbound", "push" -> "Push notifications and outbound requests";
+      case "rabbit" -> "RabbitMQ";
+      case "redis" -> "Redis";
+      case "team" -> "Team";
+      default -> "General";
+    };
+  }
+
+  private static String row(Setting<?> setting) {
+    return "| `%s` | `%s` | %s | %s%s | %s |\n"
+        .formatted(
+            setting.key(),
+            setting.variable(),
+            setting.defaultText().isEmpty() ? "–" : "`" + setting.defaultText() + "`",
+            cell(setting.allowed()),
+            setting.secret() ? " (secret)" : "",
+            cell(setting.description()));
+  }
+}

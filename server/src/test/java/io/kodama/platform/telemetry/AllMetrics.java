@@ -1,0 +1,83 @@
+package io.kodama.platform.telemetry;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.kodama.feature.notifications.PushStage;
+import io.kodama.model.PushKind;
+import io.kodama.releases.CompatibilityList;
+import java.lang.reflect.Field;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** A scrape of a registry that has every metric of the server. */
+final class AllMetrics {
+
+  private static String scrape;
+
+  private enum ConsumerName {
+    PUSH,
+    SEARCH
+  }
+
+  private AllMetrics() {}
+
+  /** Returns the scrape in the Prometheus text format. It is cached, because it reads every class. */
+  static synchronized String scrape() throws IllegalAccessException {
+    if (scrape == null) {
+      scrape = registerAndScrape();
+    }
+    return scrape;
+  }
+
+  private static String registerAndScrape() throws IllegalAccessException {
+    try (Metrics metrics = new Metrics()) {
+      metrics.registerIngestWindow(this, any -> 0, any -> 0);
+      metrics.registerIngestQueue(this, any -> 0, any -> 0);
+      metrics.registerIngestFrames(this, any -> 0);
+      metrics.registerConnections(this, any -> 0, any -> 0, any -> 0, any -> 0);
+      metrics.registerPartitions(this, any -> 0);
+      Arrays.stream(ConsumerName.values())
+          .forEach(name -> metrics.registerConsumerLag(name, this, any -> 0));
+      declaredMeters().forEach(meter -> expose(metrics, meter));
+      Arrays.stream(PushStage.values()).forEach(hop -> hop.record(metrics, PushKind.WEBPUSH, 1));
+
+      return metrics.scrape();
+    }
+  }
+
+  /** Returns the {@link Meter} constants of all server classes. */
+  private static List<Meter> declaredMeters() throws IllegalAccessException {
+    List<Meter> meters = new ArrayList<>();
+    for (JavaClass type : new ClassFileImporter().importPath(Path.of("target", "classes"))) {
+      for (JavaField field : type.getFields()) {
+        if (field.getRawType().isAssignableTo(Meter.class)) {
+          Field constant = field.reflect();
+          constant.setAccessible(true);
+          meters.add((Meter) constant.get(null));
+        }
+      }
+    }
+    return meters;
+  }
+
+  private static void expose(Metrics metrics, Meter meter) {
+    switch (meter) {
+      case Meter.Gauge gauge -> metrics.register(gauge, () -> 0);
+      case Meter.Histogram histogram -> metrics.register(histogram);
+      case Meter.Counters counters -> metrics.register(counters);
+      case Meter.Timers timers ->
+          Arrays.stream(timers.values().getEnumConstants())
+              .forEach(label -> metrics.record(timers, label, Duration.ZERO));
+    }
+  }
+
+}
