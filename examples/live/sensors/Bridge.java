@@ -34,7 +34,8 @@ public final class Bridge {
     // Topics are sensors/NAME/temperature.
     mqtt.subscribe(
         "sensors/+/temperature",
-        (topic, message) -> bridge.measured(topic.split("/")[1], Double.parseDouble(message.toString())));
+        (topic, message) ->
+            bridge.measured(topic.split("/")[1], Double.parseDouble(message.toString())));
     playSensors(mqtt);
   }
 

@@ -22,7 +22,10 @@ final class CompareCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  @Parameters(index = "0", paramLabel = "A", description = "Path to result.json, or to the directory that contains it.")
+  @Parameters(
+      index = "0",
+      paramLabel = "A",
+      description = "Path to result.json, or to the directory that contains it.")
   private Path before = Path.of("");
 
   @Parameters(index = "1", paramLabel = "B")

@@ -72,26 +72,65 @@ public final class Main implements Runnable {
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main());
-    addScenario(line, "latency", "Measure latency percentiles at several message rates.", new LatencyScenario());
-    addScenario(line, "capacity", "Find the highest sustainable message rate.", new CapacityScenario());
     addScenario(
-        line, "burst", "Send 100,000 messages at once and measure the time to deliver them.", new BurstScenario());
+        line,
+        "latency",
+        "Measure latency percentiles at several message rates.",
+        new LatencyScenario());
     addScenario(
-        line, "overload", "Send at four times the server's capacity for one minute.", new OverloadScenario());
+        line, "capacity", "Find the highest sustainable message rate.", new CapacityScenario());
     addScenario(
-        line, "connections", "Measure the connection rate and the memory use of idle connections.", new ConnectionsScenario());
-    addScenario(line, "fanout", "Measure delivery to one room that contains all users.", new FanoutScenario());
+        line,
+        "burst",
+        "Send 100,000 messages at once and measure the time to deliver them.",
+        new BurstScenario());
     addScenario(
-        line, "events", "Measure live events, and compare with other servers that are installed.", new EventsScenario());
-    addScenario(line, "storm", "Kill a server and measure how fast its clients reconnect.", new StormScenario());
-    addScenario(line, "soak", "Run a mixed workload for a long time and check for memory growth.", new SoakScenario());
-    addScenario(line, "history", "Measure page reads from a large message history.", new HistoryScenario());
+        line,
+        "overload",
+        "Send at four times the server's capacity for one minute.",
+        new OverloadScenario());
     addScenario(
-        line, "search", "Measure search latency in a large history, and the indexing delay.", new SearchScenario());
+        line,
+        "connections",
+        "Measure the connection rate and the memory use of idle connections.",
+        new ConnectionsScenario());
     addScenario(
-        line, "changes", "Measure the delivery of edits under message load.", new ChangesScenario());
+        line,
+        "fanout",
+        "Measure delivery to one room that contains all users.",
+        new FanoutScenario());
     addScenario(
-        line, "files", "Measure 100 concurrent uploads and downloads under message load.", new FilesScenario());
+        line,
+        "events",
+        "Measure live events, and compare with other servers that are installed.",
+        new EventsScenario());
+    addScenario(
+        line,
+        "storm",
+        "Kill a server and measure how fast its clients reconnect.",
+        new StormScenario());
+    addScenario(
+        line,
+        "soak",
+        "Run a mixed workload for a long time and check for memory growth.",
+        new SoakScenario());
+    addScenario(
+        line, "history", "Measure page reads from a large message history.", new HistoryScenario());
+    addScenario(
+        line,
+        "search",
+        "Measure search latency in a large history, and the indexing delay.",
+        new SearchScenario());
+    addScenario(
+        line,
+        "changes",
+        "Measure the delivery of edits under message load.",
+        new ChangesScenario());
+    addScenario(
+        line,
+        "files",
+        "Measure 100 concurrent uploads and downloads under message load.",
+        new FilesScenario());
     line.addSubcommand(new CompareCommand());
     line.addSubcommand(new ViewersCommand());
     line.setCaseInsensitiveEnumValuesAllowed(true); // applies to the subcommands added above

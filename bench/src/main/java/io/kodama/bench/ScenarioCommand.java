@@ -36,10 +36,13 @@ final class ScenarioCommand implements Callable<Integer> {
 
   private static final List<String> NOTES =
       List.of(
-          "Latency is measured from a message's scheduled send time (open model, Poisson arrivals). Sender and receiver run in one process and share a clock.",
+          "Latency is measured from a message's scheduled send time (open model, Poisson arrivals)."
+              + " Sender and receiver run in one process and share a clock.",
           "Delivered: one sample for each member except the sender.",
-          "Commit: the time from the gateway accepting a message to its commit, as bucket upper bounds of the server's kodama_ack_to_commit_seconds.",
-          "Cores: CPU time divided by the sending time. The server's figure includes its database, broker and proxy if the benchmark started them.");
+          "Commit: the time from the gateway accepting a message to its commit, as bucket upper"
+              + " bounds of the server's kodama_ack_to_commit_seconds.",
+          "Cores: CPU time divided by the sending time. The server's figure includes its database,"
+              + " broker and proxy if the benchmark started them.");
 
   private final String name;
   private final Scenario scenario;
@@ -51,7 +54,10 @@ final class ScenarioCommand implements Callable<Integer> {
   @Option(names = "--users", description = "Number of users, each with one connection.")
   private @Nullable Integer users;
 
-  @Option(names = "--rates", split = ",", description = "Message rates per second, in ascending order.")
+  @Option(
+      names = "--rates",
+      split = ",",
+      description = "Message rates per second, in ascending order.")
   private final List<Integer> rates = new ArrayList<>();
 
   @Option(names = "--seconds", description = "Duration of each step, in seconds.")
@@ -60,7 +66,8 @@ final class ScenarioCommand implements Callable<Integer> {
   @Option(
       names = "--warm-up",
       description =
-          "Seconds of warm-up load for latency, capacity, burst, overload and history. Default: twice the step duration, at most 60.")
+          "Seconds of warm-up load for latency, capacity, burst, overload and history. Default:"
+              + " twice the step duration, at most 60.")
   private @Nullable Integer warmUp;
 
   @Option(names = "--messages", description = "Number of messages in the burst.")
@@ -68,7 +75,8 @@ final class ScenarioCommand implements Callable<Integer> {
 
   @Option(
       names = "--one-room",
-      description = "For history: put all messages into the room that is read, instead of every tenth.")
+      description =
+          "For history: put all messages into the room that is read, instead of every tenth.")
   private boolean oneRoom;
 
   @Option(
@@ -80,18 +88,21 @@ final class ScenarioCommand implements Callable<Integer> {
   @Option(
       names = "--threads",
       description =
-          "Number of event loops in the load generator. Default: half the cores, or all for fanout and events.")
+          "Number of event loops in the load generator. Default: half the cores, or all for fanout"
+              + " and events.")
   private @Nullable Integer threads;
 
   @Option(
       names = "--processes",
       description =
-          "For connections: number of load generator processes. Default: as many as the open file limit requires.")
+          "For connections: number of load generator processes. Default: as many as the open file"
+              + " limit requires.")
   private @Nullable Integer processes;
 
   @Option(
       names = "--out",
-      description = "Output directory for result.json and report.html. Default: bench-results/SCENARIO-TIME.")
+      description =
+          "Output directory for result.json and report.html. Default: bench-results/SCENARIO-TIME.")
   private @Nullable Path out;
 
   ScenarioCommand(String name, Scenario scenario, InstantSource clock) {

@@ -32,7 +32,9 @@ final class TargetOptions {
   @Option(names = "--nginx", description = "With --cluster: connect through Nginx.")
   private boolean nginx;
 
-  @Option(names = "--gateways", description = "With --cluster: number of gateways, 1 to 20. Default: 2.")
+  @Option(
+      names = "--gateways",
+      description = "With --cluster: number of gateways, 1 to 20. Default: 2.")
   private @Nullable Integer gateways;
 
   @Option(
@@ -69,7 +71,8 @@ final class TargetOptions {
     if (address != null) {
       String key = apiKey;
       if (key == null || key.isEmpty()) {
-        throw usageError("--url requires --api-key. Create a key with: ./kodama apikey create bench");
+        throw usageError(
+            "--url requires --api-key. Create a key with: ./kodama apikey create bench");
       }
       return ServerUnderTest.at(address, key);
     }

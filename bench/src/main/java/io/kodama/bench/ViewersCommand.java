@@ -46,10 +46,16 @@ final class ViewersCommand implements Callable<Integer> {
   @Option(names = "--room", required = true, description = "ID of the channel.")
   private String room = "";
 
-  @Option(names = "--users", defaultValue = "10000", description = "Number of viewers. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--users",
+      defaultValue = "10000",
+      description = "Number of viewers. Default: ${DEFAULT-VALUE}.")
   private int users;
 
-  @Option(names = "--seconds", defaultValue = "600", description = "Duration in seconds. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--seconds",
+      defaultValue = "600",
+      description = "Duration in seconds. Default: ${DEFAULT-VALUE}.")
   private int seconds;
 
   @Override

@@ -166,7 +166,10 @@ class BenchIT {
     try {
       await()
           .atMost(Duration.ofMinutes(2))
-          .until(() -> Files.readString(directory.resolve("output.txt")).contains("all connections requested"));
+          .until(
+              () ->
+                  Files.readString(directory.resolve("output.txt"))
+                      .contains("all connections requested"));
       List<ProcessHandle> children = BenchRunner.liveDescendants(tool);
       assertThat(children).hasSize(2);
 

@@ -17,7 +17,8 @@ public record Backoff(Duration base, Duration cap) {
 
   public Backoff {
     if (base.toMillis() < 1 || cap.compareTo(base) < 0) {
-      throw new IllegalArgumentException("Backoff requires 1 ms <= base <= cap, but got " + base + " and " + cap);
+      throw new IllegalArgumentException(
+          "Backoff requires 1 ms <= base <= cap, but got " + base + " and " + cap);
     }
   }
 

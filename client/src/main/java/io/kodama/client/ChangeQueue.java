@@ -106,7 +106,8 @@ final class ChangeQueue {
     lock.lock();
     try {
       return stopReason == null && entries.size() >= maxPending
-          ? new OutboxFullException("The change queue is full: " + entries.size() + " changes are pending")
+          ? new OutboxFullException(
+              "The change queue is full: " + entries.size() + " changes are pending")
           : stopReason;
     } finally {
       lock.unlock();

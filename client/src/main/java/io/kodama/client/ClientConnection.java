@@ -222,7 +222,8 @@ final class ClientConnection implements WebSocket.Watcher {
     Long at = reconnectAt;
     if (closeRequested || (at != null && now - at >= 0)) {
       closeDeadline = now + CLOSE_TIMEOUT_NANOS;
-      socket.sendClose(CloseCode.NORMAL, closeRequested ? "bye" : "reconnect requested by the server");
+      socket.sendClose(
+          CloseCode.NORMAL, closeRequested ? "bye" : "reconnect requested by the server");
       return;
     }
     long silence = waitClock.idleNanos(now);

@@ -110,7 +110,8 @@ final class HistoryRequester {
         if (future != null) {
           future.completeExceptionally(
               responseTimedOut && i < inFlight
-                  ? new RequestTimeoutException("the history request for room " + lost.get(i).roomId() + " timed out")
+                  ? new RequestTimeoutException(
+                      "the history request for room " + lost.get(i).roomId() + " timed out")
                   : new DisconnectedException("the connection was lost"));
         }
       }

@@ -223,7 +223,8 @@ public final class KodamaClient implements AutoCloseable {
    */
   public void watchPresence(List<String> userIds) {
     if (userIds.size() > MAX_PRESENCE_USERS) {
-      throw new IllegalArgumentException("At most 1,000 users can be watched, but got " + userIds.size());
+      throw new IllegalArgumentException(
+          "At most 1,000 users can be watched, but got " + userIds.size());
     }
     List<String> copy = List.copyOf(userIds);
     outbound.updateSignals(signals -> signals.watchPresence(copy));
@@ -271,7 +272,8 @@ public final class KodamaClient implements AutoCloseable {
     checkName(name);
     ClientFrame.Event event = new ClientFrame.Event(roomId, name, data, keep);
     if (event.data().length() > MAX_EVENT_DATA_LENGTH) {
-      throw new IllegalArgumentException("The event data is too large: " + event.data().length() + " characters");
+      throw new IllegalArgumentException(
+          "The event data is too large: " + event.data().length() + " characters");
     }
     return outbound.sendEvent(event);
   }
@@ -338,7 +340,8 @@ public final class KodamaClient implements AutoCloseable {
     private Builder(URI server, TokenSupplier tokens, String deviceId) {
       if (!deviceId.matches("[A-Za-z0-9._:-]{1,64}")) {
         throw new IllegalArgumentException(
-            "The device ID must be 1 to 64 characters from A-Z a-z 0-9 . _ : -, but got " + deviceId);
+            "The device ID must be 1 to 64 characters from A-Z a-z 0-9 . _ : -, but got "
+                + deviceId);
       }
       this.servers = List.of(server);
       this.tokens = tokens;

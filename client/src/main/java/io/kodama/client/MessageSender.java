@@ -65,7 +65,8 @@ final class MessageSender {
     if (outbox.isFull()) {
       return Optional.of(
           CompletableFuture.failedFuture(
-              new OutboxFullException("The outbox is full: " + outbox.size() + " messages are waiting for an ack")));
+              new OutboxFullException(
+                  "The outbox is full: " + outbox.size() + " messages are waiting for an ack")));
     }
     return Optional.empty();
   }

@@ -238,7 +238,12 @@ final class MessageSequencer {
         case NEXT -> next.add(applyEarlyChanges(feed, message));
         case AHEAD ->
             throw new FrameException(
-                "history of room " + feed.roomId + " continues with seq " + message.seq() + " instead of " + (cursor.position() + 1));
+                "history of room "
+                    + feed.roomId
+                    + " continues with seq "
+                    + message.seq()
+                    + " instead of "
+                    + (cursor.position() + 1));
       }
     }
     return next;

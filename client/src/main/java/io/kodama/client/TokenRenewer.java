@@ -72,7 +72,8 @@ final class TokenRenewer implements Runnable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the connection has closed
     } catch (UnauthenticatedException e) {
-      LOG.warn("No new token is available; the connection will close when the current token expires");
+      LOG.warn(
+          "No new token is available; the connection will close when the current token expires");
     }
   }
 

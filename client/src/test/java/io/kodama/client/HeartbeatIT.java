@@ -51,7 +51,8 @@ class HeartbeatIT extends ClientFixture {
     awaitConnections(2);
 
     assertThat(server.connections().getFirst().receivedFrames(ClientFrame.Ping.class)).isNotEmpty();
-    assertThat(recorder.states(Waiting.class).getFirst().cause()).contains("no data from the server");
+    assertThat(recorder.states(Waiting.class).getFirst().cause())
+        .contains("no data from the server");
   }
 
   @Test

@@ -23,7 +23,9 @@ final class BackupMonitor implements AutoCloseable {
 
   /** Seconds since the epoch, or NaN if there is no backup. */
   private static final Meter.Gauge NEWEST_BACKUP =
-      new Meter.Gauge("kodama.backup.timestamp.seconds", "Time of the most recent backup, in seconds since the Unix epoch");
+      new Meter.Gauge(
+          "kodama.backup.timestamp.seconds",
+          "Time of the most recent backup, in seconds since the Unix epoch");
 
   private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 

@@ -35,7 +35,8 @@ public record ClusterMigration(
   public void run() throws StartupException {
     if (from.composition() != Composition.EMBEDDED || to.composition() != Composition.CLUSTER) {
       throw new StartupException(
-          "This command migrates an embedded server to a cluster. --to must be a configuration file with composition: cluster.");
+          "This command migrates an embedded server to a cluster. --to must be a configuration file"
+              + " with composition: cluster.");
     }
     DbConfig target = to.db().orElseThrow();
     try (CoreStores stores = open(target)) {
@@ -91,7 +92,8 @@ public record ClusterMigration(
               .orElseThrow(
                   () ->
                       new StartupException(
-                          "The cluster has no file storage. Set files.s3.bucket or files.dir in its configuration."));
+                          "The cluster has no file storage. Set files.s3.bucket or files.dir in its"
+                              + " configuration."));
       BlobMigrator.Totals result =
           new BlobMigrator(
                   BlobStores.openFolder(from.filesDir().orElseThrow()),

@@ -25,9 +25,11 @@ final class DiskMonitor implements AutoCloseable {
   static final String CHECK_NAME = "disk";
 
   private static final Meter.Gauge FREE_BYTES =
-      new Meter.Gauge("kodama.disk.free.bytes", "Free space on the disk of the data directory, in bytes");
+      new Meter.Gauge(
+          "kodama.disk.free.bytes", "Free space on the disk of the data directory, in bytes");
   private static final Meter.Gauge TOTAL_BYTES =
-      new Meter.Gauge("kodama.disk.total.bytes", "Total size of the disk of the data directory, in bytes");
+      new Meter.Gauge(
+          "kodama.disk.total.bytes", "Total size of the disk of the data directory, in bytes");
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -82,7 +84,8 @@ final class DiskMonitor implements AutoCloseable {
               "The disk of {} is nearly full ({}). Free up space, or messages will be rejected",
               folder,
               now.describeFree());
-      case ROOM -> LOG.info("The disk of {} has enough free space again ({})", folder, now.describeFree());
+      case ROOM ->
+          LOG.info("The disk of {} has enough free space again ({})", folder, now.describeFree());
     }
   }
 

@@ -41,7 +41,8 @@ public final class FileMigration {
       throws StartupException {
     if (config.get(S3Settings.GROUP).isEmpty() || config.filesDir().isEmpty()) {
       throw new StartupException(
-          "Moving files requires both files.dir and files.s3.bucket. Set both for this command and on all servers.");
+          "Moving files requires both files.dir and files.s3.bucket. Set both for this command and"
+              + " on all servers.");
     }
     if (config.get(S3Settings.GROUP).get().isPrimary() != toS3) {
       throw new StartupException(

@@ -46,7 +46,8 @@ public final class HistoryCheck {
       throws StartupException {
     if (config.get(CassandraSettings.GROUP).isEmpty()) {
       throw new StartupException(
-          "There is nothing to check: cassandra.nodes is not set, so all messages are stored in PostgreSQL.");
+          "There is nothing to check: cassandra.nodes is not set, so all messages are stored in"
+              + " PostgreSQL.");
     }
     try {
       return new HistoryCheck(
@@ -66,16 +67,22 @@ public final class HistoryCheck {
     long lost = losses.count();
     if (losses.outdatedRooms() > 0) {
       progress.report(
-          "Rooms with lost edits, deletions or reactions: %,d. To recover them, restore a newer".formatted(losses.outdatedRooms()) + " Cassandra backup.");
+          "Rooms with lost edits, deletions or reactions: %,d. To recover them, restore a newer"
+                  .formatted(losses.outdatedRooms())
+              + " Cassandra backup.");
     }
     if (lost == 0) {
       progress.report("No messages are missing.");
       return true;
     }
     if (!confirmedLosses.equals(OptionalLong.of(lost))) {
-      progress.report("Messages missing from both stores: %,d. Nothing was changed.".formatted(lost));
       progress.report(
-          "If no Cassandra backup contains them, mark them as deleted by running this command with --give-up " + lost + ".");
+          "Messages missing from both stores: %,d. Nothing was changed.".formatted(lost));
+      progress.report(
+          "If no Cassandra backup contains them, mark them as deleted by running this command with"
+              + " --give-up "
+              + lost
+              + ".");
       return false;
     }
     long abandoned = 0;
@@ -133,7 +140,8 @@ public final class HistoryCheck {
       if (i + 1 == lost.size() || lost.get(i + 1).seq() != last.seq() + 1) {
         progress.report(
             first == i
-                ? "Message %d of room %s is missing from both stores".formatted(last.seq(), last.roomId())
+                ? "Message %d of room %s is missing from both stores"
+                    .formatted(last.seq(), last.roomId())
                 : "Messages %d to %d of room %s are missing from both stores"
                     .formatted(lost.get(first).seq(), last.seq(), last.roomId()));
         first = i + 1;

@@ -34,7 +34,8 @@ record InstrumentedRemoteStore(RemoteMessageStore store, Metrics metrics)
   private static final Meter.Timers CALLS =
       new Meter.Timers(
           "kodama.remote.store",
-          "Duration of requests to the remote message store (Cassandra) by operation, including retries, in seconds",
+          "Duration of requests to the remote message store (Cassandra) by operation, including"
+              + " retries, in seconds",
           "question",
           RemoteOperation.class);
 

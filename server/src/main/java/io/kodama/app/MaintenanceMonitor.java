@@ -23,7 +23,8 @@ final class MaintenanceMonitor implements Supplier<MaintenanceStatus> {
 
   private static final Meter.Gauge CERTIFICATE_EXPIRY =
       new Meter.Gauge(
-          "kodama.certificate.end.timestamp.seconds", "Expiry time of the server's TLS certificate, in seconds since the Unix epoch");
+          "kodama.certificate.end.timestamp.seconds",
+          "Expiry time of the server's TLS certificate, in seconds since the Unix epoch");
 
   private final Config config;
   private final @Nullable CertificateReloader certificate;

@@ -48,7 +48,9 @@ final class RemoteStoreConnector {
     if (config.get(CassandraSettings.GROUP).isEmpty()) {
       if (stores.database().needsRemoteStore()) {
         throw new StartupException(
-            "cassandra.nodes is not set, but this installation has messages in Cassandra. Set it. To stop using Cassandra, first run `kodama history move --to postgres`. See docs/admin/cassandra.md.");
+            "cassandra.nodes is not set, but this installation has messages in Cassandra. Set it."
+                + " To stop using Cassandra, first run `kodama history move --to postgres`. See"
+                + " docs/admin/cassandra.md.");
       }
       return Optional.empty();
     }

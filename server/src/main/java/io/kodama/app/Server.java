@@ -194,7 +194,9 @@ public final class Server implements AutoCloseable {
   /** Reloads the TLS certificate. Open connections are not affected. */
   public void reload() {
     if (certificate == null) {
-      LOG.info("Nothing to reload: no TLS certificate is configured, and other files are read only at startup");
+      LOG.info(
+          "Nothing to reload: no TLS certificate is configured, and other files are read only at"
+              + " startup");
     } else {
       certificate.reload();
     }
@@ -226,7 +228,8 @@ public final class Server implements AutoCloseable {
         List<String> names = demo.disable().stream().map(User::username).toList();
         if (!names.isEmpty()) {
           LOG.warn(
-              "Deactivated the demo accounts because their password is public: {}. Their messages are kept. If no administrator is left, the next user to register becomes one",
+              "Deactivated the demo accounts because their password is public: {}. Their messages"
+                  + " are kept. If no administrator is left, the next user to register becomes one",
               String.join(", ", names));
         }
         revocations.setBlockedUsers(demo.disabledUserIds());

@@ -7,7 +7,8 @@ public final class EventName {
 
   /** The error message for an invalid name. */
   public static final String RULE =
-      "name must have 1 to 64 characters from a-z 0-9 _ . - and start with a letter or digit; watchers is reserved for the server";
+      "name must have 1 to 64 characters from a-z 0-9 _ . - and start with a letter or digit;"
+          + " watchers is reserved for the server";
 
   /** The reserved event with which the server reports the subscriber count. */
   public static final String WATCHERS = "watchers";

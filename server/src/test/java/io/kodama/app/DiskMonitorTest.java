@@ -43,7 +43,8 @@ class DiskMonitorTest {
   void shouldWarnOnceBelowTenPercentFreeAndLogRecovery() {
     assertThat(logLinesAfter(101, 99, 98, 101, 110))
         .containsExactly("WARN nearly full (99 MB free)");
-    assertThat(logLinesAfter(121, 105)).containsExactly("INFO has enough free space again (121 MB free)");
+    assertThat(logLinesAfter(121, 105))
+        .containsExactly("INFO has enough free space again (121 MB free)");
   }
 
   @Test

@@ -204,7 +204,8 @@ class ServerIT {
 
       assertThatThrownBy(() -> Server.start(TestServers.config(folder, Map.of("http.port", port))))
           .isInstanceOf(StartupException.class)
-          .hasMessage("Port %s is in use by another program. Choose another port with --port.", port);
+          .hasMessage(
+              "Port %s is in use by another program. Choose another port with --port.", port);
     }
   }
 
@@ -212,7 +213,9 @@ class ServerIT {
   void shouldSuggestFixWhenDataDirectoryIsInUse() {
     assertThatThrownBy(() -> TestServers.start(sharedFolder))
         .isInstanceOf(StartupException.class)
-        .hasMessageContaining("in use by another Kodama server. Stop that server, or choose another directory with --data");
+        .hasMessageContaining(
+            "in use by another Kodama server. Stop that server, or choose another directory with"
+                + " --data");
     assertThat(TestServers.api(shared).ready()).isTrue();
   }
 

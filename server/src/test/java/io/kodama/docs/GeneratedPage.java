@@ -10,7 +10,8 @@ import java.nio.file.Path;
 public final class GeneratedPage {
 
   private static final String MARKER =
-      "<!-- Generated from the code. Update with: ./kodama test reference -Dkodama.docs.write=true -->\n";
+      "<!-- Generated from the code. Update with: ./kodama test reference -Dkodama.docs.write=true"
+          + " -->\n";
 
   private GeneratedPage() {}
 

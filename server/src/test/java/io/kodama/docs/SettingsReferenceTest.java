@@ -25,7 +25,8 @@ class SettingsReferenceTest {
 
       | Setting | Environment variable | Default | Allowed values | Description |
       |---|---|---|---|---|
-      %s""";
+      %s\
+      """;
 
   @Test
   void shouldListEverySetting() throws IOException {

@@ -64,7 +64,9 @@ class VerifyIT {
         VerifyToolRunner.verify(
             folder, 0, Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
 
-    assertThat(lines.getLast()).startsWith("HELD seed 1: ").contains(" 20 guarantees held, 0 broken");
+    assertThat(lines.getLast())
+        .startsWith("HELD seed 1: ")
+        .contains(" 20 guarantees held, 0 broken");
     assertThat(lines).filteredOn(line -> line.contains(" held ")).hasSize(20);
     assertThat(lines).noneMatch(line -> line.contains(" held     0 checked"));
     assertThat(folder.resolve("reliability.md"))

@@ -40,7 +40,8 @@ public final class HistoryPageVerifier {
               && message.path("message_id").asLong() == history.messageId(seq)
               && message.path("content").asText().length() == history.contentChars();
       if (!matches) {
-        addProblem("the page before seq %d has a wrong message at %d: %s".formatted(end, seq, message));
+        addProblem(
+            "the page before seq %d has a wrong message at %d: %s".formatted(end, seq, message));
         return;
       }
       seq++;

@@ -86,7 +86,8 @@ public record Reconciliation(
       history += room.messages;
       BitSet sent = sentTo.getOrDefault(room.room.number(), new BitSet());
       if (!room.stored.equals(sent)) {
-        problems.add("the history of room " + room.room.id() + " does not match the messages sent to it");
+        problems.add(
+            "the history of room " + room.room.id() + " does not match the messages sent to it");
       }
       problems.addAll(room.problems);
     }
@@ -112,7 +113,14 @@ public record Reconciliation(
       for (SimulatedRoom room : member.rooms()) {
         if (member.position(room) != room.sent()) {
           problems.add(
-              "user " + member.userId() + " received " + member.position(room) + " of " + room.sent() + " messages of room " + room.id());
+              "user "
+                  + member.userId()
+                  + " received "
+                  + member.position(room)
+                  + " of "
+                  + room.sent()
+                  + " messages of room "
+                  + room.id());
         }
       }
     }
@@ -165,7 +173,8 @@ public record Reconciliation(
           return new RoomHistory(room, stored, seq, problems);
         }
         if (seq > received.length || received[(int) seq - 1] != number) {
-          problems.add("room " + room.id() + " delivered a different message than it stored at seq " + seq);
+          problems.add(
+              "room " + room.id() + " delivered a different message than it stored at seq " + seq);
         }
         stored.set((int) number);
       }

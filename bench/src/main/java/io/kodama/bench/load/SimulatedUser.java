@@ -242,7 +242,8 @@ public final class SimulatedUser implements FrameListener {
   @Override
   public void onAck(long message) {
     if (!ledger.contains(message)) {
-      ledger.recordViolation("member " + number + " received an ack for a message that was not sent");
+      ledger.recordViolation(
+          "member " + number + " received an ack for a message that was not sent");
       return;
     }
     unacked.remove((int) message);
@@ -269,7 +270,8 @@ public final class SimulatedUser implements FrameListener {
       return;
     }
     if (!ledger.contains(message) || ledger.roomOf((int) message) != room.number()) {
-      ledger.recordViolation("room " + room.id() + " has a message at seq " + seq + " that was not sent to it");
+      ledger.recordViolation(
+          "room " + room.id() + " has a message at seq " + seq + " that was not sent to it");
       return;
     }
     if (!room.recordMessage(seq, (int) message)) {

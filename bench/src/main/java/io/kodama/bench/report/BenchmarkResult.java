@@ -56,8 +56,7 @@ public record BenchmarkResult(
     figures.forEach(
         f -> line.append(' ').append(f.label()).append(' ').append(f.format()).append(','));
     return line.append(reconciliation.passed() ? " nothing lost" : " NOT RECONCILED")
-        .append(
-            held || !reconciliation.passed() ? "" : ", but the scenario failed: see the report")
+        .append(held || !reconciliation.passed() ? "" : ", but the scenario failed: see the report")
         .append(machine.quiet() ? "" : ", on a loaded machine")
         .toString();
   }

@@ -57,7 +57,8 @@ final class HtmlReport {
     page.append("<p>")
         .append(
             result.held()
-                ? "<span class=\"good\">Reconciled:</span> every message sent was acked, stored and delivered to each member."
+                ? "<span class=\"good\">Reconciled:</span> every message sent was acked, stored and"
+                      + " delivered to each member."
                 : "<span class=\"bad\">Not reconciled.</span>")
         .append("</p>");
     if (!result.machine().quiet()) {
@@ -79,7 +80,8 @@ final class HtmlReport {
                 List.of("acked", NumberFormats.format(reconciliation.acked())),
                 List.of("stored", NumberFormats.format(reconciliation.history())),
                 List.of("expected deliveries", NumberFormats.format(reconciliation.copiesDue())),
-                List.of("actual deliveries", NumberFormats.format(reconciliation.copiesDelivered())),
+                List.of(
+                    "actual deliveries", NumberFormats.format(reconciliation.copiesDelivered())),
                 List.of("rejected and retried", reconciliation.refusals().toString()),
                 List.of("events", reconciliation.events().toString()))));
     appendList(page, reconciliation.problems());

@@ -113,7 +113,9 @@ public final class CapacityScenario implements Scenario {
       String warmUp) {
     List<LoadStep> sustained = holds.stream().filter(CapacityScenario::isSustained).toList();
     List<String> problems =
-        sustained.isEmpty() ? List.of("no rate was sustained for %d s".formatted(seconds)) : List.of();
+        sustained.isEmpty()
+            ? List.of("no rate was sustained for %d s".formatted(seconds))
+            : List.of();
     List<ResultMetric> metrics = new ArrayList<>();
     metrics.add(
         ResultMetric.maximized(

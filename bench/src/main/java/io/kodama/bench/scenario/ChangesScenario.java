@@ -73,7 +73,8 @@ public final class ChangesScenario implements Scenario {
         problems,
         List.of(
             warmUp,
-            "The latency of a change is measured from its scheduled time until each member receives it."));
+            "The latency of a change is measured from its scheduled time until each member receives"
+                + " it."));
   }
 
   private static List<String> row(int rate, LoadStep step, Histogram changes) {

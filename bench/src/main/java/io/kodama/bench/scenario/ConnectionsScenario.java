@@ -101,7 +101,8 @@ public final class ConnectionsScenario implements Scenario {
   private static ScenarioResult withWarmRate(ScenarioResult cold, ConnectResult warm) {
     List<ResultMetric> metrics = new ArrayList<>(cold.metrics());
     metrics.add(
-        ResultMetric.maximized("warm_connect_rate", "connect rate after warm-up", warm.rate(), "/s"));
+        ResultMetric.maximized(
+            "warm_connect_rate", "connect rate after warm-up", warm.rate(), "/s"));
     List<String> problems = new ArrayList<>(cold.problems());
     if (warm.failed() > 0) {
       problems.add(warm.failed() + " connections were refused or lost in the second round");
@@ -155,9 +156,7 @@ public final class ConnectionsScenario implements Scenario {
       rows.add(List.of(holders.get(i).name(), mebibytes(before.get(i)), mebibytes(after.get(i))));
     }
     return new ReportTable(
-        "Resident memory per process",
-        List.of("", "before, MiB", "settled, MiB"),
-        rows);
+        "Resident memory per process", List.of("", "before, MiB", "settled, MiB"), rows);
   }
 
   private static String mebibytes(long bytes) {

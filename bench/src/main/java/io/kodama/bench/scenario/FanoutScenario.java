@@ -61,7 +61,8 @@ public final class FanoutScenario implements Scenario {
       long micros = latencies.deliveries().getMaxValue();
       last.recordValue(micros);
       points.add(new Point(i + 1, micros / 1000.0));
-      run.reportProgress("message %d reached all members after %.1f ms".formatted(i + 1, micros / 1000.0));
+      run.reportProgress(
+          "message %d reached all members after %.1f ms".formatted(i + 1, micros / 1000.0));
     }
     run.reportProgress("%,d messages to %,d members at once".formatted(burstSize, users));
     CpuSnapshot before = run.target().cpu();
@@ -94,9 +95,7 @@ public final class FanoutScenario implements Scenario {
                 List.of(new Series("last member", points)))),
         run.reconcile(),
         problems,
-        List.of(
-            "Warm-up: one message at a time for %d s."
-                .formatted(warmUp)));
+        List.of("Warm-up: one message at a time for %d s.".formatted(warmUp)));
   }
 
   private static double ms(Histogram micros, double percentile) {

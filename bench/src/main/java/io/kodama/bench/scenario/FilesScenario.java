@@ -87,7 +87,8 @@ public final class FilesScenario implements Scenario {
         results.problems,
         List.of(
             warmUp,
-            "Files are 8 MiB, and ranges are 1 MiB. Downloads are compared with the uploaded bytes."));
+            "Files are 8 MiB, and ranges are 1 MiB. Downloads are compared with the uploaded"
+                + " bytes."));
   }
 
   /**
@@ -184,8 +185,7 @@ public final class FilesScenario implements Scenario {
               transferred.megabytesPerSecond(),
               "MB/s"));
       metrics.add(
-          ResultMetric.minimized(
-              name(kind) + "_p95_growth", "message p95 increase", growth, "ms"));
+          ResultMetric.minimized(name(kind) + "_p95_growth", "message p95 increase", growth, "ms"));
       addRow(
           name(kind) + " under message load",
           transferred,

@@ -44,7 +44,8 @@ public final class HistoryScenario implements Scenario {
   public ScenarioResult run(ScenarioContext run) {
     TargetDatabase database = run.database();
     if (run.options().messages().orElse(DEFAULT_MESSAGES) < MIN_MESSAGES) {
-      throw new ScenarioException("The history scenario requires at least %,d messages.".formatted(MIN_MESSAGES));
+      throw new ScenarioException(
+          "The history scenario requires at least %,d messages.".formatted(MIN_MESSAGES));
     }
     int users = run.options().users().orElse(DEFAULT_USERS);
     int rooms = run.options().oneRoom() ? 1 : ROOMS;
@@ -109,7 +110,8 @@ public final class HistoryScenario implements Scenario {
     long start = System.nanoTime();
     migration.run();
     double perSecond = history.messages() / ((System.nanoTime() - start) / 1e9);
-    return ResultMetric.maximized("moved", "migrated by kodama history move", perSecond, "messages/s");
+    return ResultMetric.maximized(
+        "moved", "migrated by kodama history move", perSecond, "messages/s");
   }
 
   /**
@@ -174,9 +176,14 @@ public final class HistoryScenario implements Scenario {
               randomPages.getTotalCount() + newest.getTotalCount() + changed.getTotalCount()),
           List.of(),
           List.of(
-              "The messages were written directly to the store, and the table was then vacuumed. The measured room has every tenth message, or all of them with --one-room. No messages were sent. Instead, each page was checked to contain exactly the expected messages.",
-              "With reactions and threads: two in three messages have reactions, one in ten starts a thread, and one in twenty is edited.",
-              "Times are measured by the client, which reads one page at a time over one keep-alive connection. Server-side times are lower."));
+              "The messages were written directly to the store, and the table was then vacuumed."
+                  + " The measured room has every tenth message, or all of them with --one-room. No"
+                  + " messages were sent. Instead, each page was checked to contain exactly the"
+                  + " expected messages.",
+              "With reactions and threads: two in three messages have reactions, one in ten starts"
+                  + " a thread, and one in twenty is edited.",
+              "Times are measured by the client, which reads one page at a time over one keep-alive"
+                  + " connection. Server-side times are lower."));
     } catch (IOException e) {
       throw new ScenarioException("Failed to read a page: " + e.getMessage());
     }

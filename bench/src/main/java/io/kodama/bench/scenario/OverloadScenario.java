@@ -70,7 +70,10 @@ public final class OverloadScenario implements Scenario {
         List.of(
             ResultMetric.maximized("capacity", "capacity", capacity, "messages/s"),
             ResultMetric.maximized(
-                "goodput", "delivered at " + OVERLOAD_FACTOR + " times capacity", goodput, "messages/s"),
+                "goodput",
+                "delivered at " + OVERLOAD_FACTOR + " times capacity",
+                goodput,
+                "messages/s"),
             ResultMetric.maximized(
                 "goodput_share", "goodput", 100 * goodput / capacity, "% of capacity"),
             ResultMetric.minimized(

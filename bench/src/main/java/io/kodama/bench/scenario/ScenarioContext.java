@@ -92,7 +92,8 @@ public final class ScenarioContext implements AutoCloseable {
         .orElseThrow(
             () ->
                 new ScenarioException(
-                    "This scenario writes directly to the store, so it cannot be used with --url."));
+                    "This scenario writes directly to the store, so it cannot be used with"
+                        + " --url."));
   }
 
   ScenarioOptions options() {
@@ -186,8 +187,7 @@ public final class ScenarioContext implements AutoCloseable {
               .drained());
       awaitDrained();
     }
-    return "Warm-up: %d s at up to %,.0f/s."
-        .formatted(seconds, ramp.highestRate());
+    return "Warm-up: %d s at up to %,.0f/s.".formatted(seconds, ramp.highestRate());
   }
 
   int warmUpSeconds(int stepSeconds) {

@@ -80,7 +80,8 @@ public final class SearchScenario implements Scenario {
     List<ResultMetric> metrics = new ArrayList<>();
     metrics.add(ResultMetric.maximized("messages", "messages", (double) history.messages(), ""));
     metrics.add(ResultMetric.maximized("build", "indexed", build, "messages/s"));
-    metrics.add(ResultMetric.minimized("size", "index size relative to the table", 100 * share, "%"));
+    metrics.add(
+        ResultMetric.minimized("size", "index size relative to the table", 100 * share, "%"));
 
     List<List<String>> rows = new ArrayList<>();
     try (KeepAliveHttpClient all = new KeepAliveHttpClient(api, allRoomsUser.token());
@@ -103,7 +104,8 @@ public final class SearchScenario implements Scenario {
           run.reconcile(),
           step.drained() ? List.of() : List.of("not all messages were delivered"),
           List.of(
-              "The messages were written directly to the store. Their content is drawn from %,d generated texts, and every hundredth has a unique number.".formatted(TEXTS),
+              "The messages were written directly to the store. Their content is drawn from %,d generated texts, and every hundredth has a unique number."
+                  .formatted(TEXTS),
               "Each new message is searched for every %d ms until it is found."
                   .formatted(POLL_INTERVAL.toMillis())));
     } catch (IOException e) {

@@ -74,7 +74,8 @@ public final class SoakScenario implements Scenario {
                 "p99",
                 latencies.deliveries().getValueAtPercentile(99) / 1000.0,
                 "ms"),
-            ResultMetric.minimized("memory_growth", "memory growth, second to last quarter", growth, "×")),
+            ResultMetric.minimized(
+                "memory_growth", "memory growth, second to last quarter", growth, "×")),
         List.of(),
         List.of(
             new Chart(

@@ -36,7 +36,8 @@ public final class StormScenario implements Scenario {
     double rate = run.options().rates().isEmpty() ? DEFAULT_RATE : run.options().rates().getFirst();
     List<ClusterComponent> holders = run.target().connectionHolders();
     if (holders.isEmpty()) {
-      throw new ScenarioException("The storm scenario kills a server, so it cannot be used with --url.");
+      throw new ScenarioException(
+          "The storm scenario kills a server, so it cannot be used with --url.");
     }
     run.populate(users, Population.Plan.pairs(users));
     run.connectAll();

@@ -77,7 +77,8 @@ class ReconciliationTest {
             i ->
                 """
                 {"room_id":"r1","seq":%d,"message_id":"1","user_id":"u0","client_id":"%s",\
-                "content":"x","message_type":"text","timestamp":"2026-01-01T00:00:00.000Z"}"""
+                "content":"x","message_type":"text","timestamp":"2026-01-01T00:00:00.000Z"}\
+                """
                     .formatted(i + 1, ids.format(stored.get(i))))
         .collect(Collectors.joining(",", "{\"messages\":[", "],\"has_more\":false}"));
   }
@@ -151,7 +152,8 @@ class ReconciliationTest {
     deliver(alice, 1, 0, 2);
     deliver(bob, 1, 0, 2);
 
-    assertThat(reconcile().problems()).contains("room r1 delivered a different message than it stored at seq 1");
+    assertThat(reconcile().problems())
+        .contains("room r1 delivered a different message than it stored at seq 1");
   }
 
   @Test
@@ -169,7 +171,8 @@ class ReconciliationTest {
     deliver(alice, 0, 1, 2);
     deliver(bob, 0, 1);
 
-    assertThat(reconcile().problems()).containsExactly("user u1 received 2 of 3 messages of room r1");
+    assertThat(reconcile().problems())
+        .containsExactly("user u1 received 2 of 3 messages of room r1");
     assertThat(ledger.isDrained()).isFalse();
   }
 
@@ -191,6 +194,7 @@ class ReconciliationTest {
     deliver(alice, 0, 1, 2);
     deliver(bob, 0, 1, 2, 77);
 
-    assertThat(reconcile().problems()).contains("room r1 has a message at seq 4 that was not sent to it");
+    assertThat(reconcile().problems())
+        .contains("room r1 has a message at seq 4 that was not sent to it");
   }
 }

@@ -144,7 +144,9 @@ final class RecordLog implements AutoCloseable {
   private void truncateTornTail() throws IOException {
     long torn = log.length() - end;
     if (torn > 0) {
-      LOG.atWarn().addKeyValue("file", file).log("Truncating {} bytes of an incomplete record", torn);
+      LOG.atWarn()
+          .addKeyValue("file", file)
+          .log("Truncating {} bytes of an incomplete record", torn);
       log.setLength(end);
       log.getFD().sync();
     }
@@ -170,7 +172,8 @@ final class RecordLog implements AutoCloseable {
       throw new IllegalArgumentException("record too large: " + record.length + " bytes");
     }
     if (broken) {
-      throw new IllegalStateException(file + " accepts no more writes because an earlier fsync failed");
+      throw new IllegalStateException(
+          file + " accepts no more writes because an earlier fsync failed");
     }
     byte[] bytes =
         ByteBuffer.allocate(sizeOf(record))

@@ -92,7 +92,10 @@ final class HttpTransport {
       return JSON.readValue(text, type);
     } catch (JsonProcessingException e) {
       throw new ProblemException(
-          200, "", "invalid response to " + method + " " + path + ": " + e.getOriginalMessage(), null);
+          200,
+          "",
+          "invalid response to " + method + " " + path + ": " + e.getOriginalMessage(),
+          null);
     }
   }
 
@@ -126,7 +129,10 @@ final class HttpTransport {
       return JSON.readValue(response.body(), type);
     } catch (JsonProcessingException e) {
       throw new ProblemException(
-          200, "", "invalid response to " + method + " " + path + ": " + e.getOriginalMessage(), null);
+          200,
+          "",
+          "invalid response to " + method + " " + path + ": " + e.getOriginalMessage(),
+          null);
     }
   }
 

@@ -142,7 +142,8 @@ final class ResumableUpload {
               () -> 0);
       Matcher address = UPLOAD_PATH.matcher(response.headers().firstValue("Location").orElse(""));
       if (!address.matches()) {
-        throw new ProblemException(response.statusCode(), "", "the upload response has no valid Location header", null);
+        throw new ProblemException(
+            response.statusCode(), "", "the upload response has no valid Location header", null);
       }
       return address.group(1);
     } catch (ProblemException e) {

@@ -157,7 +157,9 @@ public final class CassandraNode extends ClusterComponent {
         .orElseThrow(
             () ->
                 new LocalClusterException(
-                    "The Cassandra JARs were not found. Download them with mvn -f deploy/cassandra/pom.xml package, and pass their directory with -D" + LIBRARIES_PROPERTY));
+                    "The Cassandra JARs were not found. Download them with mvn -f"
+                        + " deploy/cassandra/pom.xml package, and pass their directory with -D"
+                        + LIBRARIES_PROPERTY));
   }
 
   private static Path jar(Path libraries, String name) throws IOException {

@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     description =
-        "Manage a local cluster of RabbitMQ, Redis, PostgreSQL, file storage, Nginx, gateways, workers and API servers.",
+        "Manage a local cluster of RabbitMQ, Redis, PostgreSQL, file storage, Nginx, gateways,"
+            + " workers and API servers.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "up|status|down|scale|promote|restart|kill|pause|resume|logs")
 final class ClusterCommand {
@@ -47,7 +48,8 @@ final class ClusterCommand {
       @Option(
               names = "--ha",
               description =
-                  "Enable high availability: three RabbitMQ nodes, Redis with a replica and Sentinels, and PostgreSQL with standbys.")
+                  "Enable high availability: three RabbitMQ nodes, Redis with a replica and"
+                      + " Sentinels, and PostgreSQL with standbys.")
           @Nullable Boolean ha,
       @Option(names = "--rabbit-nodes", paramLabel = "1|3") @Nullable Integer rabbitNodes,
       @Option(
@@ -63,14 +65,17 @@ final class ClusterCommand {
               names = "--port-base",
               paramLabel = "PORT",
               description =
-                  "First port to use: the API and WebSocket listen on PORT, the web app on PORT+1, and other services on the following ports. Default: 8080 and 3000.")
+                  "First port to use: the API and WebSocket listen on PORT, the web app on PORT+1,"
+                      + " and other services on the following ports. Default: 8080 and 3000.")
           @Nullable Integer portBase,
       @Option(
               names = "--monitoring",
-              description =
-                  "Also start Prometheus with its alerting rules and exporters.")
+              description = "Also start Prometheus with its alerting rules and exporters.")
           boolean monitoring,
-      @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Set a server setting. Can be repeated.")
+      @Option(
+              names = "--set",
+              paramLabel = "KEY=VALUE",
+              description = "Set a server setting. Can be repeated.")
           @Nullable Map<String, String> settings) {
     ClusterPlan.Sizes defaults = ClusterPlan.Sizes.DEFAULT;
     Optional<ClusterPlan> before = ClusterPlan.read(data);
@@ -142,7 +147,8 @@ final class ClusterCommand {
     }
     if (requested != null && nodesBefore != 0 && requested != nodesBefore) {
       throw new LocalClusterException(
-          "--cassandra-nodes cannot be changed. This cluster was created with --cassandra-nodes " + nodesBefore);
+          "--cassandra-nodes cannot be changed. This cluster was created with --cassandra-nodes "
+              + nodesBefore);
     }
     return store == MessageStoreType.POSTGRES
         ? 0
@@ -153,7 +159,8 @@ final class ClusterCommand {
   private void prepareReconfiguration(ClusterPlan before) {
     if (cluster(before).components().stream().anyMatch(ClusterComponent::isRunning)) {
       throw new LocalClusterException(
-          "A cluster with a different configuration is running. Stop it first: ./kodama cluster down");
+          "A cluster with a different configuration is running. Stop it first: ./kodama cluster"
+              + " down");
     }
     // Delete the state of the services that store each other's ports.
     SystemPrograms.deleteRecursively(data.toAbsolutePath().resolve("epmd"));
@@ -245,7 +252,8 @@ final class ClusterCommand {
               paramLabel = "COMPONENT",
               arity = "0..1",
               description =
-                  "Standby to promote. Default: the most up-to-date standby, which requires all standbys to be reachable.")
+                  "Standby to promote. Default: the most up-to-date standby, which requires all"
+                      + " standbys to be reachable.")
           @Nullable String name) {
     PostgresGroup group = loadCluster().postgresGroup();
     PostgresServer old = group.primary();
@@ -253,7 +261,8 @@ final class ClusterCommand {
     out().printf("%s is now the primary%n", next.name());
     out()
         .printf(
-            "To make %s rejoin as a standby, run: ./kodama cluster restart %s%n", old.name(), old.name());
+            "To make %s rejoin as a standby, run: ./kodama cluster restart %s%n",
+            old.name(), old.name());
     return 0;
   }
 
@@ -317,11 +326,7 @@ final class ClusterCommand {
       @Parameters(paramLabel = "COMPONENT") String name,
       @Option(names = "--lines", paramLabel = "N", defaultValue = "50") int lines) {
     ClusterComponent component = loadCluster().component(name);
-    out()
-        .println(
-            Files.exists(component.log())
-                ? component.tail(lines)
-                : name + " has no log yet");
+    out().println(Files.exists(component.log()) ? component.tail(lines) : name + " has no log yet");
     return 0;
   }
 

@@ -364,7 +364,12 @@ public final class LocalCluster implements AutoCloseable {
         .orElseThrow(
             () ->
                 new LocalClusterException(
-                    "Unknown component " + name + ". The components are: " + components().stream() .map(ClusterComponent::name) .collect(Collectors.joining(", "))));
+                    "Unknown component "
+                        + name
+                        + ". The components are: "
+                        + components().stream()
+                            .map(ClusterComponent::name)
+                            .collect(Collectors.joining(", "))));
   }
 
   /** Returns the URL of the API and WebSocket, through Nginx. */

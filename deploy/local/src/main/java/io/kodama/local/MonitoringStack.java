@@ -50,8 +50,7 @@ public final class MonitoringStack {
           folder.resolve(PORTS_FILE),
           Stream.concat(Stream.of(first), others).map(String::valueOf).toList());
     } catch (IOException e) {
-      throw new LocalClusterException(
-          "Failed to write the monitoring ports to " + folder, e);
+      throw new LocalClusterException("Failed to write the monitoring ports to " + folder, e);
     }
   }
 
@@ -66,8 +65,7 @@ public final class MonitoringStack {
           Files.readAllLines(folder.resolve(PORTS_FILE)).stream().map(Integer::valueOf).toList();
       return Optional.of(new MonitoringStack(folder, ports));
     } catch (IOException e) {
-      throw new LocalClusterException(
-          "Failed to read the monitoring ports from " + folder, e);
+      throw new LocalClusterException("Failed to read the monitoring ports from " + folder, e);
     }
   }
 

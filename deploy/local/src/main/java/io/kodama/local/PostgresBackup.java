@@ -84,7 +84,8 @@ public final class PostgresBackup extends ClusterComponent {
     String streamed =
         """
         SELECT count(*) FROM pg_stat_replication
-        WHERE application_name = 'pg_receivewal' AND flush_lsn >= pg_current_wal_flush_lsn()""";
+        WHERE application_name = 'pg_receivewal' AND flush_lsn >= pg_current_wal_flush_lsn()\
+        """;
     return primary.sql(streamed, SystemPrograms.COMMAND_TIMEOUT).strip().equals("1");
   }
 

@@ -235,7 +235,8 @@ public final class PostgresServer extends ClusterComponent {
         .orElseThrow(
             () ->
                 new LocalClusterException(
-                    "PostgreSQL is not installed; to install it, see: scripts/programs hint postgresql"))
+                    "PostgreSQL is not installed; to install it, see: scripts/programs hint"
+                        + " postgresql"))
         .toString();
   }
 }

@@ -46,7 +46,9 @@ public final class BackupRestorer {
    */
   public static void restore(Config config, Path file) throws StartupException {
     if (config.composition() != Composition.EMBEDDED) {
-      throw new StartupException("This command restores only an embedded server. For a cluster, see docs/admin/disaster-recovery.md.");
+      throw new StartupException(
+          "This command restores only an embedded server. For a cluster, see"
+              + " docs/admin/disaster-recovery.md.");
     }
     Path data = config.dataDir().toAbsolutePath().normalize();
     if (Files.exists(data.resolve(DATABASE))) {
@@ -183,7 +185,8 @@ public final class BackupRestorer {
     Path root = folder.toAbsolutePath().normalize();
     Path path = root.resolve(name).normalize();
     if (!path.startsWith(root)) {
-      throw new IOException("the archive contains a path outside the target directory: " + entry.getName());
+      throw new IOException(
+          "the archive contains a path outside the target directory: " + entry.getName());
     }
     if (entry.isDirectory()) {
       Files.createDirectories(path);

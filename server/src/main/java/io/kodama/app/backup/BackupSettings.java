@@ -28,25 +28,32 @@ public final class BackupSettings {
           "backup.at",
           "",
           matching("|([01]?[0-9]|2[0-3]):[0-5][0-9]", "a time of day such as 03:30"),
-          "Time of day at which an embedded server writes its daily online backup and verifies it with a test restore. The first backup is made immediately. If empty, no backups are scheduled. For a cluster's database, use `./kodama backup take`.");
+          "Time of day at which an embedded server writes its daily online backup and verifies it"
+              + " with a test restore. The first backup is made immediately. If empty, no backups"
+              + " are scheduled. For a cluster's database, use `./kodama backup take`.");
   private static final Setting<Path> DIR =
       GROUP.add(
           "backup.dir",
           "",
           path(),
-          "Directory that contains the backups, including those made by other tools. The Operations page shows the time of the newest backup and warns when it is two days old. If empty, scheduled backups (backup.at) are written to `backups` in `data.dir`. A directory on a separate disk is recommended.");
+          "Directory that contains the backups, including those made by other tools. The Operations"
+              + " page shows the time of the newest backup and warns when it is two days old. If"
+              + " empty, scheduled backups (backup.at) are written to `backups` in `data.dir`. A"
+              + " directory on a separate disk is recommended.");
   private static final Setting<Duration> KEEP =
       GROUP.add(
           "backup.keep",
           "14d",
           duration("1d", "3650d"),
-          "Retention period for scheduled backups (backup.at). The newest backup is never deleted.");
+          "Retention period for scheduled backups (backup.at). The newest backup is never"
+              + " deleted.");
   private static final Setting<String> BUCKET =
       GROUP.add(
           "backup.s3.bucket",
           "",
           S3Settings.BUCKET_NAME,
-          "S3 bucket that receives scheduled backups (backup.at) instead of backup.dir. The endpoint and credentials come from the files.s3 settings.");
+          "S3 bucket that receives scheduled backups (backup.at) instead of backup.dir. The"
+              + " endpoint and credentials come from the files.s3 settings.");
   private static final Setting<String> PREFIX =
       GROUP.add(
           "backup.s3.prefix",
@@ -58,7 +65,10 @@ public final class BackupSettings {
           "backup.before-upgrade",
           "true",
           flag(),
-          "Whether an embedded server copies its database before an upgrade migrates the schema. The previous release cannot read a migrated database, so the copy is needed for a rollback. It is stored in `before-upgrade` in `data.dir` and kept until the next copy replaces it.");
+          "Whether an embedded server copies its database before an upgrade migrates the schema."
+              + " The previous release cannot read a migrated database, so the copy is needed for a"
+              + " rollback. It is stored in `before-upgrade` in `data.dir` and kept until the next"
+              + " copy replaces it.");
 
   private BackupSettings() {}
 
@@ -84,7 +94,8 @@ public final class BackupSettings {
     backup.s3().ifPresent(store -> S3Settings.requireKeys(problems, "backup.s3.bucket", store));
     if (config.composition() == Composition.CLUSTER && backup.at().isPresent()) {
       problems.add(
-          "backup.at: scheduled backups are available only on an embedded server; for a cluster, see docs/admin/backup.md");
+          "backup.at: scheduled backups are available only on an embedded server; for a cluster,"
+              + " see docs/admin/backup.md");
     }
   }
 }

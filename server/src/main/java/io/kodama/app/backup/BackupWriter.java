@@ -62,7 +62,8 @@ public final class BackupWriter {
   static long write(Config config, Path file, Contents contents) throws StartupException {
     if (config.composition() != Composition.EMBEDDED) {
       throw new StartupException(
-          "This command backs up only an embedded server. For a cluster, see docs/admin/backup.md.");
+          "This command backs up only an embedded server. For a cluster, see"
+              + " docs/admin/backup.md.");
     }
     Path target = file.toAbsolutePath();
     Path tempFile = target.resolveSibling("." + target.getFileName() + ".unfinished");

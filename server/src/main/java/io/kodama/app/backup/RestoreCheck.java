@@ -29,7 +29,8 @@ final class RestoreCheck {
       }
     } catch (IOException e) {
       throw new StartupException(
-          "The test restore of %s failed (%s).".formatted(file, StartupException.rootMessage(e)), e);
+          "The test restore of %s failed (%s).".formatted(file, StartupException.rootMessage(e)),
+          e);
     }
   }
 }

@@ -32,7 +32,8 @@ import picocli.CommandLine.Spec;
     name = "apikey",
     description = {
       "Manage API keys.",
-      "An application's backend uses an API key to create users, tokens and rooms, and to act on behalf of users. Changes take effect on running servers within two seconds."
+      "An application's backend uses an API key to create users, tokens and rooms, and to act on"
+          + " behalf of users. Changes take effect on running servers within two seconds."
     },
     subcommands = {
       ApiKeyCommand.Create.class,
@@ -76,7 +77,8 @@ final class ApiKeyCommand implements Runnable {
       name = "create",
       description = {
         "Create an API key and print it.",
-        "The key is shown only once, because only its hash is stored. Send it in this header: Authorization: Bearer kdm_…"
+        "The key is shown only once, because only its hash is stored. Send it in this header:"
+            + " Authorization: Bearer kdm_…"
       },
       sortOptions = false)
   static final class Create extends ApiKeySubcommand {
@@ -91,7 +93,8 @@ final class ApiKeyCommand implements Runnable {
         split = ",",
         paramLabel = "RIGHT,…",
         description = {
-          "Permissions of the key: read (read-only requests), write (user actions, on behalf of a user) and manage (administration).",
+          "Permissions of the key: read (read-only requests), write (user actions, on behalf of a"
+              + " user) and manage (administration).",
           "Default: all three."
         })
     private Set<Right> rights = EnumSet.allOf(Right.class);
@@ -117,8 +120,7 @@ final class ApiKeyCommand implements Runnable {
 
   @Command(
       name = "list",
-      description =
-          "List API keys with their permissions and their creation and revocation times.",
+      description = "List API keys with their permissions and their creation and revocation times.",
       sortOptions = false)
   static final class ListAll extends ApiKeySubcommand {
 

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description = {
       "Back up an embedded server's database, signing keys and files to one archive.",
-      "The server can keep running. Use the restore command to restore the archive. Store it securely, because it gives access to all data."
+      "The server can keep running. Use the restore command to restore the archive. Store it"
+          + " securely, because it gives access to all data."
     },
     sortOptions = false)
 final class BackupCommand extends InstallationCommand {

@@ -33,7 +33,9 @@ import picocli.CommandLine.Spec;
     description = "Validate a configuration file together with the environment variables.")
 final class CheckConfigCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "FILE", description = "YAML configuration file. See docs/admin/configuration.md.")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "YAML configuration file. See docs/admin/configuration.md.")
   private @Nullable Path file;
 
   @Spec private @Nullable CommandSpec spec;

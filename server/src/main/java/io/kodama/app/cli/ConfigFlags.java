@@ -65,7 +65,9 @@ final class ConfigFlags {
         OptionSpec.builder("--config")
             .type(Path.class)
             .paramLabel("FILE")
-            .description("YAML configuration file. Flags override its settings. See docs/admin/configuration.md.")
+            .description(
+                "YAML configuration file. Flags override its settings. See"
+                    + " docs/admin/configuration.md.")
             .build());
     for (Setting<?> setting : SettingsCatalog.all()) {
       if (help.stream().noneMatch(visible -> visible.key().equals(setting.key()))) {

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
     name = "export",
     description = {
       "Export rooms with their users, messages and files to a ZIP file.",
-      "The server can keep running. Passwords and other credentials are not exported; use the backup command for a full copy."
+      "The server can keep running. Passwords and other credentials are not exported; use the"
+          + " backup command for a full copy."
     },
     sortOptions = false)
 final class ExportCommand extends InstallationCommand {
@@ -57,7 +58,8 @@ final class ExportCommand extends InstallationCommand {
         ExportRunner.run(
             installation.stores(), config, file, kind, rooms, username, this::printToStderr);
     summary.omitted().forEach(out::println);
-    out.printf("Wrote %s with %,d rooms and %,d messages.%n", file, summary.rooms(), summary.messages());
+    out.printf(
+        "Wrote %s with %,d rooms and %,d messages.%n", file, summary.rooms(), summary.messages());
     return 0;
   }
 }

@@ -37,7 +37,8 @@ final class FilesCommand implements Runnable {
       name = "move",
       description = {
         "Copy all files from files.dir to files.s3.bucket, or back, and verify each copy.",
-        "Servers can keep running. The command is safe to repeat, and deletes nothing without --remove."
+        "Servers can keep running. The command is safe to repeat, and deletes nothing without"
+            + " --remove."
       },
       sortOptions = false)
   static final class Move extends InstallationCommand {
@@ -53,8 +54,7 @@ final class FilesCommand implements Runnable {
     @Option(
         names = "--remove",
         order = 1,
-        description =
-            "Delete each file from the source after its copy is verified.")
+        description = "Delete each file from the source after its copy is verified.")
     private boolean deleteSource;
 
     @Override

@@ -39,7 +39,8 @@ final class HistoryCommand implements Runnable {
       name = "move",
       description = {
         "Move messages from PostgreSQL to Cassandra (cassandra.nodes), or back, and verify them.",
-        "Servers can keep running. The command is safe to repeat. To undo it, move the messages in the other direction."
+        "Servers can keep running. The command is safe to repeat. To undo it, move the messages in"
+            + " the other direction."
       },
       sortOptions = false)
   static final class Move extends InstallationCommand {
@@ -74,7 +75,8 @@ final class HistoryCommand implements Runnable {
         order = 1,
         paramLabel = "COUNT",
         description =
-            "Permanently mark the missing messages as deleted, so that their rooms can be read again. COUNT must equal the number of missing messages.")
+            "Permanently mark the missing messages as deleted, so that their rooms can be read"
+                + " again. COUNT must equal the number of missing messages.")
     private @Nullable Long giveUp;
 
     @Override

@@ -25,8 +25,10 @@ import picocli.CommandLine.Parameters;
     name = "import",
     description = {
       "Import users, rooms and messages from Kodama, Slack, Mattermost, LINE or a user list.",
-      "The format is detected from the content. The server can keep running, and no notifications are sent.",
-      "Running it again imports only what is new. Exits with 1 if nothing is recognized or a record fails."
+      "The format is detected from the content. The server can keep running, and no notifications"
+          + " are sent.",
+      "Running it again imports only what is new. Exits with 1 if nothing is recognized or a record"
+          + " fails."
     },
     sortOptions = false)
 final class ImportCommand extends InstallationCommand {
@@ -45,7 +47,8 @@ final class ImportCommand extends InstallationCommand {
       order = 1,
       paramLabel = "people.csv",
       description = {
-        "User mapping file. A dry run writes it, and the import reads the target accounts from its last column.",
+        "User mapping file. A dry run writes it, and the import reads the target accounts from its"
+            + " last column.",
         "Without it, users are matched by email address, never by name alone."
       })
   private @Nullable Path userList;

@@ -63,7 +63,9 @@ final class InviteCommand implements Runnable {
         names = "--channel",
         order = 1,
         paramLabel = "NAME",
-        description = "Add invited users to this channel, which is created if it does not exist. Can be repeated.")
+        description =
+            "Add invited users to this channel, which is created if it does not exist. Can be"
+                + " repeated.")
     private List<String> channels = new ArrayList<>();
 
     @Option(

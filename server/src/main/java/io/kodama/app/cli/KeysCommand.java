@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
     name = "keys",
     description = {
       "Create or rotate the signing keys (auth.key-file) that a cluster's processes share.",
-      "To rotate a key, run add, use and retire in that order, and restart all processes after each step."
+      "To rotate a key, run add, use and retire in that order, and restart all processes after each"
+          + " step."
     },
     sortOptions = false)
 final class KeysCommand implements Callable<Integer> {
@@ -25,10 +26,15 @@ final class KeysCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "add|use|retire",
-      description = "add: add a new key. use: sign with the newest key. retire: remove all keys except the one that signs.")
+      description =
+          "add: add a new key. use: sign with the newest key. retire: remove all keys except the"
+              + " one that signs.")
   private @Nullable KeyRotation step;
 
-  @Parameters(index = "1", paramLabel = "FILE", description = "Key file. add creates it if it does not exist.")
+  @Parameters(
+      index = "1",
+      paramLabel = "FILE",
+      description = "Key file. add creates it if it does not exist.")
   private @Nullable Path file;
 
   @Spec private @Nullable CommandSpec spec;
@@ -45,14 +51,17 @@ final class KeysCommand implements Callable<Integer> {
             case ADD ->
                 keys == 1
                     ? "Created the first signing key in " + path + "."
-                    : "Added a key. Restart all processes one at a time so that they load it, then run: keys use";
+                    : "Added a key. Restart all processes one at a time so that they load it, then"
+                          + " run: keys use";
             case USE ->
-                "Restart all processes one at a time. After the old key's last token has expired (auth.access-ttl), run: keys retire";
+                "Restart all processes one at a time. After the old key's last token has expired"
+                    + " (auth.access-ttl), run: keys retire";
             case RETIRE -> path + " now contains only the active signing key.";
           });
       return 0;
     } catch (IOException e) {
-      throw new StartupException("Failed to update the signing keys in %s: %s".formatted(path, e), e);
+      throw new StartupException(
+          "Failed to update the signing keys in %s: %s".formatted(path, e), e);
     }
   }
 }

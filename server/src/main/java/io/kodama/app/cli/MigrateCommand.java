@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
     name = "migrate",
     description = {
       "Migrate a cluster's database schema to the current version and exit.",
-      "Run it as the database user that owns the schema (KODAMA_DB_USER). Servers that start in the meantime wait for it to finish."
+      "Run it as the database user that owns the schema (KODAMA_DB_USER). Servers that start in the"
+          + " meantime wait for it to finish."
     },
     sortOptions = false)
 final class MigrateCommand implements Callable<Integer> {
@@ -34,7 +35,8 @@ final class MigrateCommand implements Callable<Integer> {
     var line = Objects.requireNonNull(spec).commandLine();
     Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
     if (config.db().isEmpty()) {
-      throw new StartupException("db.url is not set. An embedded server migrates its own database at startup.");
+      throw new StartupException(
+          "db.url is not set. An embedded server migrates its own database at startup.");
     }
     DatabaseStartup.open(config.db().get(), STARTUP_TIMEOUT, DatabaseStartup.NO_IDS).close();
     line.getOut().println("The schema is up to date.");

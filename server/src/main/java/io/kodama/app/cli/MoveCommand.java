@@ -18,9 +18,12 @@ import picocli.CommandLine.Spec;
     name = "move",
     description = {
       "Migrate an embedded server's database and files to a cluster.",
-      "You can do a trial run while the server is running, to see how long it takes. Users are not affected.",
-      "Then stop the server, run the command again, and start the cluster. The command can be repeated until users write to the cluster.",
-      "Connect as the owner of the cluster's schema. KODAMA_DB_USER and KODAMA_DB_PASSWORD_FILE override the configuration file."
+      "You can do a trial run while the server is running, to see how long it takes. Users are not"
+          + " affected.",
+      "Then stop the server, run the command again, and start the cluster. The command can be"
+          + " repeated until users write to the cluster.",
+      "Connect as the owner of the cluster's schema. KODAMA_DB_USER and KODAMA_DB_PASSWORD_FILE"
+          + " override the configuration file."
     },
     sortOptions = false)
 final class MoveCommand extends InstallationCommand {
@@ -43,7 +46,8 @@ final class MoveCommand extends InstallationCommand {
     new ClusterMigration(installation, config, cluster, linePrinter(out)).run();
     out.println(
         installation.isServerRunning()
-            ? "The server is still running, so the cluster will not have its new data. Stop the server and run this command again."
+            ? "The server is still running, so the cluster will not have its new data. Stop the"
+                  + " server and run this command again."
             : "The migration is complete. Start the cluster, and keep %s until you have verified that it works."
                 .formatted(config.dataDir()));
     return 0;

@@ -49,7 +49,8 @@ final class RunCommand implements Callable<Integer> {
       order = 1,
       description = {
         "Start with sample users and conversations.",
-        "The demo uses its own data directory and accepts only local connections, unless --data or --host is set."
+        "The demo uses its own data directory and accepts only local connections, unless --data or"
+            + " --host is set."
       })
   private boolean demo;
 
@@ -127,6 +128,7 @@ final class RunCommand implements Callable<Integer> {
     Logging.ANNOUNCEMENTS.info(
         DemoSettings.isLoopbackOnly(config)
             ? "The demo accepts only local connections. Use --host 0.0.0.0 to allow other machines"
-            : "The demo is reachable from other machines and its password is public. Do not store private data in it");
+            : "The demo is reachable from other machines and its password is public. Do not store"
+                  + " private data in it");
   }
 }

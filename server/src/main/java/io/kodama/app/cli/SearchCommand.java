@@ -30,7 +30,8 @@ final class SearchCommand implements Runnable {
       name = "rebuild",
       description = {
         "Rebuild the search index of every server from the database.",
-        "Running servers begin within seconds, and others at their next start. Searches use the old index until the new one is complete."
+        "Running servers begin within seconds, and others at their next start. Searches use the old"
+            + " index until the new one is complete."
       },
       sortOptions = false)
   static final class Rebuild extends InstallationCommand {
@@ -38,7 +39,9 @@ final class SearchCommand implements Runnable {
     @Override
     int execute(Installation installation, Config config, PrintWriter out) {
       new PostgresSearchStore(installation.stores().database()).requestIndexRebuild();
-      out.println("Requested a rebuild of the search index on every server. Search remains available during the rebuild.");
+      out.println(
+          "Requested a rebuild of the search index on every server. Search remains available during"
+              + " the rebuild.");
       return 0;
     }
   }

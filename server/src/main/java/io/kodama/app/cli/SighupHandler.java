@@ -19,7 +19,8 @@ final class SighupHandler {
   private static final Logger LOG = LoggerFactory.getLogger(SighupHandler.class);
 
   private final boolean inTerminal = hasTerminal();
-  private volatile Runnable reload = () -> LOG.info("Nothing to reload: the server is still starting");
+  private volatile Runnable reload =
+      () -> LOG.info("Nothing to reload: the server is still starting");
 
   private SighupHandler() {}
 
@@ -52,7 +53,9 @@ final class SighupHandler {
               MethodHandleProxies.asInterfaceInstance(
                   handler, MethodHandles.dropArguments(received, 0, signal)));
     } catch (ReflectiveOperationException e) {
-      LOG.atWarn().setCause(e).log("Failed to install the SIGHUP handler; SIGHUP will stop the server");
+      LOG.atWarn()
+          .setCause(e)
+          .log("Failed to install the SIGHUP handler; SIGHUP will stop the server");
     }
   }
 

@@ -130,7 +130,8 @@ final class TeamCommand implements Runnable {
       if (config.get(MailSettings.GROUP).isEmpty()
           && requested.emailDomains().filter(d -> !d.isEmpty()).isPresent()) {
         throw new StartupException(
-            "email-domains requires a mail server (mail.host), because addresses are verified by email.");
+            "email-domains requires a mail server (mail.host), because addresses are verified by"
+                + " email.");
       }
       TeamSettingsService teamSettings = settingsService(installation, config);
       teamSettings.update(requested, Actor.OPERATOR);

@@ -47,7 +47,8 @@ final class UserCommand implements Runnable {
     return new PasswordResetCodes(new PasswordResetStore(stores.database()), CLOCK)
         .create(user.userId(), Actor.OPERATOR)
         .map(created -> "/reset/" + created.code())
-        .orElseThrow(() -> new StartupException("The user was deleted while the command was running."));
+        .orElseThrow(
+            () -> new StartupException("The user was deleted while the command was running."));
   }
 
   /** Prints only the link, for use in scripts. */
@@ -55,14 +56,13 @@ final class UserCommand implements Runnable {
       name = "create",
       description = {
         "Create a user and print a link for setting the password.",
-        "The link can be used once and expires after one day. Exits with 3 if the user already exists."
+        "The link can be used once and expires after one day. Exits with 3 if the user already"
+            + " exists."
       },
       sortOptions = false)
   static final class Create extends InstallationCommand {
 
-    @Parameters(
-        paramLabel = "NAME",
-        description = "Username: up to 64 letters, digits and . _ -")
+    @Parameters(paramLabel = "NAME", description = "Username: up to 64 letters, digits and . _ -")
     private String name = "";
 
     @Option(names = "--admin", order = 1, description = "Make the user a server administrator.")
@@ -119,7 +119,8 @@ final class UserCommand implements Runnable {
       name = "reset",
       description = {
         "Print a password reset link for a user.",
-        "The link can be used once and expires after one day. Using it ends all of the user's sessions."
+        "The link can be used once and expires after one day. Using it ends all of the user's"
+            + " sessions."
       },
       sortOptions = false)
   static final class Reset extends InstallationCommand {
@@ -131,7 +132,8 @@ final class UserCommand implements Runnable {
         names = "--second-step",
         order = 1,
         description =
-            "Also disable two-factor authentication, for a user who has lost their authenticator app.")
+            "Also disable two-factor authentication, for a user who has lost their authenticator"
+                + " app.")
     private boolean disableTwoFactor;
 
     @Override

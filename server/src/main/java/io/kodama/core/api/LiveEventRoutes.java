@@ -60,7 +60,8 @@ public record LiveEventRoutes(
     List<@Nullable EventFields> requested =
         RequestFields.required(request.body(PublishEventsRequest.class).events(), "events");
     if (requested.size() > MAX_EVENTS) {
-      throw ApiException.of(ApiException.Code.TOO_LARGE, "events must have at most " + MAX_EVENTS + " items");
+      throw ApiException.of(
+          ApiException.Code.TOO_LARGE, "events must have at most " + MAX_EVENTS + " items");
     }
     Instant now = clock.instant();
     List<LiveEvent> events = new ArrayList<>(requested.size());
@@ -87,13 +88,15 @@ public record LiveEventRoutes(
                 .filter(one -> one == RetainMode.LAST)
                 .orElseThrow(
                     () ->
-                        ApiException.invalid("keep must be last: other values require a WebSocket connection"));
+                        ApiException.invalid(
+                            "keep must be last: other values require a WebSocket connection"));
     byte[] data = ApiJson.write(RequestFields.required(requested.data(), "data"));
     if (data.length > maxDataBytes) {
       throw ApiException.invalid("data must have at most " + maxDataBytes + " bytes");
     }
     if (keep == RetainMode.NO && LiveEventFrames.isNull(data)) {
-      throw ApiException.invalid("data can be null only together with keep, to delete the retained value");
+      throw ApiException.invalid(
+          "data can be null only together with keep, to delete the retained value");
     }
     return LiveEventFrames.event(room, name, data, keep, null, null, now);
   }
@@ -119,7 +122,8 @@ public record LiveEventRoutes(
           .toCompletableFuture()
           .get(PUBLISH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw ApiException.busy("Live events are temporarily unavailable. Try again later.", RETRY_AFTER);
+      throw ApiException.busy(
+          "Live events are temporarily unavailable. Try again later.", RETRY_AFTER);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw ApiException.busy("The server is shutting down. Try again later.", RETRY_AFTER);

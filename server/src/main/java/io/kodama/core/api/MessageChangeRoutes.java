@@ -73,7 +73,8 @@ public record MessageChangeRoutes(
     return switch (MessageText.check(null, text)) {
       case OK, TOO_LONG, EMPTY -> text;
       case NOT_TEXT ->
-          throw ApiException.invalid("content must not contain a NUL character or a lone surrogate");
+          throw ApiException.invalid(
+              "content must not contain a NUL character or a lone surrogate");
     };
   }
 
@@ -85,7 +86,8 @@ public record MessageChangeRoutes(
   private ApiResponse pin(ApiRequest request, boolean pinned) {
     Membership membership = requireMembership(request);
     if (membership.room().type() == RoomType.CHANNEL && membership.role() == Role.MEMBER) {
-      throw ApiException.notAllowed("Only the room owner and room admins can pin or unpin messages in a channel.");
+      throw ApiException.notAllowed(
+          "Only the room owner and room admins can pin or unpin messages in a channel.");
     }
     changes.submit(membership, request.seqInPath(), new Change.Pin(pinned));
     return ApiResponse.noContent();

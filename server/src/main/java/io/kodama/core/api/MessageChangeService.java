@@ -126,14 +126,17 @@ public final class MessageChangeService {
     return switch (refusal) {
       case NO_MESSAGE -> ApiException.notFound("message");
       case NOT_ALLOWED -> ApiException.notAllowed("Only the author can change this message.");
-      case TOO_LATE -> ApiException.notAllowed("The time limit for editing this message has passed.");
+      case TOO_LATE ->
+          ApiException.notAllowed("The time limit for editing this message has passed.");
       case NAMES_TOO_MANY -> ApiException.notAllowed(Reason.NAMES_TOO_MANY.text());
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, Reason.TOO_LONG.text());
       case BLANK -> ApiException.invalid("content must contain visible characters");
       case DELETED -> ApiException.of(Code.DELETED, "The message was deleted.");
       case TOO_MANY_REACTIONS ->
           ApiException.invalid(
-              "A message can have at most " + MessageChangeRules.MAX_REACTIONS + " different reactions.");
+              "A message can have at most "
+                  + MessageChangeRules.MAX_REACTIONS
+                  + " different reactions.");
       case TOO_MANY_PINS ->
           ApiException.invalid(
               "A room can have at most " + MessageChangeRules.MAX_PINS + " pinned messages.");

@@ -54,7 +54,9 @@ public final class MessageSubmitter {
       case SubmissionOutcome.Accepted(Instant timestamp) -> timestamp;
       case SubmissionOutcome.Busy(Duration retryAfter) ->
           throw ApiException.busy(
-              "The server could not confirm that the message was accepted. Retry with the same client_id.", retryAfter);
+              "The server could not confirm that the message was accepted. Retry with the same"
+                  + " client_id.",
+              retryAfter);
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
           throw ApiException.rateLimited(retryAfter);
       case SubmissionOutcome.Rejected(Reason reason) -> throw toProblem(reason);

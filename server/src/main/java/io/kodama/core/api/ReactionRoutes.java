@@ -71,7 +71,9 @@ public final class ReactionRoutes implements Routes {
         .orElseThrow(
             () ->
                 ApiException.invalid(
-                    "A reaction must be an emoji or a word of at most " + ReactionText.MAX_CODE_POINTS + " characters."));
+                    "A reaction must be an emoji or a word of at most "
+                        + ReactionText.MAX_CODE_POINTS
+                        + " characters."));
   }
 
   /** Returns the first page of users for each reaction, or one page for the requested reaction. */

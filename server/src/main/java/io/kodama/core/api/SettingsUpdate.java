@@ -62,7 +62,8 @@ public record SettingsUpdate(
                 TeamConfig.parseEmailDomain(one == null ? "" : one)
                     .orElseThrow(
                         () ->
-                            ApiException.invalid("email_domains must contain domain names such as example.com")))
+                            ApiException.invalid(
+                                "email_domains must contain domain names such as example.com")))
         .distinct()
         .toList();
   }

@@ -56,8 +56,7 @@ public record SyncRoutes(DeviceCursorStore cursors) implements Routes {
                 seqs.put(
                     RoomId.parse(id)
                         .orElseThrow(
-                            () ->
-                                ApiException.invalid("cursors contains an invalid room ID")),
+                            () -> ApiException.invalid("cursors contains an invalid room ID")),
                     RequestFields.seq(seq, "cursors")));
     cursors.advance(request.userId(), request.device(body.deviceId()), seqs);
     return ApiResponse.noContent();

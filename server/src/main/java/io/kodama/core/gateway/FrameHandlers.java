@@ -29,7 +29,10 @@ record FrameHandlers(
     switch (frame) {
       case ClientFrame.Send _ when connection.isFinishing() ->
           connection.reject(
-              frame, ErrorCode.BUSY, "The server is restarting. Reconnect and try again.", Duration.ofMillis(1));
+              frame,
+              ErrorCode.BUSY,
+              "The server is restarting. Reconnect and try again.",
+              Duration.ofMillis(1));
       case ClientFrame.Send _ when !handshake.mayWrite(identity) ->
           connection.reject(frame, ErrorCode.BAD_REQUEST, "This bot has read-only access.", null);
       case ClientFrame.Send send -> sender.send(connection, identity, send);

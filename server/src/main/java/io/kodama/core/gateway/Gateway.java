@@ -163,7 +163,9 @@ public final class Gateway implements AutoCloseable {
       WebSocketUpgrade.reject(request, fault);
     } else if (draining || !connections.tryReserveSlot()) {
       WebSocketUpgrade.reject(
-          request, new WebSocketUpgrade.HandshakeError(503, "This server is not accepting new connections. Try again later."));
+          request,
+          new WebSocketUpgrade.HandshakeError(
+              503, "This server is not accepting new connections. Try again later."));
     } else {
       upgrade.upgrade(request, this::createConnection, connections::releaseSlot);
     }

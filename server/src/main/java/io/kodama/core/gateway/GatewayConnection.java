@@ -187,7 +187,11 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   void watchPresence(ClientFrame.WatchPresence frame) {
     int maxWatched = handlers.config().maxWatched();
     if (frame.userIds().size() > maxWatched) {
-      reject(frame, ErrorCode.BAD_REQUEST, "A connection can watch at most " + maxWatched + " users.", null);
+      reject(
+          frame,
+          ErrorCode.BAD_REQUEST,
+          "A connection can watch at most " + maxWatched + " users.",
+          null);
       return;
     }
     PresenceSubscription previous = watch;

@@ -86,7 +86,9 @@ public final class GatewayReconciler implements AutoCloseable {
         fullCheckPending = loss;
         compareRooms(loss);
         if (loss) {
-          LOG.info("Delivery hints may have been lost; reconciling the rooms of all users with the database");
+          LOG.info(
+              "Delivery hints may have been lost; reconciling the rooms of all users with the"
+                  + " database");
           compareMembers();
         }
         fullCheckPending = false;

@@ -279,7 +279,9 @@ public final class HandshakeHandler {
                 () -> {
                   connection.sendError(
                       ErrorCode.RATE_LIMITED,
-                      "At most " + tooMany.maximum() + " devices can be connected at the same time.",
+                      "At most "
+                          + tooMany.maximum()
+                          + " devices can be connected at the same time.",
                       ErrorSubject.NONE,
                       null);
                   connection.close(CloseCode.TRY_AGAIN_LATER);

@@ -34,7 +34,11 @@ final class HistoryQueue {
 
   void add(ClientFrame.Question request) {
     if (queue.size() >= MAX_QUEUED) {
-      connection.reject(request, ErrorCode.BUSY, "Too many sync requests are pending. Try again later.", RETRY_AFTER);
+      connection.reject(
+          request,
+          ErrorCode.BUSY,
+          "Too many sync requests are pending. Try again later.",
+          RETRY_AFTER);
       return;
     }
     queue.add(request);
@@ -75,15 +79,25 @@ final class HistoryQueue {
       case HistoryReader.Result.NotMember() -> rejectNotMember(request);
       case HistoryReader.Result.UnknownRev() ->
           connection.reject(
-              request, ErrorCode.UNKNOWN_REV, "The room has no such revision. Reload the room.", null);
+              request,
+              ErrorCode.UNKNOWN_REV,
+              "The room has no such revision. Reload the room.",
+              null);
       case HistoryReader.Result.Unavailable() ->
-          connection.reject(request, ErrorCode.BUSY, "Message history is temporarily unavailable. Try again later.", RETRY_AFTER);
+          connection.reject(
+              request,
+              ErrorCode.BUSY,
+              "Message history is temporarily unavailable. Try again later.",
+              RETRY_AFTER);
     }
     proceed();
   }
 
   private void rejectNotMember(ClientFrame.Question request) {
     connection.reject(
-        request, ErrorCode.NOT_MEMBER, "You are not a member of room " + request.roomText() + ".", null);
+        request,
+        ErrorCode.NOT_MEMBER,
+        "You are not a member of room " + request.roomText() + ".",
+        null);
   }
 }

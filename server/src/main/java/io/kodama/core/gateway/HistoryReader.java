@@ -109,7 +109,10 @@ final class HistoryReader {
       Thread.currentThread().interrupt();
       return new Result.Unavailable();
     } catch (RuntimeException e) {
-      LOG.atWarn().addKeyValue("roomId", room).setCause(e).log("Failed to read a page of message history");
+      LOG.atWarn()
+          .addKeyValue("roomId", room)
+          .setCause(e)
+          .log("Failed to read a page of message history");
       return new Result.Unavailable();
     }
   }

@@ -105,7 +105,8 @@ final class MessageChangeDispatcher {
       backoff.reset();
       return feed.revs().markDelivered(rev, rev >= page.lastRev());
     } catch (StoreUnavailableException e) {
-      LOG.atDebug().log("Changes of room {} are waiting for the database: {}", feed.roomId(), e.toString());
+      LOG.atDebug().log(
+          "Changes of room {} are waiting for the database: {}", feed.roomId(), e.toString());
       Thread.sleep(backoff.next());
       return false;
     } catch (RuntimeException e) {

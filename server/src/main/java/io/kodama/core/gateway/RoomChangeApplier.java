@@ -109,7 +109,9 @@ public final class RoomChangeApplier {
             LOG.atError()
                 .addKeyValue("roomId", room.roomId())
                 .setCause(e)
-                .log("Failed to subscribe new members on this gateway; they will be subscribed when they reconnect");
+                .log(
+                    "Failed to subscribe new members on this gateway; they will be subscribed when"
+                        + " they reconnect");
             applied.complete(null);
           }
         });

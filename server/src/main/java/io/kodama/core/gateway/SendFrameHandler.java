@@ -104,9 +104,14 @@ public final class SendFrameHandler {
       case SubmissionOutcome.Accepted(Instant timestamp) ->
           connection.send(ServerFrames.ack(send.clientText(), timestamp));
       case SubmissionOutcome.Busy(Duration retryAfter) ->
-          connection.reject(send, ErrorCode.BUSY, "The server cannot accept messages right now. Try again later.", retryAfter);
+          connection.reject(
+              send,
+              ErrorCode.BUSY,
+              "The server cannot accept messages right now. Try again later.",
+              retryAfter);
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
-          connection.reject(send, ErrorCode.RATE_LIMITED, "Too many frames. Try again later.", retryAfter);
+          connection.reject(
+              send, ErrorCode.RATE_LIMITED, "Too many frames. Try again later.", retryAfter);
       case SubmissionOutcome.Rejected(Reason reason) ->
           connection.reject(send, GatewayErrors.code(reason), reason.text(), null);
     }

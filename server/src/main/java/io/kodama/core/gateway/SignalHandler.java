@@ -74,7 +74,11 @@ final class SignalHandler {
     if (room == null || !connection.isSubscribed(room)) {
       connection.reject(read, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
     } else if (pending.size() >= MAX_PENDING) {
-      connection.reject(read, ErrorCode.BUSY, "Read markers cannot be stored right now. Try again later.", RETRY_AFTER);
+      connection.reject(
+          read,
+          ErrorCode.BUSY,
+          "Read markers cannot be stored right now. Try again later.",
+          RETRY_AFTER);
     } else {
       pending.merge(new Marker(room, identity.userId()), read.seq(), Math::max);
       scheduleStore();
@@ -85,7 +89,8 @@ final class SignalHandler {
   void delivered(GatewayConnection connection, Identity identity, ClientFrame.Delivered delivered) {
     RoomId room = delivered.roomId().orElse(null);
     if (room == null || !connection.isSubscribed(room)) {
-      connection.reject(delivered, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
+      connection.reject(
+          delivered, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
       return;
     }
     receipts.delivered(room, identity.userId(), delivered.seq());
@@ -115,7 +120,8 @@ final class SignalHandler {
         } catch (StoreUnavailableException e) {
           marks.forEach(m -> pending.merge(new Marker(m.roomId(), m.userId()), m.seq(), Math::max));
           if (logThrottle.isDue()) {
-            LOG.warn("{} read markers are waiting for the database: {}", pending.size(), e.toString());
+            LOG.warn(
+                "{} read markers are waiting for the database: {}", pending.size(), e.toString());
           }
           Thread.sleep(backoff.next());
         }

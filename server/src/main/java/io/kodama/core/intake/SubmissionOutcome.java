@@ -36,12 +36,18 @@ public sealed interface SubmissionOutcome {
     ARCHIVED("The room is archived and read-only."),
     EMPTY("content must contain visible characters"),
     TOO_LONG(
-        "content must have at most " + MessageText.MAX_CODE_POINTS + " characters, or " + MessageText.MAX_OTHER_BYTES + " bytes for message types other than text"),
+        "content must have at most "
+            + MessageText.MAX_CODE_POINTS
+            + " characters, or "
+            + MessageText.MAX_OTHER_BYTES
+            + " bytes for message types other than text"),
     NOT_TEXT("content must not contain a NUL character or a lone surrogate"),
     BAD_TYPE("message_type must have 1 to 32 characters from a-z 0-9 _ . -"),
     RESERVED_TYPE("message_type must not be deleted or file, which are reserved for the server"),
     NO_SUCH_MESSAGE("quote_seq and thread_seq must refer to messages in this room"),
-    NO_SUCH_FILE("file_ids must refer to files that you uploaded to this room and have not attached to another message"),
+    NO_SUCH_FILE(
+        "file_ids must refer to files that you uploaded to this room and have not attached to"
+            + " another message"),
     TOO_MANY_FILES("A message can have at most " + Attachment.MAX_PER_MESSAGE + " files."),
     NAMES_TOO_MANY("Only room admins can mention @all in a room this large."),
     UNSTORABLE("The message cannot be stored.");

@@ -113,7 +113,8 @@ final class SubmissionValidator {
           ? Reason.NAMES_TOO_MANY
           : null;
     } catch (StoreUnavailableException e) {
-      LOG.atDebug().log("Accepting a message without validating it against the database: {}", e.toString());
+      LOG.atDebug().log(
+          "Accepting a message without validating it against the database: {}", e.toString());
       return null;
     }
   }

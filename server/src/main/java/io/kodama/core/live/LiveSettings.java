@@ -24,36 +24,50 @@ public final class LiveSettings {
           "live.events-per-second",
           "50",
           integer(1, 1_000_000),
-          "Maximum number of live events per second from one connection. It is also the burst size.");
+          "Maximum number of live events per second from one connection. It is also the burst"
+              + " size.");
   private static final Setting<Integer> ROOM_EVENTS =
       GROUP.add(
           "live.room-events-per-second",
           "200",
           integer(1, 1_000_000),
-          "Maximum number of live events per second that the clients of one gateway can publish to one room. It does not apply to an application's backend.");
+          "Maximum number of live events per second that the clients of one gateway can publish to"
+              + " one room. It does not apply to an application's backend.");
   private static final Setting<Integer> DATA_BYTES =
-      GROUP.add("live.data-bytes", "4KiB", bytes("1KiB", "64KiB"), "Maximum size of the `data` of a live event.");
+      GROUP.add(
+          "live.data-bytes",
+          "4KiB",
+          bytes("1KiB", "64KiB"),
+          "Maximum size of the `data` of a live event.");
   private static final Setting<Integer> KEPT_NAMES =
       GROUP.add(
           "live.kept-names",
           "1000",
           integer(1, 100_000),
-          "Maximum number of retained values per room, which clients receive when they start watching. Above it, the oldest value is removed.");
+          "Maximum number of retained values per room, which clients receive when they start"
+              + " watching. Above it, the oldest value is removed.");
   private static final Setting<Integer> KEPT_BYTES =
       GROUP.add(
-          "live.kept-bytes", "256KiB", bytes("64KiB", "16MiB"), "Maximum total size of the `data` of a room's retained values. Above it, the oldest value is removed.");
+          "live.kept-bytes",
+          "256KiB",
+          bytes("64KiB", "16MiB"),
+          "Maximum total size of the `data` of a room's retained values. Above it, the oldest value"
+              + " is removed.");
   private static final Setting<Integer> WAITING_BYTES =
       GROUP.add(
           "live.waiting-bytes",
           "256KiB",
           bytes("64KiB", "16MiB"),
-          "Maximum size of the non-retained events queued for one slow client. Above it, the oldest are dropped, and the next event reports their number in `missed`.");
+          "Maximum size of the non-retained events queued for one slow client. Above it, the oldest"
+              + " are dropped, and the next event reports their number in `missed`.");
   private static final Setting<Integer> COPIES =
       GROUP.add(
           "live.copies-per-second",
           "2000000",
           integer(1_000, 100_000_000),
-          "Maximum number of event deliveries per second from one room to the clients of one gateway. Above it, clients receive the latest retained values but only some of the other events.");
+          "Maximum number of event deliveries per second from one room to the clients of one"
+              + " gateway. Above it, clients receive the latest retained values but only some of"
+              + " the other events.");
 
   private LiveSettings() {}
 

@@ -192,7 +192,8 @@ public final class ClientFrameParser {
   /** Checks that a text can be echoed in a response. */
   private static String requireEchoable(String text, String name) throws InvalidFieldException {
     if (MessageText.check(null, text) == MessageText.Check.NOT_TEXT) {
-      throw new InvalidFieldException(name + " must not contain a NUL character or a lone surrogate");
+      throw new InvalidFieldException(
+          name + " must not contain a NUL character or a lone surrogate");
     }
     return text;
   }

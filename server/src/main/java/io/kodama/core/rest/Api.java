@@ -136,13 +136,17 @@ public final class Api {
     ApiResponse answer =
         HttpMethod.OPTIONS.equals(routing.request().method())
             ? ApiResponse.noContent()
-            : ApiException.of(Code.METHOD_NOT_ALLOWED, "This path supports only " + methods + ".").toResponse();
+            : ApiException.of(Code.METHOD_NOT_ALLOWED, "This path supports only " + methods + ".")
+                .toResponse();
     EncodedResponse.write(routing.request(), answer.withHeader("Allow", methods));
   }
 
   private static void failInternally(RoutingContext routing) {
     LOG.atError().setCause(routing.failure()).log("Request failed on the event loop");
-    fail(routing, ApiException.of(Code.INTERNAL, "An internal error occurred. See the server log for details."));
+    fail(
+        routing,
+        ApiException.of(
+            Code.INTERNAL, "An internal error occurred. See the server log for details."));
   }
 
   private static byte[] description() {

@@ -134,7 +134,12 @@ public final class ApiException extends RuntimeException {
    */
   public static ApiException editConflict(Message message) {
     return new ApiException(
-        Code.CHANGED, "The message has changed since the revision that you sent.", null, message, null, null);
+        Code.CHANGED,
+        "The message has changed since the revision that you sent.",
+        null,
+        message,
+        null,
+        null);
   }
 
   /**
@@ -159,7 +164,8 @@ public final class ApiException extends RuntimeException {
 
   /** The blob store cannot be read at the moment. */
   public static ApiException filesUnavailable() {
-    return busy("File storage is temporarily unavailable. Try again later.", Duration.ofSeconds(10));
+    return busy(
+        "File storage is temporarily unavailable. Try again later.", Duration.ofSeconds(10));
   }
 
   /** The caller's account was deleted after the token was issued. */

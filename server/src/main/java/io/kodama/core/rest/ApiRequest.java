@@ -45,8 +45,10 @@ public record ApiRequest(
   public Caller.Person requireUser() {
     return switch (caller) {
       case Caller.Person person -> person;
-      case Caller.Application application -> throw ApiException.notAllowed("This operation requires a user.");
-      case Caller.Anonymous anonymous -> throw ApiException.notAllowed("This operation requires a user.");
+      case Caller.Application application ->
+          throw ApiException.notAllowed("This operation requires a user.");
+      case Caller.Anonymous anonymous ->
+          throw ApiException.notAllowed("This operation requires a user.");
     };
   }
 
@@ -160,7 +162,8 @@ public record ApiRequest(
   public DeviceId device(@Nullable String deviceId) {
     DeviceId device = deviceId == null ? requireUser().deviceId() : RequestFields.device(deviceId);
     if (device == null) {
-      throw ApiException.invalid("device_id is required because the token is not bound to a device");
+      throw ApiException.invalid(
+          "device_id is required because the token is not bound to a device");
     }
     return device;
   }

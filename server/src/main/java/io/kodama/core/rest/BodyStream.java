@@ -250,7 +250,8 @@ public final class BodyStream extends InputStream {
     State state = await();
     if (pipe.available() == 0) {
       if (state == State.CUT) {
-        throw ApiException.of(Code.REQUEST_TIMEOUT, "The upload is incomplete. Send the file again.");
+        throw ApiException.of(
+            Code.REQUEST_TIMEOUT, "The upload is incomplete. Send the file again.");
       }
       return -1;
     }
@@ -307,6 +308,7 @@ public final class BodyStream extends InputStream {
   }
 
   private static ApiException idleTimeout() {
-    return ApiException.of(Code.REQUEST_TIMEOUT, "The upload timed out: no data arrived for 30 seconds.");
+    return ApiException.of(
+        Code.REQUEST_TIMEOUT, "The upload timed out: no data arrived for 30 seconds.");
   }
 }

@@ -81,11 +81,14 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
   private Caller onBehalfOf(Caller.Application key, @Nullable String id, Permission permission) {
     if (id == null) {
       throw ApiException.notAllowed(
-          "This operation requires a user. With an API key, send the user's ID in " + ON_BEHALF_OF_HEADER + ".");
+          "This operation requires a user. With an API key, send the user's ID in "
+              + ON_BEHALF_OF_HEADER
+              + ".");
     }
     UserId userId =
         UserId.parse(id)
-            .orElseThrow(() -> ApiException.invalid(ON_BEHALF_OF_HEADER + " is not a valid user ID"));
+            .orElseThrow(
+                () -> ApiException.invalid(ON_BEHALF_OF_HEADER + " is not a valid user ID"));
     AccountStatus user =
         users.findStatuses(List.of(userId)).stream()
             .filter(found -> !found.deactivated())

@@ -173,7 +173,9 @@ final class RequestDispatcher {
   private static void rejectBusy(RequestExchange exchange) {
     exchange.send(
         EncodedResponse.of(
-            ApiException.busy("The server is handling too many requests. Try again later.", RETRY_AFTER).toResponse(),
+            ApiException.busy(
+                    "The server is handling too many requests. Try again later.", RETRY_AFTER)
+                .toResponse(),
             exchange.request()));
   }
 
@@ -233,7 +235,8 @@ final class RequestDispatcher {
       case ApiException problem -> problem.toResponse();
       case StoreUnavailableException unavailable -> {
         LOG.atWarn().setCause(unavailable).log("The database is unavailable");
-        yield ApiException.busy("The database is unavailable. Try again later.", RETRY_AFTER).toResponse();
+        yield ApiException.busy("The database is unavailable. Try again later.", RETRY_AFTER)
+            .toResponse();
       }
       case UnstorableException unstorable -> {
         LOG.atInfo().setCause(unstorable).log("The database rejected the data of a request");
@@ -248,7 +251,9 @@ final class RequestDispatcher {
             .addKeyValue("path", Api.BASE + endpoint.path())
             .setCause(failure)
             .log("Request failed");
-        yield ApiException.of(Code.INTERNAL, "An internal error occurred. See the server log for details.").toResponse();
+        yield ApiException.of(
+                Code.INTERNAL, "An internal error occurred. See the server log for details.")
+            .toResponse();
       }
     };
   }

@@ -65,7 +65,8 @@ public final class RequestFields {
         .orElseThrow(
             () ->
                 ApiException.invalid(
-                    "display_name must have 1 to 64 characters, at least one of them visible, and no control characters"));
+                    "display_name must have 1 to 64 characters, at least one of them visible, and"
+                        + " no control characters"));
   }
 
   /** Validates an email address. An empty string means no address. */
@@ -74,7 +75,8 @@ public final class RequestFields {
         ? text
         : AccountRules.email(text)
             .orElseThrow(
-                () -> ApiException.invalid("email must be a valid address such as name@example.com"));
+                () ->
+                    ApiException.invalid("email must be a valid address such as name@example.com"));
   }
 
   /** Validates the URL of a bot or an outgoing webhook. */
@@ -198,7 +200,9 @@ public final class RequestFields {
             && name.codePoints().noneMatch(Character::isISOControl);
     if (!wellFormed) {
       throw ApiException.invalid(
-          "name must have 1 to " + MAX_ROOM_NAME_LENGTH + " characters, at least one of them visible, and no control characters");
+          "name must have 1 to "
+              + MAX_ROOM_NAME_LENGTH
+              + " characters, at least one of them visible, and no control characters");
     }
     return name;
   }
@@ -213,8 +217,7 @@ public final class RequestFields {
   }
 
   public static RoomId room(String id, String name) {
-    return RoomId.parse(id)
-        .orElseThrow(() -> ApiException.invalid(name + " must be a room ID"));
+    return RoomId.parse(id).orElseThrow(() -> ApiException.invalid(name + " must be a room ID"));
   }
 
   public static UserId user(@Nullable String id, String name) {
@@ -228,8 +231,7 @@ public final class RequestFields {
     for (String id : ids == null ? List.<@Nullable String>of() : ids) {
       files.add(
           FileId.parse(id == null ? "" : id)
-              .orElseThrow(
-                  () -> ApiException.invalid("file_ids contains an invalid file ID")));
+              .orElseThrow(() -> ApiException.invalid("file_ids contains an invalid file ID")));
     }
     return List.copyOf(files);
   }

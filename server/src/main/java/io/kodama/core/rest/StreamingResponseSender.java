@@ -45,7 +45,8 @@ final class StreamingResponseSender {
     Semaphore pool = user == null ? adminArchives : userArchives;
     try (var _ = archivesPerUser.acquire(user)) {
       if (!pool.tryAcquire()) {
-        throw ApiException.busy("Too many exports are being downloaded. Try again later.", RETRY_AFTER);
+        throw ApiException.busy(
+            "Too many exports are being downloaded. Try again later.", RETRY_AFTER);
       }
       try {
         if (!exchange.request().method().equals(HttpMethod.HEAD)) {

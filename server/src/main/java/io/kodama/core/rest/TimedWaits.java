@@ -30,7 +30,8 @@ public final class TimedWaits {
       return Optional.empty();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw ApiException.busy("The server is shutting down. Try again later.", Duration.ofSeconds(1));
+      throw ApiException.busy(
+          "The server is shutting down. Try again later.", Duration.ofSeconds(1));
     }
   }
 }

@@ -45,7 +45,8 @@ final class UserConcurrencyLimit {
     if (inUse.merge(user, 1, Integer::sum) > max) {
       permit.close();
       throw ApiException.rateLimited(
-          "You already have %d %s in progress. Wait for one to finish.".formatted(max, resourceName),
+          "You already have %d %s in progress. Wait for one to finish."
+              .formatted(max, resourceName),
           RETRY_AFTER);
     }
     return permit;

@@ -68,7 +68,8 @@ final class RoomCreationBatch {
         return new Plan(room, List.copyOf(members), null);
       }
       if (members.size() != 2) {
-        throw new IllegalArgumentException("a direct room must have two members, not " + members.size());
+        throw new IllegalArgumentException(
+            "a direct room must have two members, not " + members.size());
       }
       return new Plan(
           room, List.copyOf(members), UserPair.of(members.getFirst(), members.getLast()));

@@ -36,21 +36,29 @@ public final class CassandraSettings {
               "cassandra.nodes",
               "",
               nodes(),
-              "Contact points of the Cassandra (4.1 or newer) or ScyllaDB cluster that stores messages: host:port, separated by commas. If empty, PostgreSQL stores everything."));
+              "Contact points of the Cassandra (4.1 or newer) or ScyllaDB cluster that stores"
+                  + " messages: host:port, separated by commas. If empty, PostgreSQL stores"
+                  + " everything."));
   private static final Setting<Optional<String>> DATACENTER =
       GROUP.add(
           "cassandra.datacenter",
           "",
           optional(matching(DATACENTER_NAME, "a data center name")),
-          "The local Cassandra data center of this process. Defaults to the data center of the contact points.");
+          "The local Cassandra data center of this process. Defaults to the data center of the"
+              + " contact points.");
   private static final Setting<String> KEYSPACE =
       GROUP.add(
           "cassandra.keyspace",
           "kodama",
           matching("[a-z][a-z0-9_]{0,47}", "1 to 48 characters from a-z 0-9 _"),
-          "The keyspace that stores messages. It is created if it does not exist and the user has permission.");
+          "The keyspace that stores messages. It is created if it does not exist and the user has"
+              + " permission.");
   private static final Setting<String> USER =
-      GROUP.add("cassandra.user", "kodama", text(), "The Cassandra user. It is used only if cassandra.password is set.");
+      GROUP.add(
+          "cassandra.user",
+          "kodama",
+          text(),
+          "The Cassandra user. It is used only if cassandra.password is set.");
   private static final Setting<String> PASSWORD =
       GROUP.secret("cassandra.password", "", "The password of cassandra.user.");
   private static final Setting<Boolean> TLS =
@@ -58,37 +66,45 @@ public final class CassandraSettings {
           "cassandra.tls",
           "false",
           flag(),
-          "Whether connections to Cassandra use TLS. Each node's certificate must contain its name from cassandra.nodes or, for a node known by IP address, that address or its reverse DNS name.");
+          "Whether connections to Cassandra use TLS. Each node's certificate must contain its name"
+              + " from cassandra.nodes or, for a node known by IP address, that address or its"
+              + " reverse DNS name.");
   private static final Setting<String> TLS_AUTHORITY =
       GROUP.add(
           CassandraConfig.TLS_AUTHORITY_KEY,
           "",
           authority(),
-          "The CA certificates that verify the nodes, as PEM text or the path of a PEM file. Defaults to the Java trust store.");
+          "The CA certificates that verify the nodes, as PEM text or the path of a PEM file."
+              + " Defaults to the Java trust store.");
   private static final Setting<Map<String, Integer>> REPLICATION =
       GROUP.add(
           "cassandra.replication",
           "",
           replicationFactors(),
-          "The replication factor per data center, used when the keyspace is created. Defaults to 3 in the local data center, or 1 for a single node.");
+          "The replication factor per data center, used when the keyspace is created. Defaults to 3"
+              + " in the local data center, or 1 for a single node.");
   private static final Setting<Boolean> TAKES_NEW =
       GROUP.add(
           "cassandra.takes-new",
           "true",
           flag(),
-          "Whether new messages are written to Cassandra. If false, they stay in PostgreSQL and Cassandra is only read, so that `kodama history move` can move its messages back.");
+          "Whether new messages are written to Cassandra. If false, they stay in PostgreSQL and"
+              + " Cassandra is only read, so that `kodama history move` can move its messages"
+              + " back.");
   private static final Setting<Duration> MOVE_AFTER =
       GROUP.add(
           "cassandra.move-after",
           "1m",
           duration("1s", "30d"),
-          "How long a message stays in PostgreSQL if it was changed, has replies or contains more than text. It then moves to Cassandra until it changes again.");
+          "How long a message stays in PostgreSQL if it was changed, has replies or contains more"
+              + " than text. It then moves to Cassandra until it changes again.");
   private static final Setting<Duration> TIMEOUT =
       GROUP.add(
           "cassandra.timeout",
           "10s",
           duration("1s", "5m"),
-          "Timeout of a Cassandra request, including retries. After it, API calls return 503 and the worker retries.");
+          "Timeout of a Cassandra request, including retries. After it, API calls return 503 and"
+              + " the worker retries.");
 
   private CassandraSettings() {}
 

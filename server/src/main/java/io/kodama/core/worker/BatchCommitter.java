@@ -147,7 +147,9 @@ final class BatchCommitter {
       if (outcome instanceof AppendOutcome.NotMember(Draft draft)) {
         rejected.add(
             new RejectedDraft(
-                draft, DraftRejection.NOT_MEMBER, "the sender was not a member when the message was accepted"));
+                draft,
+                DraftRejection.NOT_MEMBER,
+                "the sender was not a member when the message was accepted"));
       }
     }
     return rejected;

@@ -59,7 +59,10 @@ public final class GroupCommit {
     try {
       return committer.commitTogether(parts).stream().map(Optional::of).toList();
     } catch (RuntimeException | Error e) {
-      LOG.debug("Group commit failed; committing {} partitions separately: {}", parts.size(), e.toString());
+      LOG.debug(
+          "Group commit failed; committing {} partitions separately: {}",
+          parts.size(),
+          e.toString());
       return Collections.nCopies(parts.size(), Optional.empty());
     }
   }

@@ -83,7 +83,9 @@ public final class PartitionConsumer {
     try {
       Duration remaining = Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()));
       if (!thread.join(remaining)) {
-        LOG.warn("Partition {} did not stop in time; its pending messages return to the queue", partition);
+        LOG.warn(
+            "Partition {} did not stop in time; its pending messages return to the queue",
+            partition);
         thread.interrupt();
       }
     } catch (InterruptedException e) {
@@ -96,14 +98,19 @@ public final class PartitionConsumer {
       try (PartitionReader reader = source.open(partition)) {
         readUntilStopped(reader);
       } catch (ReaderClosedException e) {
-        LOG.warn("Partition {} lost its reader and is opening a new one: {}", partition, e.getMessage());
+        LOG.warn(
+            "Partition {} lost its reader and is opening a new one: {}", partition, e.getMessage());
         pause();
       } catch (StoreUnavailableException e) {
-        LOG.warn("Partition {} is stopping while the database is unavailable; its pending messages return to the queue", partition);
+        LOG.warn(
+            "Partition {} is stopping while the database is unavailable; its pending messages"
+                + " return to the queue",
+            partition);
       } catch (InterruptedException e) {
         return;
       } catch (RuntimeException | Error e) {
-        job.failed(new IllegalStateException("restarting the consumer of partition " + partition, e));
+        job.failed(
+            new IllegalStateException("restarting the consumer of partition " + partition, e));
         pause();
       }
     }
@@ -157,7 +164,8 @@ public final class PartitionConsumer {
 
     void settle() {
       if (!outcome.published().isDone() || outcome.published().isCompletedExceptionally()) {
-        LOG.warn("Failed to notify gateways of some messages; they will read them from the database");
+        LOG.warn(
+            "Failed to notify gateways of some messages; they will read them from the database");
       }
       batch.settle(outcome.rejected());
     }

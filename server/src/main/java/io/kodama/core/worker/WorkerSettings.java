@@ -20,19 +20,25 @@ public final class WorkerSettings {
           "worker.batch-drafts",
           "500",
           integer(1, 10_000),
-          "Maximum number of messages stored in one transaction. Above a few hundred, PostgreSQL gains little throughput and latency grows. At least 4000 is used when new messages go to Cassandra.");
+          "Maximum number of messages stored in one transaction. Above a few hundred, PostgreSQL"
+              + " gains little throughput and latency grows. At least 4000 is used when new"
+              + " messages go to Cassandra.");
   private static final Setting<Integer> PREFETCH_FRAMES =
       GROUP.add(
           "worker.prefetch-frames",
           "32",
           integer(1, 1000),
-          "Number of frames per partition that a worker prefetches from RabbitMQ, to fill the next batch while one commits. Use the same value on all workers: only then does RabbitMQ preserve the order of redelivered frames. At least 400 is used when new messages go to Cassandra.");
+          "Number of frames per partition that a worker prefetches from RabbitMQ, to fill the next"
+              + " batch while one commits. Use the same value on all workers: only then does"
+              + " RabbitMQ preserve the order of redelivered frames. At least 400 is used when new"
+              + " messages go to Cassandra.");
   private static final Setting<Duration> HEARTBEAT =
       GROUP.add(
           "worker.heartbeat",
           "1s",
           duration("200ms", "1m"),
-          "Interval between a worker's heartbeats. After three missed heartbeats, its partitions move to other workers.");
+          "Interval between a worker's heartbeats. After three missed heartbeats, its partitions"
+              + " move to other workers.");
 
   private WorkerSettings() {}
 

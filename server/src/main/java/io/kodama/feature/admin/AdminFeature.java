@@ -101,7 +101,8 @@ public record AdminFeature(
     }
     if (!result.unknown().isEmpty()) {
       LOG.warn(
-          "auth.admins lists users that do not exist: {}. Restart the server after they have registered",
+          "auth.admins lists users that do not exist: {}. Restart the server after they have"
+              + " registered",
           result.unknown());
     }
   }

@@ -91,7 +91,8 @@ public record AdminRoomRoutes(
       NewRoom made = newRoom(RequestFields.required(room, "rooms"), now);
       members += made.members().size();
       if (members > MAX_MEMBERS) {
-        throw ApiException.invalid("member_ids must have at most " + MAX_MEMBERS + " items in total across all rooms");
+        throw ApiException.invalid(
+            "member_ids must have at most " + MAX_MEMBERS + " items in total across all rooms");
       }
       allMembers.addAll(made.members());
       plans.add(new PlannedRoom(room.externalId(), made));
@@ -148,7 +149,8 @@ public record AdminRoomRoutes(
     RoomType type = RequestFields.roomType(room.roomType());
     List<UserId> members = List.copyOf(RequestFields.users(room.memberIds(), "member_ids"));
     if (members.isEmpty() && type != RoomType.CHANNEL) {
-      throw ApiException.invalid("member_ids must contain at least one user; the first becomes the owner");
+      throw ApiException.invalid(
+          "member_ids must contain at least one user; the first becomes the owner");
     }
     if (type == RoomType.DIRECT && members.size() != 2) {
       throw ApiException.invalid("A direct room must have exactly two members.");
@@ -201,7 +203,8 @@ public record AdminRoomRoutes(
             }
             case CreateResult.Existing(Room existing) -> existing;
             case CreateResult.UnknownUsers(List<UserId> unknown) ->
-                throw ApiException.invalid("member_ids contains users that do not exist: " + unknown);
+                throw ApiException.invalid(
+                    "member_ids contains users that do not exist: " + unknown);
           };
       created.put(newRooms.get(next).roomId(), room.roomId());
       next++;

@@ -73,10 +73,12 @@ public record AdminRoutes(
                       .toList()));
       case IssueResult.ChainTooLong() ->
           throw ApiException.notAllowed(
-              "This token was delegated through too many administrators. Sign in or use an API key.");
+              "This token was delegated through too many administrators. Sign in or use an API"
+                  + " key.");
       case IssueResult.UnknownUsers(List<UserId> unknown) ->
           throw ApiException.invalid(
-              "user_ids contains users that do not exist: " + unknown.subList(0, Math.min(10, unknown.size())));
+              "user_ids contains users that do not exist: "
+                  + unknown.subList(0, Math.min(10, unknown.size())));
     };
   }
 

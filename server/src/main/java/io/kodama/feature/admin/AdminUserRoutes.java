@@ -114,7 +114,8 @@ public record AdminUserRoutes(
       case UpdateResult.Done(UserDetails person, _) ->
           ApiResponse.ok(views(List.of(person)).getFirst());
       case UpdateResult.LastAdmin() -> throw lastAdmin();
-      case UpdateResult.IsBot() -> throw ApiException.notAllowed("A bot cannot be an administrator.");
+      case UpdateResult.IsBot() ->
+          throw ApiException.notAllowed("A bot cannot be an administrator.");
       case UpdateResult.Unknown() -> throw ApiException.notFound("user");
     };
   }
@@ -172,7 +173,9 @@ public record AdminUserRoutes(
   }
 
   private static ApiException lastAdmin() {
-    return ApiException.of(Code.LAST_ADMIN, "The server needs at least one administrator. Make another user an administrator first.");
+    return ApiException.of(
+        Code.LAST_ADMIN,
+        "The server needs at least one administrator. Make another user an administrator first.");
   }
 
   private List<AdminUserView> views(List<UserDetails> accounts) {

@@ -51,7 +51,9 @@ record ExternalIdMapper(ExternalIdStore store) {
         requested.keySet().stream().filter(id -> !claimed.containsKey(id)).toList();
     if (!conflicts.isEmpty()) {
       throw ApiException.invalid(
-          "external_id " + conflicts.getFirst() + " cannot be assigned: the user or room already has a different external_id");
+          "external_id "
+              + conflicts.getFirst()
+              + " cannot be assigned: the user or room already has a different external_id");
     }
     return claimed;
   }

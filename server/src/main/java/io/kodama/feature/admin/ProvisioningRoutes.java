@@ -97,12 +97,15 @@ public record ProvisioningRoutes(
   private static ApiException toProblem(ProvisioningResult.Conflict conflict) {
     String name = "No users were created: the username " + conflict.username();
     return switch (conflict.reason()) {
-      case EXISTS -> ApiException.of(Code.USERNAME_TAKEN, name + " is taken. Choose another username.");
+      case EXISTS ->
+          ApiException.of(Code.USERNAME_TAKEN, name + " is taken. Choose another username.");
       case PRIVILEGED ->
           ApiException.of(
-              Code.USERNAME_TAKEN, name + " belongs to an administrator or a bot. Choose another username.");
+              Code.USERNAME_TAKEN,
+              name + " belongs to an administrator or a bot. Choose another username.");
       case OTHER_EXTERNAL_ID ->
-          ApiException.invalid(name + " already has a different external_id. Choose another username.");
+          ApiException.invalid(
+              name + " already has a different external_id. Choose another username.");
     };
   }
 }

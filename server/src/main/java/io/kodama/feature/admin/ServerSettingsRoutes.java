@@ -69,7 +69,8 @@ record ServerSettingsRoutes(TeamSettingsService teamSettings, boolean emailEnabl
     TeamOverrides choices = request.body(SettingsUpdate.class).choices();
     if (!emailEnabled && choices.emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
       throw ApiException.invalid(
-          "email_domains requires an SMTP server (mail.host), because addresses are verified by email");
+          "email_domains requires an SMTP server (mail.host), because addresses are verified by"
+              + " email");
     }
     teamSettings.update(choices, request.actor());
     return get(request);

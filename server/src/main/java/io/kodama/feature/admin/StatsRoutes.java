@@ -41,7 +41,10 @@ record StatsRoutes(RoomStore rooms, Presence presence, ServerStatus status, Inst
     long online =
         TimedWaits.await(presence.onlineUsers(), PRESENCE_TIMEOUT, "counting online users")
             .orElseThrow(
-                () -> ApiException.busy("Presence is temporarily unavailable. Try again later.", Duration.ofSeconds(1)));
+                () ->
+                    ApiException.busy(
+                        "Presence is temporarily unavailable. Try again later.",
+                        Duration.ofSeconds(1)));
     Totals totals = rooms.totals();
     return ApiResponse.ok(
         new StatsResponse(

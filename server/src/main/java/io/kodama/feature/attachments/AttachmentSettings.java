@@ -15,13 +15,17 @@ public final class AttachmentSettings {
           "files.heif-decoder",
           "heif-dec,heif-convert",
           stringList(),
-          "Programs that convert HEIC and AVIF images to JPEG, called with the input and output file as arguments. The first one that is installed is used. `off` disables conversion.");
+          "Programs that convert HEIC and AVIF images to JPEG, called with the input and output"
+              + " file as arguments. The first one that is installed is used. `off` disables"
+              + " conversion.");
   public static final SettingsGroup<Duration> REMOVED_TTL =
       SettingsGroup.of(
           "files.removed-ttl",
           "1h",
           duration("0s", "30d"),
-          "How long the content of a deleted file stays in storage, inaccessible to users. Copy the file storage within this time after a database backup, so that the copy has every file in the backup.");
+          "How long the content of a deleted file stays in storage, inaccessible to users. Copy the"
+              + " file storage within this time after a database backup, so that the copy has every"
+              + " file in the backup.");
 
   private AttachmentSettings() {}
 }

@@ -150,7 +150,8 @@ public record BlobMigrator(BlobStore from, BlobStore to, FileStore store) {
           Files.deleteIfExists(tempFile);
         }
         if (!isSame(preview, to.findThumbnail(id, width).orElse(null))) {
-          throw new IOException("The copy of a thumbnail of file " + id + " does not match the original");
+          throw new IOException(
+              "The copy of a thumbnail of file " + id + " does not match the original");
         }
       }
     }

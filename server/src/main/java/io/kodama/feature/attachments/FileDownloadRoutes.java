@@ -150,7 +150,9 @@ record FileDownloadRoutes(AttachmentServices files, RequestAuthenticator authent
       long end =
           first.isEmpty() || last.isEmpty() ? size : Math.min(size, Long.parseLong(last) + 1);
       if (from >= end) {
-        throw ApiException.of(Code.RANGE_NOT_SATISFIABLE, "The requested range is outside the file, which has " + size + " bytes.");
+        throw ApiException.of(
+            Code.RANGE_NOT_SATISFIABLE,
+            "The requested range is outside the file, which has " + size + " bytes.");
       }
       length = end - from;
       status = 206;

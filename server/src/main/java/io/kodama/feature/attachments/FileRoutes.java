@@ -94,13 +94,15 @@ public record FileRoutes(
         case Outcome.Stored(Attachment file) -> ApiResponse.created(file);
         case Outcome.TooLarge() -> throw tooLarge(maxBytes);
         case Outcome.DigestMismatch() ->
-            throw ApiException.invalid("The uploaded content does not match Content-Digest. Upload the file again.");
+            throw ApiException.invalid(
+                "The uploaded content does not match Content-Digest. Upload the file again.");
         case Outcome.OverQuota(ReservationResult.QuotaExceeded full) -> throw overQuota(full);
         case Outcome.DiskFull() -> throw diskFull();
       };
     } catch (IOException e) {
       LOG.atError().setCause(e).log("Failed to store a file");
-      throw ApiException.busy("File storage is temporarily unavailable. Try again later.", RETRY_AFTER);
+      throw ApiException.busy(
+          "File storage is temporarily unavailable. Try again later.", RETRY_AFTER);
     }
   }
 
@@ -121,15 +123,20 @@ public record FileRoutes(
   }
 
   static ApiException diskFull() {
-    return ApiException.busy("The server is out of disk space for files. Try again later or contact an administrator.", RETRY_AFTER);
+    return ApiException.busy(
+        "The server is out of disk space for files. Try again later or contact an administrator.",
+        RETRY_AFTER);
   }
 
   static ApiException storageNotConfigured() {
-    return ApiException.busy("File storage is not configured on this server. An administrator must set files.dir.", RETRY_AFTER);
+    return ApiException.busy(
+        "File storage is not configured on this server. An administrator must set files.dir.",
+        RETRY_AFTER);
   }
 
   static ApiException tooLarge(long maxBytes) {
-    return ApiException.of(Code.TOO_LARGE, "The file exceeds the maximum size of " + maxBytes + " bytes.");
+    return ApiException.of(
+        Code.TOO_LARGE, "The file exceeds the maximum size of " + maxBytes + " bytes.");
   }
 
   record RoomFileList(
@@ -161,8 +168,10 @@ public record FileRoutes(
     return switch (files.store().delete(file, request.userId())) {
       case DeleteResult.DONE -> ApiResponse.noContent();
       case DeleteResult.TAKEN ->
-          throw ApiException.of(Code.TAKEN, "This file is attached to a message. Delete the message instead.");
-      case DeleteResult.NOT_OWN -> throw ApiException.notAllowed("Only the user who uploaded this file can delete it.");
+          throw ApiException.of(
+              Code.TAKEN, "This file is attached to a message. Delete the message instead.");
+      case DeleteResult.NOT_OWN ->
+          throw ApiException.notAllowed("Only the user who uploaded this file can delete it.");
       case DeleteResult.NO_FILE -> throw notFound();
     };
   }

@@ -158,9 +158,7 @@ record ResumableUploadRoutes(
     return value.equals("0")
         ? 0
         : Ids.parse(value)
-            .orElseThrow(
-                () ->
-                    ApiException.invalid(header + " must be a non-negative integer"));
+            .orElseThrow(() -> ApiException.invalid(header + " must be a non-negative integer"));
   }
 
   private ApiResponse getOffset(ApiRequest request) {
@@ -234,11 +232,14 @@ record ResumableUploadRoutes(
               .withHeader(FILE_ID_HEADER, file.fileId().toString());
       case Outcome.OffsetMismatch(long received) ->
           throw ApiException.of(
-              Code.OTHER_OFFSET, "Upload-Offset does not match. Resume the upload at offset " + received + ".");
+              Code.OTHER_OFFSET,
+              "Upload-Offset does not match. Resume the upload at offset " + received + ".");
       case Outcome.Superseded() ->
           throw ApiException.of(Code.OTHER_OFFSET, "A newer request has taken over this upload.");
       case Outcome.TooLong() -> throw tooLong();
-      case Outcome.Busy() -> throw ApiException.busy("Another request is processing this upload. Try again later.", RETRY_AFTER);
+      case Outcome.Busy() ->
+          throw ApiException.busy(
+              "Another request is processing this upload. Try again later.", RETRY_AFTER);
       case Outcome.DiskFull() -> throw FileRoutes.diskFull();
       case Outcome.OverQuota(ReservationResult.QuotaExceeded full) ->
           throw FileRoutes.overQuota(full);
@@ -258,6 +259,7 @@ record ResumableUploadRoutes(
 
   private static ApiException storageUnavailable(IOException e) {
     LOG.atError().setCause(e).log("Failed to store an upload chunk");
-    return ApiException.busy("File storage is temporarily unavailable. Try again later.", RETRY_AFTER);
+    return ApiException.busy(
+        "File storage is temporarily unavailable. Try again later.", RETRY_AFTER);
   }
 }

@@ -234,7 +234,8 @@ public final class ResumableUploads implements AutoCloseable {
         case FileReceiver.Outcome.OverQuota(ReservationResult.QuotaExceeded full) ->
             new Outcome.OverQuota(full);
         case FileReceiver.Outcome.TooLarge(), FileReceiver.Outcome.DigestMismatch() ->
-            throw new IOException("The chunks of upload " + upload.uploadId() + " do not match the checksum");
+            throw new IOException(
+                "The chunks of upload " + upload.uploadId() + " do not match the checksum");
       };
     }
   }

@@ -96,7 +96,10 @@ public record StorageQuotas(
       try {
         usage.release(file);
       } catch (StoreUnavailableException e) {
-        LOG.debug("Failed to release the quota reservation of file {}; it will be released later: {}", file, e.toString());
+        LOG.debug(
+            "Failed to release the quota reservation of file {}; it will be released later: {}",
+            file,
+            e.toString());
       }
     }
   }

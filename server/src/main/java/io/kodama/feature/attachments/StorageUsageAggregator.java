@@ -18,7 +18,8 @@ final class StorageUsageAggregator implements AutoCloseable {
   private static final Meter.Gauge FILES =
       new Meter.Gauge("kodama.files.stored", "Number of files stored on the server");
   private static final Meter.Gauge BYTES =
-      new Meter.Gauge("kodama.files.stored.bytes", "Total size of stored files in bytes, excluding thumbnails");
+      new Meter.Gauge(
+          "kodama.files.stored.bytes", "Total size of stored files in bytes, excluding thumbnails");
   private static final Meter.Gauge QUOTA =
       new Meter.Gauge(
           "kodama.files.quota.bytes", "Storage quota of the server in bytes; 0 means unlimited");

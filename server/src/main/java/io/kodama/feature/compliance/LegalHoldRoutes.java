@@ -124,7 +124,9 @@ public final class LegalHoldRoutes implements Routes {
 
   private ApiResponse export(ApiRequest request) {
     LegalHold hold =
-        store.find(request.idInPath("hold_id")).orElseThrow(() -> ApiException.notFound("legal hold"));
+        store
+            .find(request.idInPath("hold_id"))
+            .orElseThrow(() -> ApiException.notFound("legal hold"));
     String target = String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
     audit.add(request.actor(), Action.HOLD_EXPORTED, target, clock.instant());
     return new ApiResponse(

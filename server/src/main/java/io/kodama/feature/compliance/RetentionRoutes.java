@@ -80,7 +80,8 @@ public record RetentionRoutes(
   private ApiResponse set(ApiRequest request, OptionalInt days) {
     RoomId room = request.roomInPath();
     if (!mayChange(request, room, teamSettings.current())) {
-      throw ApiException.notAllowed("You do not have permission to change the retention period of this room.");
+      throw ApiException.notAllowed(
+          "You do not have permission to change the retention period of this room.");
     }
     store.setRetentionDays(room, days, request.actor(), clock.instant());
     return get(request);

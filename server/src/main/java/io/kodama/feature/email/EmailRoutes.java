@@ -114,11 +114,13 @@ public record EmailRoutes(
     EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
     TeamConfig settings = teamSettings.current();
     if (settings.registration() != RegistrationPolicy.OPEN || settings.emailDomains().isEmpty()) {
-      throw ApiException.of(Code.REGISTRATION_CLOSED, "Registration by email is disabled on this server.");
+      throw ApiException.of(
+          Code.REGISTRATION_CLOSED, "Registration by email is disabled on this server.");
     }
     if (!settings.allowsEmail(email)) {
       throw ApiException.invalid(
-          "email must be an address in one of these domains: " + String.join(", ", settings.emailDomains()));
+          "email must be an address in one of these domains: "
+              + String.join(", ", settings.emailDomains()));
     }
     if (limits.tryAcquire("letter:" + email.toLowerCase(Locale.ROOT), PER_RECIPIENT_RATE)
             instanceof Decision.Allowed
@@ -168,8 +170,7 @@ public record EmailRoutes(
     for (String email : emails) {
       addresses.add(
           AccountRules.email(email == null ? "" : email)
-              .orElseThrow(
-                  () -> ApiException.invalid("emails contains an invalid email address")));
+              .orElseThrow(() -> ApiException.invalid("emails contains an invalid email address")));
     }
     if (addresses.isEmpty() || addresses.size() > MAX_RECIPIENTS) {
       throw ApiException.invalid("emails must have 1 to " + MAX_RECIPIENTS + " items");

@@ -95,9 +95,13 @@ final class EmojiRoutes implements Routes {
     return switch (emojiService.put(name, request.body().getBytes(), request.userId())) {
       case Outcome.Added(Emoji emoji) -> ApiResponse.ok(EmojiView.of(emoji));
       case Outcome.TooMany() ->
-          throw ApiException.invalid("The server has reached the limit of " + CustomEmojiStore.MAX_EMOJI + " custom emoji. Delete one first.");
+          throw ApiException.invalid(
+              "The server has reached the limit of "
+                  + CustomEmojiStore.MAX_EMOJI
+                  + " custom emoji. Delete one first.");
       case Outcome.InvalidImage() ->
-          throw ApiException.invalid("The request body must be a valid PNG, JPEG, WebP or GIF image.");
+          throw ApiException.invalid(
+              "The request body must be a valid PNG, JPEG, WebP or GIF image.");
       case Outcome.TooLarge() ->
           throw ApiException.of(
               Code.TOO_LARGE,
@@ -133,7 +137,8 @@ final class EmojiRoutes implements Routes {
       throw ApiException.notAllowed("Only administrators can manage custom emoji on this server.");
     }
     if (store.find(name).filter(it -> !it.addedBy().equals(request.userId())).isPresent()) {
-      throw ApiException.notAllowed("Only the user who added this emoji or an administrator can change it.");
+      throw ApiException.notAllowed(
+          "Only the user who added this emoji or an administrator can change it.");
     }
   }
 

@@ -54,7 +54,8 @@ public final class ExportRunner {
       Consumer<String> progress)
       throws StartupException {
     if (Files.exists(file)) {
-      throw new StartupException("The file " + file + " already exists. Choose another name or delete it.");
+      throw new StartupException(
+          "The file " + file + " already exists. Choose another name or delete it.");
     }
 
     Path partFile = file.resolveSibling(file.getFileName() + ".part");

@@ -129,7 +129,8 @@ final class ImportFormatDetector {
         }
         case UserList.Result.TooMany() ->
             throw new IOException(
-                "%s has more than %,d users. Split it and import each part.".formatted(file, UserList.MAX_USERS));
+                "%s has more than %,d users. Split it and import each part."
+                    .formatted(file, UserList.MAX_USERS));
         case UserList.Result.NotText(), UserList.Result.NoHeading() -> {}
       }
     }

@@ -343,7 +343,8 @@ public final class BotInteractionRoutes implements Routes {
       case CallResult.Failed(String reason) -> throw botFailed(reason);
       case CallResult.Busy() ->
           throw ApiException.busy(
-              "Too many commands and buttons are waiting for a response. Try again later.", RETRY_AFTER);
+              "Too many commands and buttons are waiting for a response. Try again later.",
+              RETRY_AFTER);
     };
   }
 
@@ -361,7 +362,8 @@ public final class BotInteractionRoutes implements Routes {
   /** Reports an invalid response as a failure of the integration, not of the caller. */
   private static ApiException asBotFailure(ApiException problem) {
     return switch (problem.code()) {
-      case INVALID, TOO_LARGE, NOT_ALLOWED -> botFailed("The bot's response is invalid: " + problem.detail());
+      case INVALID, TOO_LARGE, NOT_ALLOWED ->
+          botFailed("The bot's response is invalid: " + problem.detail());
       default -> problem;
     };
   }

@@ -96,7 +96,8 @@ public final class InvitationRoutes implements Routes {
 
   static ApiException tooManyInvitations() {
     return ApiException.invalid(
-        "You can have at most %d active invitations. Revoke some first.".formatted(InviteStore.MAX_ACTIVE_PER_USER));
+        "You can have at most %d active invitations. Revoke some first."
+            .formatted(InviteStore.MAX_ACTIVE_PER_USER));
   }
 
   private ApiResponse list(ApiRequest request) {

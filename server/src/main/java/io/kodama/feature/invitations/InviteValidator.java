@@ -51,8 +51,7 @@ public record InviteValidator(TeamSettingsService teamSettings, RoomAccess acces
     for (String id : ids == null ? List.<@Nullable String>of() : ids) {
       rooms.add(
           RoomId.parse(id == null ? "" : id)
-              .orElseThrow(
-                  () -> ApiException.invalid("room_ids contains an invalid room ID")));
+              .orElseThrow(() -> ApiException.invalid("room_ids contains an invalid room ID")));
     }
     if (rooms.size() > MAX_ROOMS) {
       throw ApiException.invalid("room_ids must have at most " + MAX_ROOMS + " items");

@@ -175,6 +175,8 @@ final class McpStatelessHandler {
     boolean isSame =
         name != null
             && String.valueOf(params.get("name")).equals(McpHeaderDecoder.decodeValue(name));
-    return request.method().equals("tools/call") && !isSame ? "Mcp-Name does not match the tool name in the request body" : null;
+    return request.method().equals("tools/call") && !isSame
+        ? "Mcp-Name does not match the tool name in the request body"
+        : null;
   }
 }

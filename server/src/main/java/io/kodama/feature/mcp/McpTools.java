@@ -35,7 +35,9 @@ final class McpTools {
         readOnlyTool(
             "find_messages",
             "Find messages",
-            "Searches the messages in the user's conversations by keyword, newest first. The query supports the filters from:NAME, in:ROOM, before:2026-12-01, after:DATE and has:file, \"quotes\" for an exact phrase, and -word to exclude a word.",
+            "Searches the messages in the user's conversations by keyword, newest first. The query"
+                + " supports the filters from:NAME, in:ROOM, before:2026-12-01, after:DATE and"
+                + " has:file, \"quotes\" for an exact phrase, and -word to exclude a word.",
             "/search",
             Map.of(
                 "q",
@@ -48,7 +50,8 @@ final class McpTools {
         readOnlyTool(
             "list_conversations",
             "List conversations",
-            "Lists the user's rooms, most recently active first, with the latest message and unread count of each.",
+            "Lists the user's rooms, most recently active first, with the latest message and unread"
+                + " count of each.",
             "/rooms",
             Map.of(
                 "query",
@@ -60,7 +63,9 @@ final class McpTools {
         readOnlyTool(
             "read_messages",
             "Read a conversation",
-            "Returns the messages of a room, oldest first. Without before_seq or after_seq, returns the latest messages. Each message has a sequence number, seq. Use thread_seq to read one thread.",
+            "Returns the messages of a room, oldest first. Without before_seq or after_seq, returns"
+                + " the latest messages. Each message has a sequence number, seq. Use thread_seq to"
+                + " read one thread.",
             "/rooms/:room_id/messages",
             Map.of(
                 ROOM,
@@ -93,12 +98,16 @@ final class McpTools {
             "Searches the users of this server by name.",
             "/users",
             Map.of(
-                "query", stringProperty("Part of a username or display name."), "limit", integerProperty("1 to 100")),
+                "query",
+                stringProperty("Part of a username or display name."),
+                "limit",
+                integerProperty("1 to 100")),
             "query"),
         new McpTool(
             "send_message",
             "Send a message",
-            "Sends a Markdown message as the user. Use @username to mention another user. Ask the user for confirmation first.",
+            "Sends a Markdown message as the user. Use @username to mention another user. Ask the"
+                + " user for confirmation first.",
             schema(
                 Map.of(
                     ROOM,
@@ -118,7 +127,8 @@ final class McpTools {
         new McpTool(
             "open_direct_conversation",
             "Open a direct conversation",
-            "Returns the direct room between the user and another user, and creates it if needed. Pass its room_id to send_message.",
+            "Returns the direct room between the user and another user, and creates it if needed."
+                + " Pass its room_id to send_message.",
             schema(Map.of("user_id", stringProperty("The ID of the other user.")), "user_id"),
             false,
             (caller, arguments) ->

@@ -119,7 +119,9 @@ public record DeviceRoutes(DeviceStore devices, PushOptions pushOptions, Instant
     return pushOptions.kinds().stream()
         .filter(kind -> wireName(kind).equals(name))
         .findFirst()
-        .orElseThrow(() -> ApiException.invalid("kind must be one of the push services listed by GET /push"));
+        .orElseThrow(
+            () ->
+                ApiException.invalid("kind must be one of the push services listed by GET /push"));
   }
 
   private static String wireName(PushKind kind) {

@@ -48,7 +48,9 @@ final class NotificationSender {
   /** From a notification's oldest message to the first attempt to send it. */
   static final Meter.Histogram MESSAGE_TO_PUSH =
       new Meter.Histogram(
-          "kodama.message.to.push", "Time from accepting a message to the first attempt to send its notification to a push service");
+          "kodama.message.to.push",
+          "Time from accepting a message to the first attempt to send its notification to a push"
+              + " service");
 
   private static final Logger LOG = LoggerFactory.getLogger(NotificationSender.class);
 

@@ -166,7 +166,8 @@ public record MemberRoutes(
   }
 
   private static ApiException ownerRoleIsFixed() {
-    return ApiException.notAllowed("The room owner's role cannot be changed. Transfer ownership first.");
+    return ApiException.notAllowed(
+        "The room owner's role cannot be changed. Transfer ownership first.");
   }
 
   private static Role parseRole(@Nullable String text) {

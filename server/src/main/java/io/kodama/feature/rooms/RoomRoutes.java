@@ -67,7 +67,8 @@ public record RoomRoutes(
     Set<UserId> members = RequestFields.users(body.memberIds(), "member_ids");
     members.remove(request.userId());
     if (type == RoomType.DIRECT && members.size() != 1) {
-      throw ApiException.invalid("member_ids must contain exactly one other user for a direct room");
+      throw ApiException.invalid(
+          "member_ids must contain exactly one other user for a direct room");
     }
     if (type == RoomType.DIRECT) {
       // Returning an existing direct room does not count against the rate limit.

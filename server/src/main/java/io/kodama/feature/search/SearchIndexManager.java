@@ -131,7 +131,8 @@ public final class SearchIndexManager implements AutoCloseable {
           next = startGeneration(directory, store, requested);
         }
       } else if (upcoming.indexer().hasCaughtUp()) {
-        LOG.info("The rebuilt search index is in use: {} messages", upcoming.index().messageCount());
+        LOG.info(
+            "The rebuilt search index is in use: {} messages", upcoming.index().messageCount());
         replaced = active;
         active = upcoming;
         next = null;

@@ -303,7 +303,9 @@ final class SearchIndexer implements AutoCloseable {
         commit();
       }
     } catch (IOException e) {
-      LOG.warn("Failed to commit the search index; recent messages will be indexed again: {}", e.toString());
+      LOG.warn(
+          "Failed to commit the search index; recent messages will be indexed again: {}",
+          e.toString());
     }
   }
 }

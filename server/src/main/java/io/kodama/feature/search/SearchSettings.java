@@ -19,7 +19,10 @@ public final class SearchSettings {
           "search.dir",
           "",
           path(),
-          "Directory for the search index, preferably on a local disk. It must not be shared with another process. The default is a directory named after the process under `search` in `data.dir`. It needs no backup: a missing index is rebuilt from the database.");
+          "Directory for the search index, preferably on a local disk. It must not be shared with"
+              + " another process. The default is a directory named after the process under"
+              + " `search` in `data.dir`. It needs no backup: a missing index is rebuilt from the"
+              + " database.");
 
   private SearchSettings() {}
 

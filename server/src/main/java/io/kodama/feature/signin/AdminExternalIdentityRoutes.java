@@ -116,8 +116,11 @@ public record AdminExternalIdentityRoutes(
     return switch (identities.createPendingLink(user, provider, subject, email, request.actor())) {
       case DONE -> ApiResponse.created(identitiesOf(user));
       case TAKEN ->
-          throw ApiException.of(Code.IDENTITY_TAKEN, "This external identity is already assigned to another user.");
-      case TOO_MANY -> throw ApiException.invalid("The user has the maximum number of external identities. Unlink one first.");
+          throw ApiException.of(
+              Code.IDENTITY_TAKEN, "This external identity is already assigned to another user.");
+      case TOO_MANY ->
+          throw ApiException.invalid(
+              "The user has the maximum number of external identities. Unlink one first.");
     };
   }
 
@@ -141,7 +144,8 @@ public record AdminExternalIdentityRoutes(
       case UNKNOWN -> throw ApiException.notFound("identity");
       case ONLY_WAY ->
           throw ApiException.of(
-              Code.ONLY_WAY_IN, "This is the user's only sign-in method. The user must set a password first.");
+              Code.ONLY_WAY_IN,
+              "This is the user's only sign-in method. The user must set a password first.");
     };
   }
 

@@ -107,7 +107,9 @@ public record AuthRoutes(
       case PasswordResetResult.Done(SignInResult signIn) -> toResponse(request, "", signIn);
       case PasswordResetResult.Rejected() ->
           throw ApiException.of(
-              Code.RESET_INVALID, "This password reset link is invalid, has expired or was already used. Request a new one.");
+              Code.RESET_INVALID,
+              "This password reset link is invalid, has expired or was already used. Request a new"
+                  + " one.");
       case PasswordResetResult.CommonPassword() -> throw commonPassword();
       case PasswordResetResult.Busy() -> throw busy();
     };
@@ -122,7 +124,9 @@ public record AuthRoutes(
       case RefreshResult.Reused(UserId userId) -> {
         LOG.atWarn()
             .addKeyValue("userId", userId)
-            .log("Revoked a session because its refresh token was reused; the token may have been stolen");
+            .log(
+                "Revoked a session because its refresh token was reused; the token may have been"
+                    + " stolen");
         throw invalidRefreshToken();
       }
     };
@@ -145,10 +149,12 @@ public record AuthRoutes(
 
   private static ApiException invalidRefreshToken() {
     return ApiException.of(
-        Code.INVALID_REFRESH_TOKEN, "The refresh token is invalid, has expired or was already used. Sign in again.");
+        Code.INVALID_REFRESH_TOKEN,
+        "The refresh token is invalid, has expired or was already used. Sign in again.");
   }
 
   static ApiException busy() {
-    return ApiException.busy("The server is handling too many sign-ins. Try again later.", Duration.ofSeconds(2));
+    return ApiException.busy(
+        "The server is handling too many sign-ins. Try again later.", Duration.ofSeconds(2));
   }
 }

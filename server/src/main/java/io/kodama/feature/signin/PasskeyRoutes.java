@@ -92,7 +92,9 @@ public record PasskeyRoutes(
             .signIn(user.get(), AuthRoutes.origin(request, device))
             .orElseThrow(
                 () ->
-                    ApiException.of(Code.DEACTIVATED, "This account has been deactivated. Contact an administrator."));
+                    ApiException.of(
+                        Code.DEACTIVATED,
+                        "This account has been deactivated. Contact an administrator."));
     return ApiResponse.ok(AuthRoutes.SessionResponse.of(grant));
   }
 

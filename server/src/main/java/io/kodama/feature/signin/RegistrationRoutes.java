@@ -113,7 +113,8 @@ public record RegistrationRoutes(
         yield ApiResponse.created(SessionResponse.of(grant));
       }
       case RegistrationResult.NotAdmitted() ->
-          throw ApiException.of(Code.ALREADY_SET_UP, "This server is already set up and has an administrator.");
+          throw ApiException.of(
+              Code.ALREADY_SET_UP, "This server is already set up and has an administrator.");
       case RegistrationResult.Rejected rejected -> throw toProblem(rejected);
     };
   }
@@ -159,10 +160,12 @@ public record RegistrationRoutes(
 
   static ApiException registrationDenied(RegistrationGrant registrationGrant) {
     return registrationGrant instanceof RegistrationGrant.Invited
-        ? ApiException.of(Code.INVITE_INVALID, "The invitation is invalid or has expired. Ask for a new one.")
+        ? ApiException.of(
+            Code.INVITE_INVALID, "The invitation is invalid or has expired. Ask for a new one.")
         : ApiException.of(
             Code.REGISTRATION_CLOSED,
-            "Registration on this server is closed, or requires an invitation or a verified email address.");
+            "Registration on this server is closed, or requires an invitation or a verified email"
+                + " address.");
   }
 
   static ApiException toProblem(RegistrationResult.Rejected rejected) {

@@ -90,7 +90,8 @@ public record RegistrationStore(ChatDatabase database) {
     }
     if (identity != null
         && !ExternalIdentityStore.insert(connection, user.userId(), identity, user.now())) {
-      throw new IllegalStateException("The external identity was concurrently linked to another user");
+      throw new IllegalStateException(
+          "The external identity was concurrently linked to another user");
     }
     if (passkey != null && !PasskeyStore.insert(connection, user.userId(), passkey, user.now())) {
       throw new IllegalStateException("The passkey belongs to another user");

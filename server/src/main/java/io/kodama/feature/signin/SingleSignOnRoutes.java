@@ -141,7 +141,9 @@ public record SingleSignOnRoutes(
   }
 
   private static ApiException providerUnavailable(OpenIdProvider provider) {
-    return ApiException.busy("The identity provider " + provider.name() + " is unavailable. Try again later.", RETRY_AFTER);
+    return ApiException.busy(
+        "The identity provider " + provider.name() + " is unavailable. Try again later.",
+        RETRY_AFTER);
   }
 
   private ApiResponse handleCallback(ApiRequest request) {
@@ -159,7 +161,8 @@ public record SingleSignOnRoutes(
           ApiResponse.ok(toCallbackResponse(externalIdentity));
       case CallbackResult.DomainNotAllowed() ->
           throw ApiException.of(
-              Code.IDENTITY_REFUSED, "This account does not have a verified email address in an allowed domain.");
+              Code.IDENTITY_REFUSED,
+              "This account does not have a verified email address in an allowed domain.");
       case CallbackResult.Rejected(String reason) -> {
         LOG.info("Single sign-on with {} was rejected: {}", provider.name(), reason);
         throw invalidIdentity();
@@ -185,7 +188,9 @@ public record SingleSignOnRoutes(
 
   private static ApiException invalidIdentity() {
     return ApiException.of(
-        Code.IDENTITY_INVALID, "The identity provider did not confirm the sign-in, or the confirmation expired. Sign in again.");
+        Code.IDENTITY_INVALID,
+        "The identity provider did not confirm the sign-in, or the confirmation expired. Sign in"
+            + " again.");
   }
 
   private ExternalIdentity readIdentityTicket(@Nullable String identity) {
@@ -215,7 +220,9 @@ public record SingleSignOnRoutes(
             .signIn(user, AuthRoutes.origin(request, device))
             .orElseThrow(
                 () ->
-                    ApiException.of(Code.DEACTIVATED, "This account has been deactivated. Contact an administrator."));
+                    ApiException.of(
+                        Code.DEACTIVATED,
+                        "This account has been deactivated. Contact an administrator."));
     Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
     GroupGrants granted = groups.apply(user, externalIdentity.groups(), link.given(), actor);
     identities.recordSignIn(link, externalIdentity, granted);
@@ -253,7 +260,8 @@ public record SingleSignOnRoutes(
   }
 
   private static ApiException identityTaken() {
-    return ApiException.of(Code.IDENTITY_TAKEN, "This external identity is already linked to another account.");
+    return ApiException.of(
+        Code.IDENTITY_TAKEN, "This external identity is already linked to another account.");
   }
 
   private ApiResponse list(ApiRequest request) {
@@ -280,7 +288,9 @@ public record SingleSignOnRoutes(
     return switch (identities.link(request.userId(), externalIdentity, request.actor())) {
       case DONE -> ApiResponse.noContent();
       case TAKEN -> throw identityTaken();
-      case TOO_MANY -> throw ApiException.invalid("You have the maximum number of external identities. Unlink one first.");
+      case TOO_MANY ->
+          throw ApiException.invalid(
+              "You have the maximum number of external identities. Unlink one first.");
     };
   }
 

@@ -94,7 +94,8 @@ public record TwoFactorRoutes(
   }
 
   private static ApiException wrongCode() {
-    return ApiException.of(Code.WRONG_CODE, "The code is incorrect, has expired or was already used.");
+    return ApiException.of(
+        Code.WRONG_CODE, "The code is incorrect, has expired or was already used.");
   }
 
   private ApiResponse getStatus(ApiRequest request) {

@@ -71,13 +71,17 @@ public final class AvatarRoutes implements Routes {
       case Outcome.Processed(ByteBuffer small, ByteBuffer large) ->
           replace(request.userId(), new Avatar(avatarId(request.userId(), large), small, large));
       case Outcome.InvalidImage() ->
-          throw ApiException.invalid("The request body must be a valid PNG, JPEG, WebP or GIF image.");
+          throw ApiException.invalid(
+              "The request body must be a valid PNG, JPEG, WebP or GIF image.");
       case Outcome.TooLarge() ->
           throw ApiException.of(
               Code.TOO_LARGE,
-              "The image exceeds the maximum of " + AvatarProcessor.MAX_PIXELS / 1_000_000 + " megapixels.");
+              "The image exceeds the maximum of "
+                  + AvatarProcessor.MAX_PIXELS / 1_000_000
+                  + " megapixels.");
       case Outcome.Busy() ->
-          throw ApiException.busy("The server is processing too many images. Try again later.", Duration.ofSeconds(5));
+          throw ApiException.busy(
+              "The server is processing too many images. Try again later.", Duration.ofSeconds(5));
     };
   }
 

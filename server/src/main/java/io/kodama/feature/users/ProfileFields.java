@@ -53,7 +53,8 @@ final class ProfileFields {
         reading.isEmpty()
             || (isSingleLine(reading, MAX_READING_CODE_POINTS) && !VisibleText.isBlank(reading));
     if (!wellFormed || reading.codePoints().anyMatch(Character::isIdeographic)) {
-      throw ApiException.invalid("reading must have at most 64 kana or letters and must not contain kanji");
+      throw ApiException.invalid(
+          "reading must have at most 64 kana or letters and must not contain kanji");
     }
     return reading;
   }
@@ -116,7 +117,8 @@ final class ProfileFields {
 
   private static DayOfWeek parseDay(@Nullable Integer number) {
     if (number == null || number < 1 || number > 7) {
-      throw ApiException.invalid("working_hours.days must be numbers from 1 (Monday) to 7 (Sunday)");
+      throw ApiException.invalid(
+          "working_hours.days must be numbers from 1 (Monday) to 7 (Sunday)");
     }
     return DayOfWeek.of(number);
   }

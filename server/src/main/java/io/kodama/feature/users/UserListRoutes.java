@@ -50,11 +50,14 @@ record UserListRoutes(UserAdminService users) implements Routes {
       case Result.Users(CharsetDetector encoding, List<Entry> entries) ->
           ApiResponse.ok(new PreviewResponse(wireName(encoding), views(entries)));
       case Result.NotText() ->
-          throw ApiException.invalid("The file is not text, or does not use the selected encoding.");
+          throw ApiException.invalid(
+              "The file is not text, or does not use the selected encoding.");
       case Result.NoHeading() ->
-          throw ApiException.invalid("The file has no header row with columns such as name and email.");
+          throw ApiException.invalid(
+              "The file has no header row with columns such as name and email.");
       case Result.TooMany() ->
-          throw ApiException.invalid("A user list can have at most %d users.".formatted(UserList.MAX_USERS));
+          throw ApiException.invalid(
+              "A user list can have at most %d users.".formatted(UserList.MAX_USERS));
     };
   }
 

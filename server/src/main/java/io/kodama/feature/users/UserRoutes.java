@@ -120,7 +120,11 @@ public final class UserRoutes implements Routes {
     return TimedWaits.await(
             presence.statuses(List.of(user.userId())), PRESENCE_TIMEOUT, "reading presence")
         .map(statuses -> ApiResponse.ok(PresenceView.of(statuses.getFirst())))
-        .orElseThrow(() -> ApiException.busy("Presence is temporarily unavailable. Try again later.", Duration.ofSeconds(1)));
+        .orElseThrow(
+            () ->
+                ApiException.busy(
+                    "Presence is temporarily unavailable. Try again later.",
+                    Duration.ofSeconds(1)));
   }
 
   private User requireUser(ApiRequest request) {

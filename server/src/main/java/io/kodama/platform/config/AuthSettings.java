@@ -19,13 +19,15 @@ public final class AuthSettings {
           "auth.key-file",
           "",
           path(),
-          "The file with the token signing keys (a JWK set), created on first start. Defaults to keys.json in data.dir. All processes of a cluster need the same keys.");
+          "The file with the token signing keys (a JWK set), created on first start. Defaults to"
+              + " keys.json in data.dir. All processes of a cluster need the same keys.");
   static final Setting<Duration> ACCESS_TTL =
       SECTION.add(
           "auth.access-ttl",
           "1h",
           duration("10s", "1d"),
-          "Lifetime of an access token. An open connection is closed when its token expires, unless the client renews it.");
+          "Lifetime of an access token. An open connection is closed when its token expires, unless"
+              + " the client renews it.");
   static final Setting<Duration> REFRESH_TTL =
       SECTION.add(
           "auth.refresh-ttl",
@@ -36,7 +38,8 @@ public final class AuthSettings {
       SECTION.secret(
           "api-key",
           "",
-          "An API key for an application's backend, in addition to those created with `kodama apikey`.");
+          "An API key for an application's backend, in addition to those created with `kodama"
+              + " apikey`.");
   static final Setting<List<String>> ADMINS =
       SECTION.add(
           "auth.admins",

@@ -56,7 +56,8 @@ public record Config(
     }
     if (composition == Composition.EMBEDDED && roles.size() < ServerRole.values().length) {
       problems.add(
-          "roles: an embedded server runs all roles; set composition to cluster to split them across processes");
+          "roles: an embedded server runs all roles; set composition to cluster to split them"
+              + " across processes");
     }
     if (composition == Composition.CLUSTER) {
       if (db.isEmpty()) {

@@ -20,7 +20,8 @@ public final class GatewaySettings {
           "presence.grace",
           "10s",
           duration("0s", "10m"),
-          "How long a user stays online after their last device disconnects, so that brief reconnects do not change their presence.");
+          "How long a user stays online after their last device disconnects, so that brief"
+              + " reconnects do not change their presence.");
   static final Setting<Duration> GATEWAY_HELLO_TIMEOUT =
       SECTION.add(
           "gateway.hello-timeout",
@@ -32,7 +33,8 @@ public final class GatewaySettings {
           "gateway.heartbeat",
           "25s",
           duration("1s", "5m"),
-          "Interval between WebSocket pings from the server. Keep it below the 30 to 60 seconds after which proxies and mobile networks drop idle connections.");
+          "Interval between WebSocket pings from the server. Keep it below the 30 to 60 seconds"
+              + " after which proxies and mobile networks drop idle connections.");
   static final Setting<Duration> GATEWAY_DRAIN =
       SECTION.add(
           "gateway.drain",

@@ -19,7 +19,8 @@ public final class ProcessSettings {
           "composition",
           "embedded",
           oneOf(Composition.class),
-          "The deployment mode: embedded runs all roles and PostgreSQL as one server, and cluster uses external PostgreSQL, Redis and RabbitMQ.");
+          "The deployment mode: embedded runs all roles and PostgreSQL as one server, and cluster"
+              + " uses external PostgreSQL, Redis and RabbitMQ.");
   static final Setting<List<ServerRole>> ROLES =
       SECTION.add(
           "roles",
@@ -31,19 +32,23 @@ public final class ProcessSettings {
           "server.name",
           "kodama-1",
           matching("[a-z0-9][a-z0-9-]{0,40}", "1 to 41 characters from a-z 0-9 -"),
-          "The name of this process in logs, in the `welcome` frame and in Redis. It must be unique in a cluster.");
+          "The name of this process in logs, in the `welcome` frame and in Redis. It must be unique"
+              + " in a cluster.");
   static final Setting<Path> DATA_DIR =
       SECTION.add(
           "data.dir",
           "data",
           path(),
-          "The data directory, which contains the embedded database and the signing keys. A cluster process stores only the keys there.");
+          "The data directory, which contains the embedded database and the signing keys. A cluster"
+              + " process stores only the keys there.");
   static final Setting<Path> FILES_DIR =
       SECTION.add(
           "files.dir",
           "",
           path(),
-          "The directory for uploaded files. Defaults to `files` in `data.dir`. In a cluster, all API processes need the same directory on a shared disk; without it or files.s3.bucket, uploads are disabled.");
+          "The directory for uploaded files. Defaults to `files` in `data.dir`. In a cluster, all"
+              + " API processes need the same directory on a shared disk; without it or"
+              + " files.s3.bucket, uploads are disabled.");
 
   public static final SettingsSection TELEMETRY = new SettingsSection();
 
@@ -58,7 +63,8 @@ public final class ProcessSettings {
           "tracing.endpoint",
           "",
           matching("|https?://.+", "http://host:4318"),
-          "The URL of an OpenTelemetry collector that accepts OTLP over HTTP. If empty, tracing is disabled.");
+          "The URL of an OpenTelemetry collector that accepts OTLP over HTTP. If empty, tracing is"
+              + " disabled.");
   static final Setting<Integer> TRACING_ONE_IN =
       TELEMETRY.add(
           "tracing.one-in",

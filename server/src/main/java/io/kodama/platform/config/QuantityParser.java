@@ -32,7 +32,8 @@ final class QuantityParser {
   static Duration duration(String text) {
     String normalized = normalize(text);
     if (BARE.matcher(normalized).matches()) {
-      throw new AmbiguousValueException("add a unit, such as %ss for seconds".formatted(normalized));
+      throw new AmbiguousValueException(
+          "add a unit, such as %ss for seconds".formatted(normalized));
     }
     Matcher part = PART.matcher(normalized);
     Duration sum = Duration.ZERO;

@@ -20,45 +20,55 @@ public final class ServiceSettings {
               "db.url",
               "",
               matching("|jdbc:postgresql:.*", "jdbc:postgresql://host:port/database"),
-              "The JDBC URL of the cluster's PostgreSQL, version 15 or newer. An embedded server uses its bundled PostgreSQL instead. A connection pooler such as PgBouncer must use session pooling."));
+              "The JDBC URL of the cluster's PostgreSQL, version 15 or newer. An embedded server"
+                  + " uses its bundled PostgreSQL instead. A connection pooler such as PgBouncer"
+                  + " must use session pooling."));
   static final Setting<String> DB_READ_URL =
       SECTION.clusterOnly(
           SECTION.add(
               "db.read-url",
               "",
               matching("|jdbc:postgresql:.*", "jdbc:postgresql://host:port/database"),
-              "The JDBC URL of a hot standby (read replica) for history, sync and lists. Reads fall back to db.url when the standby is behind or unavailable."));
+              "The JDBC URL of a hot standby (read replica) for history, sync and lists. Reads fall"
+                  + " back to db.url when the standby is behind or unavailable."));
   static final Setting<String> DB_USER =
       SECTION.add(
           "db.user",
           "kodama",
           text(),
-          "The PostgreSQL user. If it owns the schema, the server applies migrations itself. If it can only change rows, the server waits until `kodama migrate` has applied them.");
-  static final Setting<String> DB_PASSWORD = SECTION.secret("db.password", "", "The password of db.user.");
+          "The PostgreSQL user. If it owns the schema, the server applies migrations itself. If it"
+              + " can only change rows, the server waits until `kodama migrate` has applied them.");
+  static final Setting<String> DB_PASSWORD =
+      SECTION.secret("db.password", "", "The password of db.user.");
   static final Setting<Integer> DB_POOL_SIZE =
       SECTION.add(
           "db.pool-size",
           "16",
           integer(2, 1000),
-          "Size of this process's database connection pool. PostgreSQL performs best with a few busy connections.");
+          "Size of this process's database connection pool. PostgreSQL performs best with a few"
+              + " busy connections.");
   static final Setting<Duration> DB_TIMEOUT =
       SECTION.add(
           "db.timeout",
           "10s",
           duration("1s", "5m"),
-          "Timeout for obtaining a database connection or a query result. After it, API calls return 503 and the worker retries.");
+          "Timeout for obtaining a database connection or a query result. After it, API calls"
+              + " return 503 and the worker retries.");
   static final Setting<String> REDIS_URL =
       SECTION.clusterOnly(
           SECTION.secret(
               "redis.url",
               "",
-              "The URL of the cluster's Redis, version 7 or newer: redis://host:port, or redis-sentinel://host:port,host:port,…#name for Sentinel. All data in Redis can be rebuilt. Redis Cluster (cluster mode) is not supported."));
+              "The URL of the cluster's Redis, version 7 or newer: redis://host:port, or"
+                  + " redis-sentinel://host:port,host:port,…#name for Sentinel. All data in Redis"
+                  + " can be rebuilt. Redis Cluster (cluster mode) is not supported."));
   static final Setting<String> REDIS_USER =
       SECTION.add(
           "redis.user",
           "kodama",
           text(),
-          "The Redis user. It is used if redis.password is set and the URL contains no credentials.");
+          "The Redis user. It is used if redis.password is set and the URL contains no"
+              + " credentials.");
   static final Setting<String> REDIS_PASSWORD =
       SECTION.secret("redis.password", "", "The password of redis.user.");
   static final Setting<String> REDIS_SENTINEL_USER =
@@ -66,21 +76,25 @@ public final class ServiceSettings {
           "redis.sentinel-user",
           "default",
           text(),
-          "ACL user for the Sentinels, used with redis.sentinel-password. Keep the default for Sentinels with `requirepass`.");
+          "ACL user for the Sentinels, used with redis.sentinel-password. Keep the default for"
+              + " Sentinels with `requirepass`.");
   static final Setting<String> REDIS_SENTINEL_PASSWORD =
       SECTION.secret(
           "redis.sentinel-password",
           "",
-          "Password for the Sentinels, if they require one. redis.password applies only to the data nodes.");
+          "Password for the Sentinels, if they require one. redis.password applies only to the data"
+              + " nodes.");
   static final Setting<List<String>> RABBIT_URLS =
       SECTION.clusterOnly(
           SECTION.secret(
               "rabbit.urls",
               "",
               stringList(),
-              "The URLs of the cluster's RabbitMQ nodes: amqp://host:port, separated by commas. They are tried in turn."));
+              "The URLs of the cluster's RabbitMQ nodes: amqp://host:port, separated by commas."
+                  + " They are tried in turn."));
   static final Setting<String> RABBIT_USER =
-      SECTION.add("rabbit.user", "kodama", text(), "The RabbitMQ user, for URLs that contain no user.");
+      SECTION.add(
+          "rabbit.user", "kodama", text(), "The RabbitMQ user, for URLs that contain no user.");
   static final Setting<String> RABBIT_PASSWORD =
       SECTION.secret("rabbit.password", "", "The password of rabbit.user.");
 

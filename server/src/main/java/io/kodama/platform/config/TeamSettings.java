@@ -30,28 +30,29 @@ public final class TeamSettings {
           "team.name",
           "",
           optional(matching("[^\\p{Cntrl}]{1,100}", "1 to 100 characters")),
-          "The team name, shown in invitations. Administrators can change this and the following settings, up to team.email-domains, at runtime unless they are set in the configuration.");
+          "The team name, shown in invitations. Administrators can change this and the following"
+              + " settings, up to team.email-domains, at runtime unless they are set in the"
+              + " configuration.");
   static final Setting<Optional<RegistrationPolicy>> REGISTRATION =
       SECTION.add(
           "team.registration",
           "",
           optional(oneOf(RegistrationPolicy.class)),
-          "Who can create an account: anyone (open), invited users (invite) or no one (closed). It is open unless an administrator has changed it.");
+          "Who can create an account: anyone (open), invited users (invite) or no one (closed). It"
+              + " is open unless an administrator has changed it.");
   static final Setting<Optional<PermittedUsers>> INVITES =
       SECTION.add(
           "team.invites", "", optional(oneOf(PermittedUsers.class)), "Who can invite new users.");
   static final Setting<Optional<PermittedUsers>> EMOJI =
       SECTION.add(
-          "team.emoji",
-          "",
-          optional(oneOf(PermittedUsers.class)),
-          "Who can add custom emoji.");
+          "team.emoji", "", optional(oneOf(PermittedUsers.class)), "Who can add custom emoji.");
   static final Setting<Optional<Duration>> EDIT_WINDOW =
       SECTION.add(
           "team.edit-window",
           "",
           optional(duration("0s", "3650d")),
-          "How long a message can be edited after it was sent. 0s, the initial value, means no limit.");
+          "How long a message can be edited after it was sent. 0s, the initial value, means no"
+              + " limit.");
   static final Setting<Optional<Long>> MAX_FILE_SIZE =
       SECTION.add(
           "files.max-size",
@@ -70,27 +71,32 @@ public final class TeamSettings {
           "files.quota-per-person",
           "",
           optional(size("0", MAX_QUOTA)),
-          "Storage quota for the files uploaded by one user. 0, the initial value, means no limit.");
+          "Storage quota for the files uploaded by one user. 0, the initial value, means no"
+              + " limit.");
 
   static final Setting<Optional<Integer>> RETENTION_DAYS =
       SECTION.add(
           "team.retention-days",
           "",
           optional(integer(0, 36_500)),
-          "Message retention period in days. 0, the initial value, keeps messages forever. A room can override it.");
+          "Message retention period in days. 0, the initial value, keeps messages forever. A room"
+              + " can override it.");
   static final Setting<Optional<RoomOverridePolicy>> ROOM_RETENTION =
       SECTION.add(
           "team.room-retention",
           "",
           optional(oneOf(RoomOverridePolicy.class)),
-          "Who can set a room's own retention period: only administrators, or also the room owner.");
+          "Who can set a room's own retention period: only administrators, or also the room"
+              + " owner.");
 
   static final Setting<Optional<List<String>>> EMAIL_DOMAINS =
       SECTION.add(
           "team.email-domains",
           "",
           optional(emailDomains()),
-          "Email domains allowed for open registration. New users must verify an address in one of them with an emailed link. *, the initial value, requires no verification. A list of domains requires mail.host.");
+          "Email domains allowed for open registration. New users must verify an address in one of"
+              + " them with an emailed link. *, the initial value, requires no verification. A list"
+              + " of domains requires mail.host.");
 
   private TeamSettings() {}
 

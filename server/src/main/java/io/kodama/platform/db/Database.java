@@ -125,8 +125,7 @@ public class Database implements AutoCloseable {
         flyway.migrate();
       }
     } catch (FlywayException | SQLException e) {
-      throw new StoreUnavailableException(
-          "the schema migration failed: " + e.getMessage(), e);
+      throw new StoreUnavailableException("the schema migration failed: " + e.getMessage(), e);
     }
   }
 

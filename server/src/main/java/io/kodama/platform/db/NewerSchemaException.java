@@ -7,6 +7,8 @@ public final class NewerSchemaException extends RuntimeException {
 
   public NewerSchemaException(String version) {
     super(
-        "The database has schema version " + version + ", which is newer than this release supports. Run a newer version of Kodama.");
+        "The database has schema version "
+            + version
+            + ", which is newer than this release supports. Run a newer version of Kodama.");
   }
 }

@@ -7,6 +7,8 @@ public final class OutdatedSchemaException extends RuntimeException {
 
   public OutdatedSchemaException(String user) {
     super(
-        "The database schema is out of date, and the user " + user + " has no permission to change it. Run `kodama migrate` as the schema owner.");
+        "The database schema is out of date, and the user "
+            + user
+            + " has no permission to change it. Run `kodama migrate` as the schema owner.");
   }
 }

@@ -36,11 +36,13 @@ final class Standby implements AutoCloseable {
   private static final Meter.Counters READS =
       new Meter.Counters(
           "kodama.standby.reads",
-          "Reads attempted on the PostgreSQL standby, by outcome; the primary serves those that the standby cannot",
+          "Reads attempted on the PostgreSQL standby, by outcome; the primary serves those that the"
+              + " standby cannot",
           "outcome",
           StandbyOutcome.class);
   private static final Meter.Gauge LAG =
-      new Meter.Gauge("kodama.standby.lag.seconds", "Replication lag of the PostgreSQL standby, in seconds");
+      new Meter.Gauge(
+          "kodama.standby.lag.seconds", "Replication lag of the PostgreSQL standby, in seconds");
 
   private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
   private static final Sql GET_REPLAYED_POSITION = Sql.of("get_replayed_position");
@@ -72,7 +74,8 @@ final class Standby implements AutoCloseable {
     try {
       dataSource.requireSessionPooling();
     } catch (SQLException e) {
-      LOG.debug("The standby is unreachable and will be checked when it connects: {}", e.getMessage());
+      LOG.debug(
+          "The standby is unreachable and will be checked when it connects: {}", e.getMessage());
     }
     HikariConfig poolConfig = Database.poolConfig(standbyConfig, dataSource, "kodama-standby");
     poolConfig.setReadOnly(true);
@@ -130,7 +133,10 @@ final class Standby implements AutoCloseable {
     } catch (SQLException e) {
       available = false;
       LOG.atWarn()
-          .log("The standby is unavailable for \"{}\"; using the primary: {}", operation, e.toString());
+          .log(
+              "The standby is unavailable for \"{}\"; using the primary: {}",
+              operation,
+              e.toString());
       return unavailable();
     }
   }

@@ -33,7 +33,9 @@ final class ProxyWarnings {
         && !config.isTrustedProxy(peer)
         && isNew(withoutTrust, peer)) {
       LOG.warn(
-          "Ignoring X-Forwarded-For from {}, which is not a trusted proxy. If it is your reverse proxy, add it to http.trusted-proxies; otherwise all clients behind it share one address for rate limits. See docs/install/reverse-proxy.md",
+          "Ignoring X-Forwarded-For from {}, which is not a trusted proxy. If it is your reverse"
+              + " proxy, add it to http.trusted-proxies; otherwise all clients behind it share one"
+              + " address for rate limits. See docs/install/reverse-proxy.md",
           peer);
     }
   }
@@ -44,7 +46,9 @@ final class ProxyWarnings {
         && !request.headers().contains("Upgrade")
         && isNew(withoutUpgrade, request.remoteAddress().hostAddress())) {
       LOG.warn(
-          "A WebSocket request from {} has no Upgrade header. Configure the reverse proxy to use HTTP/1.1 and to forward the Upgrade and Connection headers. See docs/install/reverse-proxy.md",
+          "A WebSocket request from {} has no Upgrade header. Configure the reverse proxy to use"
+              + " HTTP/1.1 and to forward the Upgrade and Connection headers. See"
+              + " docs/install/reverse-proxy.md",
           request.remoteAddress().hostAddress());
     }
   }

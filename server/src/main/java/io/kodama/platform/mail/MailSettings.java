@@ -31,17 +31,27 @@ public final class MailSettings {
           "mail.host",
           "",
           matching("|[^\\s:/]+", "a host name or IP address"),
-          "The SMTP server for outgoing email, such as password resets and invitations. If empty, email is disabled. Requires http.public-url.");
+          "The SMTP server for outgoing email, such as password resets and invitations. If empty,"
+              + " email is disabled. Requires http.public-url.");
   private static final Setting<Integer> PORT =
-      GROUP.add("mail.port", "587", integer(1, 65535), "The SMTP port: usually 587, or 465 when mail.security is tls.");
+      GROUP.add(
+          "mail.port",
+          "587",
+          integer(1, 65535),
+          "The SMTP port: usually 587, or 465 when mail.security is tls.");
   private static final Setting<MailConfig.Security> SECURITY =
       GROUP.add(
           "mail.security",
           "starttls",
           oneOf(MailConfig.Security.class),
-          "Encryption of the SMTP connection: starttls requires an upgrade with STARTTLS, tls uses implicit TLS, and none is for an SMTP server on this machine.");
+          "Encryption of the SMTP connection: starttls requires an upgrade with STARTTLS, tls uses"
+              + " implicit TLS, and none is for an SMTP server on this machine.");
   private static final Setting<String> USERNAME =
-      GROUP.add("mail.username", "", text(), "The SMTP username. If empty, the server does not authenticate with a password.");
+      GROUP.add(
+          "mail.username",
+          "",
+          text(),
+          "The SMTP username. If empty, the server does not authenticate with a password.");
   private static final Setting<String> PASSWORD =
       GROUP.secret("mail.password", "", "The SMTP password.");
   private static final Setting<String> FROM =
@@ -168,7 +178,8 @@ public final class MailSettings {
     }
     if (mail.isEmpty()
         && config.team().emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
-      problems.add("team.email-domains: requires mail.host, because addresses are verified by email");
+      problems.add(
+          "team.email-domains: requires mail.host, because addresses are verified by email");
     }
   }
 }

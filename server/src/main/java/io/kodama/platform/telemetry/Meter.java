@@ -2,8 +2,8 @@ package io.kodama.platform.telemetry;
 
 /**
  * The definition of a metric, for use with {@link Metrics}. Declare it as a constant in the class
- * that records it, where the tests find it for the metrics reference. Label values are the lowercase names
- * of an enum's constants.
+ * that records it, where the tests find it for the metrics reference. Label values are the
+ * lowercase names of an enum's constants.
  */
 public sealed interface Meter {
 

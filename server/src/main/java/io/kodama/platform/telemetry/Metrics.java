@@ -58,14 +58,20 @@ public final class Metrics implements AutoCloseable {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics gc = new JvmGcMetrics();
   private final Counter accepted =
-      counter("kodama.messages.accepted", "Messages accepted and durably written to the ingest log");
-  private final Counter stored = counter("kodama.messages.stored", "Messages committed to the database");
+      counter(
+          "kodama.messages.accepted", "Messages accepted and durably written to the ingest log");
+  private final Counter stored =
+      counter("kodama.messages.stored", "Messages committed to the database");
   private final Counter duplicate =
-      counter("kodama.messages.duplicate", "Duplicate messages dropped because they were already stored");
+      counter(
+          "kodama.messages.duplicate",
+          "Duplicate messages dropped because they were already stored");
   private final Counter eventsDelivered =
       counter("kodama.events.delivered", "Live events written to watching connections");
   private final Counter delivered =
-      counter("kodama.messages.delivered", "Messages written to the write queues of recipients' connections");
+      counter(
+          "kodama.messages.delivered",
+          "Messages written to the write queues of recipients' connections");
   private final Counter parked =
       counter(
           "kodama.messages.parked",
@@ -75,12 +81,18 @@ public final class Metrics implements AutoCloseable {
       counter(
           "kodama.gateway.slow.closes", "Connections closed because their client read too slowly");
   private final Timer ingestToAck =
-      timer("kodama.ingest.to.ack", "Time from receiving a message to its confirmation by the ingest log");
+      timer(
+          "kodama.ingest.to.ack",
+          "Time from receiving a message to its confirmation by the ingest log");
   private final Timer ackToCommit =
       timer("kodama.ack.to.commit", "Time from accepting a message to its database commit");
   private final Timer commitToDelivery =
-      timer("kodama.commit.to.delivery", "Time from the commit of a message to its arrival in recipients' write queues");
-  private final Timer commit = timer("kodama.worker.commit", "Duration of the transaction that stores one batch of messages");
+      timer(
+          "kodama.commit.to.delivery",
+          "Time from the commit of a message to its arrival in recipients' write queues");
+  private final Timer commit =
+      timer(
+          "kodama.worker.commit", "Duration of the transaction that stores one batch of messages");
   private final Timer historyPage =
       timer("kodama.history.page", "Time to read one page of a room's message history");
   private final DistributionSummary batch =
@@ -256,7 +268,11 @@ public final class Metrics implements AutoCloseable {
    */
   public <T> void registerIngestWindow(
       T source, ToDoubleFunction<T> depth, ToDoubleFunction<T> ageSeconds) {
-    gauge("kodama.ingest.window.drafts", "Messages waiting for confirmation by the ingest log", source, depth);
+    gauge(
+        "kodama.ingest.window.drafts",
+        "Messages waiting for confirmation by the ingest log",
+        source,
+        depth);
     gauge(
         "kodama.ingest.window.age.seconds",
         "Age of the oldest message waiting for confirmation by the ingest log, in seconds",
@@ -328,7 +344,9 @@ public final class Metrics implements AutoCloseable {
    */
   public <T> void registerConsumerLag(Enum<?> purpose, T source, ToDoubleFunction<T> lag) {
     Gauge.builder("kodama.follower.behind", source, lag)
-        .description("Consumer lag: stored messages and changes that a background consumer has not processed yet")
+        .description(
+            "Consumer lag: stored messages and changes that a background consumer has not processed"
+                + " yet")
         .tags(Tags.of("follower", tagValue(purpose)))
         .strongReference(true)
         .register(registry);

@@ -92,7 +92,10 @@ final class OtlpSpanExporter implements SpanExporter {
       if (succeeded) {
         LOG.info("Trace export has resumed");
       } else {
-        LOG.warn("Dropping traces because the export to the collector at {} failed: {}", address, detail);
+        LOG.warn(
+            "Dropping traces because the export to the collector at {} failed: {}",
+            address,
+            detail);
       }
     }
   }

@@ -137,7 +137,8 @@ final class AcmeClient {
     Http01Challenge challenge =
         authorization
             .findChallenge(Http01Challenge.class)
-            .orElseThrow(() -> new AcmeException("the certificate authority offers no http-01 challenge"));
+            .orElseThrow(
+                () -> new AcmeException("the certificate authority offers no http-01 challenge"));
     challenges.addChallenge(challenge.getToken(), challenge.getAuthorization());
     try {
       challenge.trigger();

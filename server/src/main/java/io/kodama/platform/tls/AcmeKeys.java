@@ -30,7 +30,8 @@ final class AcmeKeys {
       generator.initialize(new ECGenParameterSpec(CURVE));
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the elliptic curve is not available in this Java runtime", e);
+      throw new IllegalStateException(
+          "the elliptic curve is not available in this Java runtime", e);
     }
   }
 

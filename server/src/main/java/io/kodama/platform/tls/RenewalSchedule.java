@@ -69,7 +69,9 @@ final class RenewalSchedule {
       window = client.renewalWindow(certificate());
       retryAfter = window.flatMap(RenewalWindow::retryAfter);
     } catch (AcmeException | IOException | RuntimeException e) {
-      LOG.warn("Failed to get certificate renewal information; keeping the current schedule: {}", e.toString());
+      LOG.warn(
+          "Failed to get certificate renewal information; keeping the current schedule: {}",
+          e.toString());
       if (e instanceof AcmeRateLimitedException limit) {
         retryAfter = limit.getRetryAfter();
       }

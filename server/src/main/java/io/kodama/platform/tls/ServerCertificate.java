@@ -52,12 +52,16 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
             .findFirst()
             .orElseThrow(
                 () ->
-                    invalid(CertificateFiles.KEY_SETTING, keyFile, "contains no private key in PEM format"));
+                    invalid(
+                        CertificateFiles.KEY_SETTING,
+                        keyFile,
+                        "contains no private key in PEM format"));
     if (key.encrypted()) {
       throw invalid(
           CertificateFiles.KEY_SETTING,
           keyFile,
-          "is encrypted: remove its passphrase (openssl pkey -in OLD -out NEW) and make it readable only by the server's user");
+          "is encrypted: remove its passphrase (openssl pkey -in OLD -out NEW) and make it readable"
+              + " only by the server's user");
     }
     try {
       return PrivateKeyParser.parse(key, chain.getFirst().getPublicKey())
@@ -89,7 +93,8 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
           CertificateFiles.CERTIFICATE_SETTING, path, "is malformed (" + e.getMessage() + ")");
     }
     if (chain.isEmpty()) {
-      throw invalid(CertificateFiles.CERTIFICATE_SETTING, path, "contains no certificate in PEM format");
+      throw invalid(
+          CertificateFiles.CERTIFICATE_SETTING, path, "contains no certificate in PEM format");
     }
     return chain;
   }
@@ -144,7 +149,9 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
     }
     if (now.isBefore(begin)) {
       return Optional.of(
-          "The certificate is not valid before " + begin + ", so clients reject it; check the system clock");
+          "The certificate is not valid before "
+              + begin
+              + ", so clients reject it; check the system clock");
     }
     return now.isAfter(overdueAt())
         ? Optional.of("The certificate expires on " + day + "; renew it")

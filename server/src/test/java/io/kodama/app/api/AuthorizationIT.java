@@ -219,7 +219,9 @@ public class AuthorizationIT {
     boolean denied =
         reply.status() == 403
             && (operation.method().equals("HEAD")
-                || reply.text("detail").matches(".* does not have the \\w+ right\\.|Bots cannot .*"));
+                || reply
+                    .text("detail")
+                    .matches(".* does not have the \\w+ right\\.|Bots cannot .*"));
     assertThat(denied).as("%s is denied: %s", caller.name(), reply.body()).isEqualTo(!granted);
     assertThat(reply.status()).as(caller.name()).isNotEqualTo(401).isLessThan(500);
     if (!administrative) {

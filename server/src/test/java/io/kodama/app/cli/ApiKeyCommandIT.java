@@ -42,7 +42,8 @@ class ApiKeyCommandIT {
       assertThat(canCreateUsers(server, during.out().strip())).isTrue();
       assertThat(canCreateUsers(server, "kdm_" + "x".repeat(43))).isFalse();
 
-      assertThat(apikey("revoke", "made-before").out()).isEqualTo("Revoked the API key made-before.\n");
+      assertThat(apikey("revoke", "made-before").out())
+          .isEqualTo("Revoked the API key made-before.\n");
       await().until(() -> !canCreateUsers(server, before.out().strip()));
 
       assertThat(apikey("list").out().lines())
@@ -82,9 +83,12 @@ class ApiKeyCommandIT {
     TestServers.initDataDirectory(folder);
     apikey("create", "bench");
     assertThat(apikey("create", "bench").err())
-        .isEqualTo("An API key named bench already exists. Revoke it first, or choose another name.\n");
-    assertThat(apikey("create", "no spaces").err()).startsWith("'no spaces' is not a valid key name");
-    assertThat(apikey("revoke", "other").err()).isEqualTo("There is no active API key named other.\n");
+        .isEqualTo(
+            "An API key named bench already exists. Revoke it first, or choose another name.\n");
+    assertThat(apikey("create", "no spaces").err())
+        .startsWith("'no spaces' is not a valid key name");
+    assertThat(apikey("revoke", "other").err())
+        .isEqualTo("There is no active API key named other.\n");
   }
 
   @Test

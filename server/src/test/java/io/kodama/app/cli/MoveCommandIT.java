@@ -109,7 +109,8 @@ class MoveCommandIT {
         open.register("ann", "staple in the rain", null);
 
         assertThat(move(data, cluster)).as("without a schema").contains(refusal, "KODAMA_DB_USER");
-        assertThat(move(data, cluster, "--db.user=" + TestRoles.OWNER)).contains("is still running");
+        assertThat(move(data, cluster, "--db.user=" + TestRoles.OWNER))
+            .contains("is still running");
         assertThat(TargetDatabase.usernames(servers)).containsExactly("ann");
 
         open.register("bob", "staple in the rain", null);

@@ -233,7 +233,9 @@ class EmailIT {
         server.call(null, "POST", "/auth/register/email", Map.of("email", address));
 
     assertThat(known.status()).isEqualTo(204);
-    assertThat(awaitEmailTo(address).text()).contains("/reset/").startsWith("Hello " + ann.username());
+    assertThat(awaitEmailTo(address).text())
+        .contains("/reset/")
+        .startsWith("Hello " + ann.username());
     assertThat(postUnauthenticated("/auth/register/email", Map.of("email", address)).code())
         .as("where everybody may register")
         .isEqualTo("registration_closed");

@@ -164,7 +164,8 @@ class ImportExportApiIT {
       assertThat(done.get("report")).isEqualTo(dryRun.get("report"));
       assertThat(runImport(admin, "", "Dear all").get("told").textValue())
           .isEqualTo(
-              "the file is empty or not in a supported format: a Slack, Mattermost or Kodama export, a LINE chat history, or a CSV user list.");
+              "the file is empty or not in a supported format: a Slack, Mattermost or Kodama"
+                  + " export, a LINE chat history, or a CSV user list.");
       assertThat(call(other, "POST", "/admin/imports", LINE_CHAT).statusCode()).isEqualTo(403);
 
       String room =

@@ -192,7 +192,8 @@ class ImportReportIT {
                 Collectors.joining(
                     "",
                     "",
-                    "{\"user\":\"nobody\",\"emoji_name\":\"+1\"},{\"user\":\"mika\",\"emoji_name\":\"a b\"}"));
+                    "{\"user\":\"nobody\",\"emoji_name\":\"+1\"},{\"user\":\"mika\",\"emoji_name\":\"a"
+                        + " b\"}"));
     String posts =
         IntStream.rangeClosed(1, 101)
             .mapToObj(i -> post.formatted(i, i == 1 ? reactions : ""))
@@ -220,11 +221,13 @@ class ImportReportIT {
             "plans/2026-05-01.json",
             """
             [{"type":"message","user":"U1","ts":"1777600000.000100","text":"a","files":[
-              {"id":"F1","name":"a.js","url_private":"https://files.slack.example/a.js?t=xoxe-secret"}]}]""");
+              {"id":"F1","name":"a.js","url_private":"https://files.slack.example/a.js?t=xoxe-secret"}]}]\
+            """);
 
     assertThat(team.importFrom(zip, null, true).details())
         .containsExactly(
-            "#plans: a.js (https://files.slack.example/a.js) is not in the export; download it with --files-from");
+            "#plans: a.js (https://files.slack.example/a.js) is not in the export; download it with"
+                + " --files-from");
   }
 
   @Test

@@ -113,7 +113,8 @@ class KodamaRoundTripIT {
       assertThat(configured.importFrom(zip).notes())
           .contains(
               "Team settings from the export: retention_days: 7",
-              "Team settings not applied, because this server already has its own settings: name: There",
+              "Team settings not applied, because this server already has its own settings: name:"
+                  + " There",
               "The new account mei is an administrator, as in the export.");
       assertThat(configured.stores.settings().read()).isEqualTo(settings("Here", Optional.of(7)));
 
@@ -122,7 +123,8 @@ class KodamaRoundTripIT {
       used.send(used.room(RoomType.GROUP, "ours", List.of(may)), may, "text", "keep me");
       assertThat(used.importFrom(zip).notes())
           .containsExactlyInAnyOrder(
-              "Team settings not applied, because this server already has messages: name: There, retention_days: 7",
+              "Team settings not applied, because this server already has messages: name: There,"
+                  + " retention_days: 7",
               "mei is an administrator in the export. The existing account may is not promoted.",
               "The username jo is taken; the new account is jo-2.");
       assertThat(used.account("may").admin()).isFalse();

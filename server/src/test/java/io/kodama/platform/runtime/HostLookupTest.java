@@ -57,7 +57,8 @@ class HostLookupTest {
     HostResolver lookup = lookup(Duration.ofMillis(20));
     lookup.prefetch(List.of("silent", "here"));
     for (int i = 0; i < 3; i++) {
-      assertThatThrownBy(() -> lookup.find("silent")).hasMessageContaining("no response from the DNS server");
+      assertThatThrownBy(() -> lookup.find("silent"))
+          .hasMessageContaining("no response from the DNS server");
     }
     assertThat(lookups).as("the same question goes on").hasValueLessThanOrEqualTo(2);
 

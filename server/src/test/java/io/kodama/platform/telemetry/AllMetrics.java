@@ -5,18 +5,12 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.kodama.feature.notifications.PushStage;
 import io.kodama.model.PushKind;
-import io.kodama.releases.CompatibilityList;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
 
 /** A scrape of a registry that has every metric of the server. */
 final class AllMetrics {
@@ -30,7 +24,9 @@ final class AllMetrics {
 
   private AllMetrics() {}
 
-  /** Returns the scrape in the Prometheus text format. It is cached, because it reads every class. */
+  /**
+   * Returns the scrape in the Prometheus text format. It is cached, because it reads every class.
+   */
   static synchronized String scrape() throws IllegalAccessException {
     if (scrape == null) {
       scrape = registerAndScrape();
@@ -79,5 +75,4 @@ final class AllMetrics {
               .forEach(label -> metrics.record(timers, label, Duration.ZERO));
     }
   }
-
 }

@@ -1,16 +1,7 @@
 package io.kodama.platform.telemetry;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaField;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.kodama.feature.notifications.PushStage;
-import io.kodama.model.PushKind;
 import io.kodama.releases.CompatibilityList;
-import java.lang.reflect.Field;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +19,8 @@ class ReleasedMetricsTest {
 
   @Test
   void shouldKeepAllReleasedMetrics() throws IllegalAccessException {
-    CompatibilityList.assertCompatible("metrics.txt", read(AllMetrics.scrape()), CompatibilityList.SAME_LINES);
+    CompatibilityList.assertCompatible(
+        "metrics.txt", read(AllMetrics.scrape()), CompatibilityList.SAME_LINES);
   }
 
   /**

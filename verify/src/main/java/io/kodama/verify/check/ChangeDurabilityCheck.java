@@ -75,7 +75,8 @@ final class ChangeDurabilityCheck implements GuaranteeCheck {
       findings.addViolation(
           "message %d was accepted but is missing".formatted(n), last.line, last.responseLine);
     } else if (deleted != null && reading.state().wording() != MessageState.NONE) {
-      reportViolation("message %d was deleted but still has content".formatted(n), deleted, reading);
+      reportViolation(
+          "message %d was deleted but still has content".formatted(n), deleted, reading);
     } else if (!maybeDeleted && reading.state().wording() != last.textId()) {
       reportViolation("message %d does not have its latest content".formatted(n), last, reading);
     } else if (!maybeDeleted) {

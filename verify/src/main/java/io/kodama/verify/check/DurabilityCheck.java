@@ -47,7 +47,9 @@ final class DurabilityCheck implements GuaranteeCheck {
       }
     }
     return findings.verdict(
-        overtaken == 0 ? "" : overtaken + " acked messages were rejected because their sender was removed first");
+        overtaken == 0
+            ? ""
+            : overtaken + " acked messages were rejected because their sender was removed first");
   }
 
   private void compare(int n, MessageRow row) {

@@ -57,7 +57,9 @@ final class ExactlyOnceCheck implements GuaranteeCheck {
       int room, MessageRow row, @org.jspecify.annotations.Nullable MessageRow before) {
     if (!facts.wasSent(row.n())) {
       findings.addViolation(
-          "room %d contains a message that was never sent".formatted(room), List.of(), List.of(row));
+          "room %d contains a message that was never sent".formatted(room),
+          List.of(),
+          List.of(row));
     } else if (before != null) {
       findings.addViolation(
           "message %d is in the history twice".formatted(row.n()),

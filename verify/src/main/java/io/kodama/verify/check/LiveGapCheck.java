@@ -89,6 +89,7 @@ final class LiveGapCheck implements GuaranteeCheck {
 
   @Override
   public Verdict verdict() {
-    return findings.verdict(largeGaps == 0 ? "" : largeGaps + " large gaps were left for clients to sync");
+    return findings.verdict(
+        largeGaps == 0 ? "" : largeGaps + " large gaps were left for clients to sync");
   }
 }

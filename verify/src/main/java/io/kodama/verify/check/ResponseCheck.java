@@ -54,13 +54,15 @@ final class ResponseCheck implements GuaranteeCheck {
             lines.forEach(
                 (n, line) ->
                     findings.addViolation(
-                        "connection %d received no response to message %d".formatted(conn, n), line)));
+                        "connection %d received no response to message %d".formatted(conn, n),
+                        line)));
     pageRequests.forEach(
         (conn, lines) ->
             lines.forEach(
                 (room, line) ->
                     findings.addViolation(
-                        "connection %d received no response to a request for room %d".formatted(conn, room),
+                        "connection %d received no response to a request for room %d"
+                            .formatted(conn, room),
                         line)));
     return findings.verdict();
   }

@@ -111,7 +111,8 @@ final class RetainedValueCheck implements GuaranteeCheck {
               });
           watcher.values.forEach((slot, current) -> checkOwner(conn, slot, current));
         });
-    return findings.verdict("values published before Redis or the server lost its state are excluded");
+    return findings.verdict(
+        "values published before Redis or the server lost its state are excluded");
   }
 
   /**

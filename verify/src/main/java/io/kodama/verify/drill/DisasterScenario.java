@@ -137,8 +137,7 @@ final class DisasterScenario {
             "messages queued in RabbitMQ during the outage are stored once", queued, all),
         checkExactlyOnce("new messages are stored once", fresh, all),
         checkExactlyOnce("messages resent with the same `client_id` are stored once", resent, all),
-        new RestoreCheck(
-            "`seq` has no gaps", all.messageCount(), all.countMisplaced()),
+        new RestoreCheck("`seq` has no gaps", all.messageCount(), all.countMisplaced()),
         new RestoreCheck(
             "new messages reach all clients, including those that saw a higher `seq` before",
             fresh.size() * workload.users().size(),

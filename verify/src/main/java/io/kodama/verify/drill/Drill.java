@@ -84,12 +84,7 @@ final class Drill {
     progress.accept("  " + databases.promote().name() + " was promoted");
     Optional<Duration> recovery = workload.awaitRecovery(decided);
     return restartAndCheck(
-        workload,
-        description,
-        primary,
-        lost,
-        recovery,
-        " after the promotion of a standby");
+        workload, description, primary, lost, recovery, " after the promotion of a standby");
   }
 
   private long kill(String description, ClusterComponent node) {

@@ -32,7 +32,9 @@ public final class DrillCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  @Option(names = "--out", description = "Output directory for the report and logs. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--out",
+      description = "Output directory for the report and logs. Default: ${DEFAULT-VALUE}.")
   private Path out = Path.of("drill-results");
 
   @Option(

@@ -18,7 +18,8 @@ record DrillReport(List<FailoverResult> failovers, List<RestoreCheck> checks, Du
         new ArrayList<>(
             List.of(
                 "",
-                "| failed service | acked | missing or duplicated | longest ack wait | recovery time |",
+                "| failed service | acked | missing or duplicated | longest ack wait | recovery"
+                    + " time |",
                 "|---|---:|---:|---:|---:|"));
     failovers.forEach(failover -> lines.add(failover.row()));
     lines.addAll(List.of("", "| check after the restore | cases | failures |", "|---|---:|---:|"));

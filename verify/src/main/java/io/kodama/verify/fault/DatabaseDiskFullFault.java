@@ -31,6 +31,8 @@ record DatabaseDiskFullFault(Duration duration) implements Fault {
   private static LoopbackDisk disk(FaultEnvironment site) {
     return site.disk()
         .orElseThrow(
-            () -> new LocalClusterException("The database has no dedicated disk; this fault requires root"));
+            () ->
+                new LocalClusterException(
+                    "The database has no dedicated disk; this fault requires root"));
   }
 }

@@ -156,8 +156,7 @@ final class ReplicatingDevice {
         }
       }
       case "reconnect" ->
-          world.schedule(
-              frame.path("after_ms").asLong(), () -> open.abort("reconnect requested"));
+          world.schedule(frame.path("after_ms").asLong(), () -> open.abort("reconnect requested"));
       default -> {}
     }
   }

@@ -114,7 +114,8 @@ final class RunHarness implements AutoCloseable {
     canaries.start();
     DeviceSupervisor.supervise(world, devices);
     if (canaries.awaitRecovery(SETTLE_TIMEOUT).isEmpty()) {
-      throw new IllegalStateException("No messages were delivered, even before any fault was injected");
+      throw new IllegalStateException(
+          "No messages were delivered, even before any fault was injected");
     }
     began = System.nanoTime();
     messages.start();
@@ -150,7 +151,9 @@ final class RunHarness implements AutoCloseable {
     expect(
         liveEvents.awaitConvergence(SETTLE_TIMEOUT),
         "retained values did not converge for all watchers");
-    expect(changes.finish(SETTLE_TIMEOUT), "some changes received no response or did not reach all devices");
+    expect(
+        changes.finish(SETTLE_TIMEOUT),
+        "some changes received no response or did not reach all devices");
     checkFiles(storage);
     scanStores(storage.store(), cassandraScanners);
     journal.write(Event.End::new);

@@ -35,7 +35,9 @@ public final class VerifyCommand implements Callable<Integer> {
   @Option(
       names = "--seconds",
       defaultValue = "600",
-      description = "Duration in seconds, excluding the final catch-up and checks. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Duration in seconds, excluding the final catch-up and checks. Default:"
+              + " ${DEFAULT-VALUE}.")
   private int seconds = 600;
 
   @Option(
@@ -44,7 +46,10 @@ public final class VerifyCommand implements Callable<Integer> {
       description = "Messages per second. Default: ${DEFAULT-VALUE}.")
   private double rate = 2000;
 
-  @Option(names = "--users", defaultValue = "60", description = "Number of users. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--users",
+      defaultValue = "60",
+      description = "Number of users. Default: ${DEFAULT-VALUE}.")
   private int users = 60;
 
   @Option(
@@ -52,7 +57,10 @@ public final class VerifyCommand implements Callable<Integer> {
       description = "Random seed. The same seed selects the same faults. Default: random.")
   private @Nullable Long seed;
 
-  @Option(names = "--faults", split = ",", description = "Inject only these faults (see --list). Default: all.")
+  @Option(
+      names = "--faults",
+      split = ",",
+      description = "Inject only these faults (see --list). Default: all.")
   private final List<String> faults = new ArrayList<>();
 
   @Option(
@@ -76,7 +84,9 @@ public final class VerifyCommand implements Callable<Integer> {
       description = "Test an embedded server by killing it repeatedly: 100 times in 600 s.")
   private boolean embedded;
 
-  @Option(names = "--out", description = "Output directory for logs and results. Default: ${DEFAULT-VALUE}.")
+  @Option(
+      names = "--out",
+      description = "Output directory for logs and results. Default: ${DEFAULT-VALUE}.")
   private Path out = Path.of("verify-results");
 
   @Option(

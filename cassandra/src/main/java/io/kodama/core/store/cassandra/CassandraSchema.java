@@ -102,7 +102,10 @@ final class CassandraSchema {
                         .map(Node::getDatacenter)
                         .filter(Objects::nonNull)
                         .findFirst()
-                        .orElseThrow(() -> new IllegalStateException("no Cassandra node reports its data center")));
+                        .orElseThrow(
+                            () ->
+                                new IllegalStateException(
+                                    "no Cassandra node reports its data center")));
     return Map.of(datacenter, isSingleNode ? 1 : DEFAULT_REPLICATION_FACTOR);
   }
 }

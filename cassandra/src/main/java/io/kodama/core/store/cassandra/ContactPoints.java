@@ -41,7 +41,8 @@ final class ContactPoints {
       }
     }
     if (addresses.isEmpty()) {
-      throw new StoreUnavailableException("none of the host names in cassandra.nodes can be resolved", failure);
+      throw new StoreUnavailableException(
+          "none of the host names in cassandra.nodes can be resolved", failure);
     }
     return addresses;
   }

@@ -137,7 +137,8 @@ class HistoryMigrationIT {
       session.execute("DELETE FROM moves.changes WHERE room = ? AND part = 0", room.value());
 
       assertThat(runCommand(0, true, "check"))
-          .contains("Changes of room " + room + " are missing", "lost edits, deletions or reactions: 1.");
+          .contains(
+              "Changes of room " + room + " are missing", "lost edits, deletions or reactions: 1.");
     }
   }
 

@@ -90,7 +90,9 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
     List<String> before = live;
     boolean wasKnown = (Long) reply.getFirst() == 1;
     if (before != null && !wasKnown) {
-      LOG.atInfo().log("This worker's registration was missing from Redis; waiting for the other workers to register again");
+      LOG.atInfo().log(
+          "This worker's registration was missing from Redis; waiting for the other workers to"
+              + " register again");
       remembered = before;
       rememberedUntilNanos =
           redis.nanoTime() + heartbeat.multipliedBy(MAX_MISSED_HEARTBEATS).toNanos();
@@ -126,7 +128,9 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      LOG.atInfo().log("Redis is unavailable; other workers will detect this worker's shutdown from its missed heartbeats");
+      LOG.atInfo().log(
+          "Redis is unavailable; other workers will detect this worker's shutdown from its missed"
+              + " heartbeats");
     }
   }
 

@@ -157,7 +157,8 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
     if (!queue.offer(call, bytes)) {
       call.done()
           .completeExceptionally(
-              new IllegalStateException(closed ? "delivery is closed" : "the delivery queue is full"));
+              new IllegalStateException(
+                  closed ? "delivery is closed" : "the delivery queue is full"));
     }
     return call.done();
   }

@@ -37,7 +37,8 @@ sealed interface OutgoingHint {
 
   /** Called when a gateway that is considered live is not subscribed. */
   default void onNotSubscribed(GatewayAddress gateway) {
-    onFailure(new IllegalStateException("gateway " + gateway + " is not subscribed to its channel"));
+    onFailure(
+        new IllegalStateException("gateway " + gateway + " is not subscribed to its channel"));
   }
 
   /** Called when the hint may not have reached every affected gateway. */

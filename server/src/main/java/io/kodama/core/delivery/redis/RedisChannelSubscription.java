@@ -117,7 +117,11 @@ public final class RedisChannelSubscription implements AutoCloseable {
     StatefulRedisPubSubConnection<String, byte[]> old = connection;
     try {
       StatefulRedisPubSubConnection<String, byte[]> fresh = redis.openPubSubConnection();
-      LOG.atWarn().log("Resubscribing to {} on a new Redis connection because the old one stopped responding", channels[0]);
+      LOG.atWarn()
+          .log(
+              "Resubscribing to {} on a new Redis connection because the old one stopped"
+                  + " responding",
+              channels[0]);
       connection = fresh;
       old.closeAsync();
       listen(fresh);
@@ -125,7 +129,9 @@ public final class RedisChannelSubscription implements AutoCloseable {
         fresh.closeAsync();
       }
     } catch (RuntimeException e) {
-      LOG.atWarn().setCause(e).log("Failed to resubscribe to {} on a new Redis connection, will retry", channels[0]);
+      LOG.atWarn()
+          .setCause(e)
+          .log("Failed to resubscribe to {} on a new Redis connection, will retry", channels[0]);
     } finally {
       brokenSinceNanos = redis.nanoTime();
       replacing.set(false);

@@ -67,7 +67,8 @@ final class WireReader {
   private int length() {
     long length = varint();
     if (length < 0 || length > in.remaining()) {
-      throw new IllegalArgumentException("invalid length " + length + ", bytes remaining: " + in.remaining());
+      throw new IllegalArgumentException(
+          "invalid length " + length + ", bytes remaining: " + in.remaining());
     }
     return (int) length;
   }

@@ -172,7 +172,9 @@ public final class LiveEventService implements AutoCloseable {
     bus.publish(events)
         .exceptionally(
             failure -> {
-              LOG.atDebug().setCause(failure).log("Failed to publish {} live events", events.size());
+              LOG.atDebug()
+                  .setCause(failure)
+                  .log("Failed to publish {} live events", events.size());
               return null;
             });
   }

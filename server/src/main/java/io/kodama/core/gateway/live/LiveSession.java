@@ -73,7 +73,11 @@ public final class LiveSession {
   public void watch(ClientFrame.Watch frame) {
     int maxRooms = events.limits().rooms();
     if (frame.roomIds().size() > maxRooms) {
-      reject(frame, "", ErrorCode.BAD_REQUEST, "A connection can watch at most " + maxRooms + " rooms.");
+      reject(
+          frame,
+          "",
+          ErrorCode.BAD_REQUEST,
+          "A connection can watch at most " + maxRooms + " rooms.");
       return;
     }
     Map<RoomId, String> requested = new LinkedHashMap<>();
@@ -152,9 +156,15 @@ public final class LiveSession {
     if (fault != null) {
       reject(event, event.roomText(), fault.code(), fault.text());
     } else if (!rate.tryAcquire(1, now)) {
-      reject(event, "Too many events from this connection. Try again later.", rate.timeUntilAvailable(1, now));
+      reject(
+          event,
+          "Too many events from this connection. Try again later.",
+          rate.timeUntilAvailable(1, now));
     } else if (pending.size() == MAX_PENDING) {
-      reject(event, "Too many events are waiting for a permission check. Try again later.", Duration.ofSeconds(1));
+      reject(
+          event,
+          "Too many events are waiting for a permission check. Try again later.",
+          Duration.ofSeconds(1));
     } else {
       pending.add(event);
       if (pending.size() == 1) {
@@ -174,7 +184,9 @@ public final class LiveSession {
           ErrorCode.TOO_LARGE, "data must have at most " + events.limits().dataBytes() + " bytes");
     }
     return LiveEventFrames.isNull(event.data().bytes()) && event.keep() == RetainMode.NO
-        ? new ValidationError(ErrorCode.BAD_REQUEST, "data can be null only together with keep, to delete the retained value")
+        ? new ValidationError(
+            ErrorCode.BAD_REQUEST,
+            "data can be null only together with keep, to delete the retained value")
         : null;
   }
 
@@ -224,7 +236,11 @@ public final class LiveSession {
       ClientFrame.Event event = pending.poll();
       if (event != null && !closed) {
         connection.reject(
-            event, event.roomText(), ErrorCode.BUSY, "The database is unavailable. Try again later.", Duration.ofSeconds(1));
+            event,
+            event.roomText(),
+            ErrorCode.BUSY,
+            "The database is unavailable. Try again later.",
+            Duration.ofSeconds(1));
       }
     }
     proceed(permission);
@@ -291,9 +307,18 @@ public final class LiveSession {
 
   private void reject(ClientFrame.Live frame, String room, @Nullable PermissionResult permission) {
     if (permission == null) {
-      connection.reject(frame, room, ErrorCode.BUSY, "The database is unavailable. Try again later.", Duration.ofSeconds(1));
+      connection.reject(
+          frame,
+          room,
+          ErrorCode.BUSY,
+          "The database is unavailable. Try again later.",
+          Duration.ofSeconds(1));
     } else if (permission.access() == Access.NOT_ALLOWED) {
-      reject(frame, room, ErrorCode.NOT_ALLOWED, "You are not allowed to publish events in this room.");
+      reject(
+          frame,
+          room,
+          ErrorCode.NOT_ALLOWED,
+          "You are not allowed to publish events in this room.");
     } else {
       reject(frame, room, ErrorCode.NOT_FOUND, "No such room.");
     }

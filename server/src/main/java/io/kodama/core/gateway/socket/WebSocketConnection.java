@@ -238,7 +238,10 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
     }
     CloseCode code = closeCode(cause);
     if (code == CloseCode.INTERNAL_ERROR) {
-      LOG.atError().addKeyValue("connectionId", id).setCause(cause).log("WebSocket connection failed");
+      LOG.atError()
+          .addKeyValue("connectionId", id)
+          .setCause(cause)
+          .log("WebSocket connection failed");
     }
     close(code);
   }

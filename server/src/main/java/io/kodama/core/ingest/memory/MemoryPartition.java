@@ -260,7 +260,8 @@ final class MemoryPartition {
         holder.requireActive();
         for (Entry entry : entries) {
           if (!entry.equals(unsettled.peekFirst())) {
-            throw new IllegalStateException("batches must be settled once, in the order they were polled");
+            throw new IllegalStateException(
+                "batches must be settled once, in the order they were polled");
           }
           unsettled.removeFirst();
           bytes -= entry.size();

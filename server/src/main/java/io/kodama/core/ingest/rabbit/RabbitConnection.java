@@ -40,7 +40,8 @@ record RabbitConnection(Connection connection, Socket socket) {
   Channel openChannel() throws IOException {
     @Nullable Channel channel = connection.createChannel();
     if (channel == null) {
-      throw new IOException("no channel is available on the connection; check channel_max in rabbitmq.conf");
+      throw new IOException(
+          "no channel is available on the connection; check channel_max in rabbitmq.conf");
     }
     return channel;
   }

@@ -163,11 +163,15 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
       try {
         return new RabbitPublisher(connector, topology, config, metrics, nanoTime);
       } catch (AuthenticationFailureException e) {
-        throw new UnusableBrokerException("RabbitMQ rejected the credentials; check rabbit.urls, rabbit.user and rabbit.password", e);
+        throw new UnusableBrokerException(
+            "RabbitMQ rejected the credentials; check rabbit.urls, rabbit.user and rabbit.password",
+            e);
       } catch (IOException | ShutdownSignalException e) {
         if (System.nanoTime() > deadline) {
           throw new UnusableBrokerException(
-              "cannot connect to any RabbitMQ node in rabbit.urls: " + RabbitConnection.rootMessage(e), e);
+              "cannot connect to any RabbitMQ node in rabbit.urls: "
+                  + RabbitConnection.rootMessage(e),
+              e);
         }
         LOG.info("Waiting for RabbitMQ: {}", RabbitConnection.rootMessage(e));
         pause(backoff.next());

@@ -60,7 +60,10 @@ final class RabbitLazyConnection implements AutoCloseable {
           }
         } catch (IOException | ShutdownSignalException e) {
           if (logThrottle.isDue()) {
-            LOG.warn("Failed to connect to RabbitMQ for {}: {}", purpose, RabbitConnection.rootMessage(e));
+            LOG.warn(
+                "Failed to connect to RabbitMQ for {}: {}",
+                purpose,
+                RabbitConnection.rootMessage(e));
           }
           closing.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
         }

@@ -295,7 +295,10 @@ public final class RabbitPartitionReader implements PartitionReader {
     @Override
     public void handleShutdownSignal(String consumerTag, ShutdownSignalException signal) {
       fail(
-          "the channel of partition " + partition + " was closed: " + RabbitConnection.rootMessage(signal),
+          "the channel of partition "
+              + partition
+              + " was closed: "
+              + RabbitConnection.rootMessage(signal),
           signal);
     }
   }
@@ -325,7 +328,8 @@ public final class RabbitPartitionReader implements PartitionReader {
       }
       requireOpen();
       if (!equals(unsettled.peekFirst())) {
-        throw new IllegalStateException("batches must be settled once, in the order they were polled");
+        throw new IllegalStateException(
+            "batches must be settled once, in the order they were polled");
       }
       try {
         for (RejectedDraft each : rejected) {

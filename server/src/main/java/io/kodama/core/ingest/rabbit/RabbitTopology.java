@@ -126,7 +126,8 @@ public final class RabbitTopology {
         && signal.getReason() instanceof AMQP.Channel.Close close
         && close.getReplyCode() == AMQP.PRECONDITION_FAILED) {
       Matcher current = CURRENT_PARTITION_COUNT.matcher(close.getReplyText());
-      String existing = current.find() ? "with " + current.group(1) + " partitions" : "with other arguments";
+      String existing =
+          current.find() ? "with " + current.group(1) + " partitions" : "with other arguments";
       return Optional.of(
           new UnusableBrokerException(
               "ingest.partitions is %d, but the ingest queues in RabbitMQ were created %s (%s)"

@@ -303,7 +303,9 @@ final class PresenceSessions {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      LOG.atInfo().log("Redis is unavailable; the presence sessions of this process will expire with their lease");
+      LOG.atInfo().log(
+          "Redis is unavailable; the presence sessions of this process will expire with their"
+              + " lease");
     }
   }
 

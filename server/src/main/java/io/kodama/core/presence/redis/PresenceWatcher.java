@@ -167,7 +167,10 @@ final class PresenceWatcher implements AutoCloseable {
         try {
           reported.accept(status);
         } catch (RuntimeException e) {
-          LOG.atError().setCause(e).addKeyValue("userId", status.userId()).log("A presence listener failed");
+          LOG.atError()
+              .setCause(e)
+              .addKeyValue("userId", status.userId())
+              .log("A presence listener failed");
         }
       }
     }

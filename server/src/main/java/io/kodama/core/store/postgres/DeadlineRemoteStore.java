@@ -46,10 +46,14 @@ final class DeadlineRemoteStore implements RemoteMessageStore {
       return task.get(startNanos + timeout.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       throw new StoreUnavailableException(
-          "the external message store timed out with rooms locked, after " + timeout.toMillis() + " ms", e);
+          "the external message store timed out with rooms locked, after "
+              + timeout.toMillis()
+              + " ms",
+          e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new StoreUnavailableException("interrupted while waiting for the external message store", e);
+      throw new StoreUnavailableException(
+          "interrupted while waiting for the external message store", e);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException unchecked
           ? unchecked

@@ -44,7 +44,8 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
   /** Runs one step. Returns whether more work may remain. */
   boolean step() {
     scheduleAbandonedErasures();
-    boolean moreErasures = database.transact("erase external copies of local messages", this::erase);
+    boolean moreErasures =
+        database.transact("erase external copies of local messages", this::erase);
     boolean moreUncommitted = eraseUncommittedWrites();
     boolean moreOffloads = new RemoteMessageOffloader(remote).offloadBatch();
     return sweepRoom() || moreErasures || moreUncommitted || moreOffloads;
@@ -211,7 +212,9 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
   /** Deletes the room from the external store, outside a transaction because it may be slow. */
   private void deleteRoom(DeletedRoom deleted) {
     if (deleted.end().seq() > 0) {
-      long number = database.transact("allocate a write number for a room deletion", WriteNumberAllocator::next);
+      long number =
+          database.transact(
+              "allocate a write number for a room deletion", WriteNumberAllocator::next);
       remote.store().deleteRoom(number, deleted.room(), deleted.end());
     }
     database.transact(

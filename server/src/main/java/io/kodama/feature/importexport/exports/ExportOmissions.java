@@ -18,7 +18,8 @@ final class ExportOmissions {
     REACTION("Reactions omitted because Mattermost has no name for them"),
     EMOJI("Custom emoji omitted because Mattermost does not accept their names"),
     USERNAME("Usernames replaced because Mattermost does not accept them"),
-    EMAIL("Email addresses replaced because Mattermost does not accept them or they are duplicates"),
+    EMAIL(
+        "Email addresses replaced because Mattermost does not accept them or they are duplicates"),
     TRUNCATED("Messages truncated to the maximum length in Mattermost");
 
     private final String text;

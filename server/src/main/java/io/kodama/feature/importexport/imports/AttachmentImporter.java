@@ -175,7 +175,9 @@ final class AttachmentImporter {
       }
       next = end;
     }
-    fail(available.subList(next, available.size()), "its message already has the maximum number of attachments");
+    fail(
+        available.subList(next, available.size()),
+        "its message already has the maximum number of attachments");
   }
 
   private void add(RoomId roomId, long seq, UserId author, List<PendingFile> pendingFiles) {

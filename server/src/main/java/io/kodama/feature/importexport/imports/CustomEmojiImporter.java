@@ -76,7 +76,9 @@ final class CustomEmojiImporter {
             report.failed(
                 Kind.EMOJI,
                 label,
-                "the server has reached the limit of " + CustomEmojiStore.MAX_EMOJI + " custom emoji");
+                "the server has reached the limit of "
+                    + CustomEmojiStore.MAX_EMOJI
+                    + " custom emoji");
       }
     } catch (IOException e) {
       report.failed(Kind.EMOJI, label, Objects.requireNonNullElse(e.getMessage(), e.toString()));

@@ -89,7 +89,8 @@ public final class ImportFileFetcher {
         throw new IOException("%s returned HTTP %d".formatted(address.getHost(), status));
       } else if (isHtml(connection)
           && !file.name().toLowerCase(Locale.ROOT).matches(".*\\.html?")) {
-        throw new IOException(address.getHost() + " returned a web page instead of the file; check the token");
+        throw new IOException(
+            address.getHost() + " returned a web page instead of the file; check the token");
       } else {
         return connection.getInputStream();
       }

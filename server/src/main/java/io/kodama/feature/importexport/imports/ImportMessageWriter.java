@@ -212,7 +212,8 @@ final class ImportMessageWriter {
     }
     newest += drafts.size();
     if (isExclusive && !stored.containsValue(newest)) {
-      throw new IOException("another writer added a message to room " + target + " during the import");
+      throw new IOException(
+          "another writer added a message to room " + target + " during the import");
     }
     details.apply(target, newItems, changes, stored);
     ports.imports().saveImportedMessages(target, stored);

@@ -98,7 +98,8 @@ public final class BotClient implements AutoCloseable {
       return switch (client.post(integration.url(), integration.secret(), id, requestBody)) {
         case Result.Accepted(String body) -> new CallResult.Responded(body.strip());
         case Result.Rejected(var response) ->
-            new CallResult.Failed("The bot returned " + BoundedHttpClient.describe(response).strip());
+            new CallResult.Failed(
+                "The bot returned " + BoundedHttpClient.describe(response).strip());
         case Result.Failed(String reason) -> new CallResult.Failed(reason);
       };
     } catch (InterruptedException e) {

@@ -132,7 +132,10 @@ public record BotRoutes(
     return bots.create(username, displayName, bot, request.actor())
         .map(added -> BotView.of(added.bot(), added.token(), secret(endpoint)))
         .map(ApiResponse::created)
-        .orElseThrow(() -> ApiException.of(Code.USERNAME_TAKEN, "This username is taken. Choose another username."));
+        .orElseThrow(
+            () ->
+                ApiException.of(
+                    Code.USERNAME_TAKEN, "This username is taken. Choose another username."));
   }
 
   private ApiResponse update(ApiRequest request) {
@@ -184,7 +187,8 @@ public record BotRoutes(
           switch (word) {
             case "read" -> Right.READ;
             case "write" -> Right.WRITE;
-            case null, default -> throw ApiException.invalid("rights can only contain read and write");
+            case null, default ->
+                throw ApiException.invalid("rights can only contain read and write");
           });
     }
     if (rights.isEmpty()) {

@@ -28,37 +28,43 @@ public final class PushSettings {
           "push.wait",
           "5s",
           duration("0s", "5m"),
-          "How long to wait for a connected device to confirm that it displayed a message before sending the user a push notification.");
+          "How long to wait for a connected device to confirm that it displayed a message before"
+              + " sending the user a push notification.");
   private static final Setting<Duration> PAUSE =
       GROUP.add(
           "push.pause",
           "10s",
           duration("0s", "1h"),
-          "Minimum interval between two notifications for the same room on one device. Messages that arrive in between are combined into one notification.");
+          "Minimum interval between two notifications for the same room on one device. Messages"
+              + " that arrive in between are combined into one notification.");
   private static final Setting<Duration> EXPIRY =
       GROUP.add(
           "push.expiry",
           "1d",
           duration("1m", "28d"),
-          "Maximum age of a message for which a notification is still sent. Older pending notifications are dropped.");
+          "Maximum age of a message for which a notification is still sent. Older pending"
+              + " notifications are dropped.");
   private static final Setting<PushConfig.Contents> CONTENTS =
       GROUP.add(
           "push.contents",
           "encrypted",
           oneOf(PushConfig.Contents.class),
-          "Which notifications include the message text in addition to the sender: `encrypted` (only Web Push, which only the device can decrypt), `all` or `none`.");
+          "Which notifications include the message text in addition to the sender: `encrypted`"
+              + " (only Web Push, which only the device can decrypt), `all` or `none`.");
   private static final Setting<String> CONTACT =
       GROUP.add(
           "push.contact",
           "mailto:admin@example.com",
           matching("(mailto:|https://)[^\\s\"\\\\]+", "a mailto: or https: URL"),
-          "Contact address of the server's administrator, sent to browser push services (the VAPID subject). Some services require a real address.");
+          "Contact address of the server's administrator, sent to browser push services (the VAPID"
+              + " subject). Some services require a real address.");
   private static final Setting<Path> FCM_KEY_FILE =
       GROUP.add(
           "push.fcm-key-file",
           "",
           path(),
-          "Path to the Firebase Cloud Messaging (FCM) service account key (JSON), for Android apps. Enables the `fcm` push service.");
+          "Path to the Firebase Cloud Messaging (FCM) service account key (JSON), for Android apps."
+              + " Enables the `fcm` push service.");
   private static final Setting<String> FCM_URL =
       GROUP.add(
           "push.fcm-url",
@@ -70,7 +76,8 @@ public final class PushSettings {
           "push.apns-key-file",
           "",
           path(),
-          "Path to the Apple Push Notification service (APNs) signing key (.p8), for iOS apps. Enables the `apns` push service.");
+          "Path to the Apple Push Notification service (APNs) signing key (.p8), for iOS apps."
+              + " Enables the `apns` push service.");
   private static final Setting<String> APNS_KEY_ID =
       GROUP.add("push.apns-key-id", "", text(), "Key ID of the APNs signing key (10 characters).");
   private static final Setting<String> APNS_TEAM_ID =
@@ -88,18 +95,21 @@ public final class PushSettings {
           "push.webhook-url",
           "",
           matching("|https?://[^\\s]+", "a URL"),
-          "URL of your own relay that forwards notifications to other services. Enables the `webhook` push service.");
+          "URL of your own relay that forwards notifications to other services. Enables the"
+              + " `webhook` push service.");
   private static final Setting<String> WEBHOOK_SECRET =
       GROUP.secret(
           "push.webhook-secret",
           "",
-          "Secret that signs requests to `push.webhook-url`, at least 16 characters. See docs/admin/notifications.md.");
+          "Secret that signs requests to `push.webhook-url`, at least 16 characters. See"
+              + " docs/admin/notifications.md.");
   private static final Setting<Boolean> LOG =
       GROUP.add(
           "push.log",
           "false",
           flag(),
-          "Whether devices can subscribe to a push service that writes their notifications to the server log. For development.");
+          "Whether devices can subscribe to a push service that writes their notifications to the"
+              + " server log. For development.");
 
   private PushSettings() {}
 
@@ -135,10 +145,12 @@ public final class PushSettings {
         .filter(apns -> apns.keyId().isEmpty() || apns.teamId().isEmpty() || apns.topic().isEmpty())
         .isPresent()) {
       problems.add(
-          "push.apns-key-file: also requires push.apns-key-id, push.apns-team-id and push.apns-topic");
+          "push.apns-key-file: also requires push.apns-key-id, push.apns-team-id and"
+              + " push.apns-topic");
     }
     if (push.webhook().filter(webhook -> webhook.secret().length() < 16).isPresent()) {
-      problems.add("push.webhook-secret: must have at least 16 characters when push.webhook-url is set");
+      problems.add(
+          "push.webhook-secret: must have at least 16 characters when push.webhook-url is set");
     }
   }
 }

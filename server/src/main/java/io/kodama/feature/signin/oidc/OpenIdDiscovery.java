@@ -39,14 +39,18 @@ record OpenIdDiscovery(
               .orElseThrow(
                   () ->
                       new IOException(
-                          "%s reports a different issuer: %s".formatted(address + DISCOVERY_PATH, stated)));
+                          "%s reports a different issuer: %s"
+                              .formatted(address + DISCOVERY_PATH, stated)));
       document.put(
           "issuer", issuer); // Microsoft's issuer contains a placeholder and is not a valid URI.
       OIDCProviderMetadata metadata = OIDCProviderMetadata.parse(document);
       if (metadata.getAuthorizationEndpointURI() == null
           || metadata.getTokenEndpointURI() == null
           || metadata.getJWKSetURI() == null) {
-        throw new IOException(address + DISCOVERY_PATH + " is missing authorization_endpoint, token_endpoint or jwks_uri");
+        throw new IOException(
+            address
+                + DISCOVERY_PATH
+                + " is missing authorization_endpoint, token_endpoint or jwks_uri");
       }
       JWKSource<SecurityContext> source =
           JWKSourceBuilder.create(metadata.getJWKSetURI().toURL(), http)
@@ -58,7 +62,8 @@ record OpenIdDiscovery(
       return new OpenIdDiscovery(
           metadata, issuers, new JWSVerificationKeySelector<>(asymmetricAlgorithms, source));
     } catch (ParseException | IllegalArgumentException e) {
-      throw new IOException(address + DISCOVERY_PATH + " is not a valid OpenID Connect discovery document", e);
+      throw new IOException(
+          address + DISCOVERY_PATH + " is not a valid OpenID Connect discovery document", e);
     }
   }
 }

@@ -127,7 +127,8 @@ public final class OpenIdProvider {
     if (!config.id().equals(ticket.get(PROVIDER_CLAIM))
         || !SignInTickets.derive(callback.ticket(), "state").equals(callback.state())
         || !tickets.consume(callback.ticket())) {
-      return new CallbackResult.Rejected("the sign-in was not started in this browser, or it has expired");
+      return new CallbackResult.Rejected(
+          "the sign-in was not started in this browser, or it has expired");
     }
     try {
       OpenIdDiscovery provider = discovery();
@@ -159,7 +160,8 @@ public final class OpenIdProvider {
     TokenResponse response = OIDCTokenResponseParser.parse(request.toHTTPRequest().send(http));
     if (!response.indicatesSuccess()) {
       throw new ParseException(
-          "the provider rejected the authorization code: " + response.toErrorResponse().getErrorObject().toJSONObject());
+          "the provider rejected the authorization code: "
+              + response.toErrorResponse().getErrorObject().toJSONObject());
     }
     return (OIDCTokenResponse) response.toSuccessResponse();
   }
@@ -209,7 +211,8 @@ public final class OpenIdProvider {
     if (!claims.isInDomains(config.domains(), provider.issuers().isGoogle())) {
       if (claims.verifiedEmail().isEmpty()) {
         LOG.info(
-            "Single sign-on was rejected: openid.{}.domains requires an email claim with email_verified",
+            "Single sign-on was rejected: openid.{}.domains requires an email claim with"
+                + " email_verified",
             config.id());
       }
       return new CallbackResult.DomainNotAllowed();

@@ -48,7 +48,9 @@ public final class OpenIdProviderSettings {
             prefix + "name",
             "",
             matching("[^\\p{Cntrl}]{0,60}", "up to 60 characters"),
-            "Name of the identity provider on the sign-in button. For each OpenID Connect provider, replace `ID` with a name of lowercase letters and digits. These settings can be set in the configuration file or the environment, but not as flags.");
+            "Name of the identity provider on the sign-in button. For each OpenID Connect provider,"
+                + " replace `ID` with a name of lowercase letters and digits. These settings can be"
+                + " set in the configuration file or the environment, but not as flags.");
     issuer =
         section.add(
             prefix + "issuer",
@@ -56,24 +58,34 @@ public final class OpenIdProviderSettings {
             matching(
                 "|https://[^\\s?#]+|http://(localhost|127\\.0\\.0\\.1|\\[::1\\])[^\\s?#]*",
                 "an https URL such as https://login.example.com/realms/staff"),
-            "Issuer URL of the identity provider, exactly as in its discovery document. The redirect URI to register at the provider is `/sign-in/ID` on this server.");
+            "Issuer URL of the identity provider, exactly as in its discovery document. The"
+                + " redirect URI to register at the provider is `/sign-in/ID` on this server.");
     clientId =
-        section.add(prefix + "client-id", "", text(), "OAuth client ID that the identity provider assigned to this server.");
+        section.add(
+            prefix + "client-id",
+            "",
+            text(),
+            "OAuth client ID that the identity provider assigned to this server.");
     clientSecret =
         section.secret(
-            prefix + "client-secret", "", "OAuth client secret. Leave it empty for a public client.");
+            prefix + "client-secret",
+            "",
+            "OAuth client secret. Leave it empty for a public client.");
     scopes =
         section.add(
             prefix + "scopes",
             "openid,profile,email",
             stringList(),
-            "Scopes to request. Some providers return groups only if an additional scope is requested.");
+            "Scopes to request. Some providers return groups only if an additional scope is"
+                + " requested.");
     domains =
         section.add(
             prefix + "domains",
             "",
             stringList(),
-            "Email domains that are allowed to sign in, such as example.com. The provider must have verified the address. Set this for public providers such as Google, where anyone can create an account.");
+            "Email domains that are allowed to sign in, such as example.com. The provider must have"
+                + " verified the address. Set this for public providers such as Google, where"
+                + " anyone can create an account.");
     groupsClaim =
         section.add(
             prefix + "groups-claim",
@@ -85,9 +97,14 @@ public final class OpenIdProviderSettings {
             prefix + "rooms",
             "",
             groupsAndRooms(),
-            "Maps groups to room IDs, as `GROUP=ROOM_ID` pairs. Members of a group are added to its rooms at each sign-in.");
+            "Maps groups to room IDs, as `GROUP=ROOM_ID` pairs. Members of a group are added to its"
+                + " rooms at each sign-in.");
     adminGroup =
-        section.add(prefix + "admin-group", "", text(), "Group whose members become server administrators.");
+        section.add(
+            prefix + "admin-group",
+            "",
+            text(),
+            "Group whose members become server administrators.");
   }
 
   private OpenIdProviderConfig read(SettingValues v) {

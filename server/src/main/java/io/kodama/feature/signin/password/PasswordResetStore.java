@@ -49,8 +49,7 @@ public record PasswordResetStore(ChatDatabase database) {
   /** Returns the reset link for a code, if the code is valid. */
   public Optional<Link> find(TokenHash code, Instant now) {
     return database.autocommit(
-        "find a password reset code",
-        connection -> queryLink(connection, FIND_RESET, code, now));
+        "find a password reset code", connection -> queryLink(connection, FIND_RESET, code, now));
   }
 
   private static Optional<Link> queryLink(

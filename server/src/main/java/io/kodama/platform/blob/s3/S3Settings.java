@@ -42,9 +42,12 @@ public final class S3Settings {
           "files.s3.bucket",
           "",
           BUCKET_NAME,
-          "The S3-compatible bucket that stores uploaded files. If empty, files are stored in files.dir. The bucket is created if it does not exist and the credentials allow it.");
+          "The S3-compatible bucket that stores uploaded files. If empty, files are stored in"
+              + " files.dir. The bucket is created if it does not exist and the credentials allow"
+              + " it.");
   private static final Setting<Optional<String>> ENDPOINT =
-      GROUP.add("files.s3.endpoint", "", ADDRESS, "The URL of the S3 service. Defaults to Amazon S3.");
+      GROUP.add(
+          "files.s3.endpoint", "", ADDRESS, "The URL of the S3 service. Defaults to Amazon S3.");
   private static final Setting<String> REGION =
       GROUP.add(
           "files.s3.region",
@@ -67,8 +70,8 @@ public final class S3Settings {
                   CredentialSource.valueOf(
                       text.strip().toUpperCase(Locale.ROOT).replace('-', '_'))),
           "Source of the credentials for files and backups: the configured keys, or an IAM role"
-              + " through web-identity (IRSA), container (EKS Pod Identity, ECS) or instance-profile"
-              + " (EC2). Only the selected source is used.");
+              + " through web-identity (IRSA), container (EKS Pod Identity, ECS) or"
+              + " instance-profile (EC2). Only the selected source is used.");
   private static final Setting<String> ACCESS_KEY =
       GROUP.secret("files.s3.access-key", "", "The S3 access key ID.");
   private static final Setting<String> SECRET_KEY =
@@ -83,37 +86,44 @@ public final class S3Settings {
           "files.s3.path-style",
           "true",
           flag(),
-          "Whether to use path-style URLs, which most S3-compatible services require. Set it to false for virtual-hosted-style URLs, which Amazon S3 prefers.");
+          "Whether to use path-style URLs, which most S3-compatible services require. Set it to"
+              + " false for virtual-hosted-style URLs, which Amazon S3 prefers.");
   private static final Setting<Checksums> CHECKSUMS =
       GROUP.add(
           "files.s3.checksums",
           "required",
           oneOf(Checksums.class),
-          "When to send checksums. With on, each upload has a trailing CRC-32, which older services reject. With required, a checksum is sent only where the S3 API requires one.");
+          "When to send checksums. With on, each upload has a trailing CRC-32, which older services"
+              + " reject. With required, a checksum is sent only where the S3 API requires one.");
   private static final Setting<Duration> TIMEOUT =
       GROUP.add(
           "files.s3.timeout",
           "10s",
           duration("100ms", "5m"),
-          "How long to wait for a response from S3 before API calls return 503. An upload gets the same time again for each MiB.");
+          "How long to wait for a response from S3 before API calls return 503. An upload gets the"
+              + " same time again for each MiB.");
   private static final Setting<Optional<String>> PUBLIC_ENDPOINT =
       GROUP.add(
           "files.s3.public-endpoint",
           "",
           ADDRESS,
-          "The S3 URL that browsers can reach. If set, they download files directly with presigned URLs that are valid for one to two hours. Otherwise downloads pass through this server.");
+          "The S3 URL that browsers can reach. If set, they download files directly with presigned"
+              + " URLs that are valid for one to two hours. Otherwise downloads pass through this"
+              + " server.");
   private static final Setting<Path> DRAFTS =
       GROUP.add(
           "files.s3.drafts",
           "",
           path(),
-          "Local directory for uploads on their way to S3. It needs space for all concurrent uploads. Defaults to `drafts` in `data.dir`.");
+          "Local directory for uploads on their way to S3. It needs space for all concurrent"
+              + " uploads. Defaults to `drafts` in `data.dir`.");
   private static final Setting<PrimaryStorage> PLACE =
       GROUP.add(
           "files.place",
           "s3",
           oneOf(PrimaryStorage.class),
-          "Where new files are stored when both files.s3.bucket and files.dir are set. Files are read from both, so that they can be migrated.");
+          "Where new files are stored when both files.s3.bucket and files.dir are set. Files are"
+              + " read from both, so that they can be migrated.");
 
   private S3Settings() {}
 
@@ -156,7 +166,9 @@ public final class S3Settings {
       }
     } else if (store.accessKey().isEmpty() || store.secretKey().isEmpty()) {
       problems.add(
-          key + ": requires files.s3.access-key and files.s3.secret-key, or an IAM role in files.s3.credentials");
+          key
+              + ": requires files.s3.access-key and files.s3.secret-key, or an IAM role in"
+              + " files.s3.credentials");
     }
   }
 }

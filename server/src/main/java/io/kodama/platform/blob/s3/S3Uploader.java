@@ -142,7 +142,10 @@ final class S3Uploader {
     } catch (IOException e) {
       LOG.atWarn()
           .setCause(e)
-          .log("Failed to abort the multipart upload of {}; its parts remain in S3 until a lifecycle rule removes them", key);
+          .log(
+              "Failed to abort the multipart upload of {}; its parts remain in S3 until a lifecycle"
+                  + " rule removes them",
+              key);
     }
   }
 }

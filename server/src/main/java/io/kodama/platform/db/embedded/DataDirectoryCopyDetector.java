@@ -33,7 +33,9 @@ final class DataDirectoryCopyDetector {
       return false;
     }
     LOG.warn(
-        "{} was copied while its server was running or after it was killed. If it was running, messages may be missing or corrupt; restore a backup created with 'kodama backup' instead",
+        "{} was copied while its server was running or after it was killed. If it was running,"
+            + " messages may be missing or corrupt; restore a backup created with 'kodama backup'"
+            + " instead",
         data.resolve("../..").normalize());
     return true;
   }

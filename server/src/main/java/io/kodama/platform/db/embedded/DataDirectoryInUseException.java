@@ -10,6 +10,9 @@ public final class DataDirectoryInUseException extends IOException {
 
   DataDirectoryInUseException(Path dataFolder) {
     super(
-        "The data directory " + dataFolder + " is in use by another Kodama server. Stop that server, or choose another directory with --data.");
+        "The data directory "
+            + dataFolder
+            + " is in use by another Kodama server. Stop that server, or choose another directory"
+            + " with --data.");
   }
 }

@@ -101,7 +101,8 @@ final class DatabaseCopier {
       long written = in.endCopy();
       if (written != out.getHandledRowCount()) {
         throw new PSQLException(
-            "row count mismatch in %s: wrote %d, expected %d".formatted(table.name(), written, out.getHandledRowCount()),
+            "row count mismatch in %s: wrote %d, expected %d"
+                .formatted(table.name(), written, out.getHandledRowCount()),
             PSQLState.DATA_ERROR);
       }
       return written;

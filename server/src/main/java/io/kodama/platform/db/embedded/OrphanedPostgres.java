@@ -75,7 +75,9 @@ public final class OrphanedPostgres {
       }
     }
     throw new IOException(
-        "failed to stop PostgreSQL process " + orphan.pid() + ", which a previous server left running");
+        "failed to stop PostgreSQL process "
+            + orphan.pid()
+            + ", which a previous server left running");
   }
 
   /**

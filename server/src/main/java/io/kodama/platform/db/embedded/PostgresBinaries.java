@@ -163,7 +163,9 @@ final class PostgresBinaries {
     InputStream in = PostgresBinaries.class.getResourceAsStream("/" + archive);
     if (in == null) {
       throw new IOException(
-          "the embedded PostgreSQL is not available for this platform (" + archive + "); set composition: cluster and db.url instead");
+          "the embedded PostgreSQL is not available for this platform ("
+              + archive
+              + "); set composition: cluster and db.url instead");
     }
     return in;
   }
@@ -174,7 +176,8 @@ final class PostgresBinaries {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         Path path = target.resolve(entry.getName()).normalize();
         if (!path.startsWith(target)) {
-          throw new IOException("the archive contains a path outside its directory: " + entry.getName());
+          throw new IOException(
+              "the archive contains a path outside its directory: " + entry.getName());
         }
         write(tar, entry, path);
       }

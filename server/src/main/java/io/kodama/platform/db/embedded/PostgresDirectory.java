@@ -192,7 +192,9 @@ public final class PostgresDirectory {
     Set<PosixFilePermission> current = Files.getPosixFilePermissions(data());
     if (current.stream().anyMatch(FORBIDDEN_PERMISSIONS::contains)
         || !current.containsAll(DIRECTORY_PERMISSIONS)) {
-      LOG.info("Reset the permissions of {} to owner-only access; copying a directory can change them", data());
+      LOG.info(
+          "Reset the permissions of {} to owner-only access; copying a directory can change them",
+          data());
       Files.setPosixFilePermissions(data(), DIRECTORY_PERMISSIONS);
     }
     for (String name : REQUIRED_DIRECTORIES) {

@@ -216,7 +216,8 @@ final class PostgresMajorUpgrade {
         Path old = Files.createDirectories(oldDataDirectory(version.get()));
         Files.move(folder.data(), old.resolve("data"));
         LOG.info(
-            "The PostgreSQL upgrade is complete. The old data remains in {}; delete it after you have checked the server",
+            "The PostgreSQL upgrade is complete. The old data remains in {}; delete it after you"
+                + " have checked the server",
             old);
       }
       Files.move(upgraded, folder.data());

@@ -166,7 +166,9 @@ final class PostgresProcess {
     }
     try {
       if (!shell.waitFor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("PostgreSQL did not stop in time and is being killed; it will run crash recovery at the next start");
+        LOG.warn(
+            "PostgreSQL did not stop in time and is being killed; it will run crash recovery at the"
+                + " next start");
         shell.descendants().forEach(ProcessHandle::destroyForcibly);
         shell.destroyForcibly();
       }

@@ -183,7 +183,8 @@ public final class RedisNodeNumber implements NodeNumber {
           return currentLease;
         }
         if (left <= 0) {
-          throw new IllegalStateException("no node number is available for ID generation: " + reason());
+          throw new IllegalStateException(
+              "no node number is available for ID generation: " + reason());
         }
         left = granted.awaitNanos(left);
       }

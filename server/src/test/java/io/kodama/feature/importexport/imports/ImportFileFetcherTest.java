@@ -73,7 +73,8 @@ class ImportFileFetcherTest {
   @Test
   void shouldExplainFailedDownload() {
     assertThatThrownBy(() -> fetch("/gone")).hasMessage("localhost returned HTTP 404");
-    assertThatThrownBy(() -> fetch("/sign-in")).hasMessage("localhost returned a web page instead of the file; check the token");
+    assertThatThrownBy(() -> fetch("/sign-in"))
+        .hasMessage("localhost returned a web page instead of the file; check the token");
     assertThatThrownBy(() -> fetch("/away")).hasMessageStartingWith("localhost redirects to");
   }
 

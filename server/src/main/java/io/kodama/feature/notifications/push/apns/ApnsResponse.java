@@ -25,11 +25,14 @@ record ApnsResponse(HttpResponse<String> response, String reason, @Nullable Inst
   private static final Duration RATE_LIMIT_DELAY = Duration.ofMinutes(1);
 
   private static final String ENVIRONMENT_REMEDY =
-      "push.apns-url and push.apns-topic must match the app's build: apps run from Xcode use https://api.sandbox.push.apple.com, others https://api.push.apple.com";
+      "push.apns-url and push.apns-topic must match the app's build: apps run from Xcode use"
+          + " https://api.sandbox.push.apple.com, others https://api.push.apple.com";
   private static final String TOPIC_REMEDY =
-      "push.apns-topic must be the app's bundle ID, and the key in push.apns-key-file must be authorized for it";
+      "push.apns-topic must be the app's bundle ID, and the key in push.apns-key-file must be"
+          + " authorized for it";
   private static final String KEY_REMEDY =
-      "push.apns-key-id and push.apns-team-id must match the key in push.apns-key-file, and the key must be enabled for the environment of push.apns-url";
+      "push.apns-key-id and push.apns-team-id must match the key in push.apns-key-file, and the key"
+          + " must be enabled for the environment of push.apns-url";
 
   private static final Pattern REASON = Pattern.compile("\"reason\"\\s*:\\s*\"(\\w+)\"");
   private static final Pattern TIMESTAMP = Pattern.compile("\"timestamp\"\\s*:\\s*(\\d{1,15})\\b");

@@ -33,7 +33,8 @@ record FcmResponse(HttpResponse<String> response, String code, String message) {
   private static final String PROJECT_REMEDY =
       "push.fcm-key-file must belong to the Firebase project that the app is built with";
   private static final String ROLE_REMEDY =
-      "the service account in push.fcm-key-file needs the role Firebase Cloud Messaging API Admin in a project where that API is enabled";
+      "the service account in push.fcm-key-file needs the role Firebase Cloud Messaging API Admin"
+          + " in a project where that API is enabled";
   private static final String THIRD_PARTY_REMEDY =
       "the Firebase project has no valid APNs or Web Push credentials, which this device requires";
 

@@ -46,7 +46,8 @@ public final class FcmService implements PushService {
   private static final Duration RENEWAL_MARGIN = Duration.ofMinutes(5);
 
   private static final String KEY_REMEDY =
-      "push.fcm-key-file must contain a key that is still active in the Google Cloud console, and the system clock must be correct";
+      "push.fcm-key-file must contain a key that is still active in the Google Cloud console, and"
+          + " the system clock must be correct";
 
   /** Thrown when Google permanently denies this account an access token. */
   private static final class TokenDeniedException extends IOException {
@@ -202,7 +203,11 @@ public final class FcmService implements PushService {
             .build();
     HttpResponse<String> response = http.call(request);
     if (response.statusCode() != 200) {
-      String description = "failed to get an access token for " + account + ": " + BoundedHttpClient.describe(response);
+      String description =
+          "failed to get an access token for "
+              + account
+              + ": "
+              + BoundedHttpClient.describe(response);
       throw response.statusCode() == 400 || response.statusCode() == 401
           ? new TokenDeniedException(description)
           : new IOException(description);

@@ -93,7 +93,8 @@ public final class RabbitNotificationQueue implements NotificationQueue {
     opened.addBlockedListener(
         reason -> {
           blocked = true;
-          LOG.warn("RabbitMQ is blocking publishers; notifications stay in the database: {}", reason);
+          LOG.warn(
+              "RabbitMQ is blocking publishers; notifications stay in the database: {}", reason);
         },
         () -> blocked = false);
   }

@@ -132,6 +132,7 @@ final class P256 {
   }
 
   static IllegalStateException unavailable(GeneralSecurityException e) {
-    return new IllegalStateException("This Java runtime lacks the algorithms required for Web Push", e);
+    return new IllegalStateException(
+        "This Java runtime lacks the algorithms required for Web Push", e);
   }
 }

@@ -25,10 +25,12 @@ public final class WebPushService implements PushService {
 
   /** A failing or filtering DNS server can return wrong addresses, so the device is kept. */
   private static final String EGRESS_REMEDY =
-      "Web Push endpoints must be public addresses and use TLS; to use your own push service, add its address to outbound.allowed-networks";
+      "Web Push endpoints must be public addresses and use TLS; to use your own push service, add"
+          + " its address to outbound.allowed-networks";
 
   private static final String IDENTITY_REMEDY =
-      "push.contact must be a valid contact address; browsers that subscribed before the database was replaced must subscribe again";
+      "push.contact must be a valid contact address; browsers that subscribed before the database"
+          + " was replaced must subscribe again";
 
   private final BoundedHttpClient http;
   private final VapidKey key;
