@@ -28,6 +28,7 @@ export const API_KEY = "a key for the browser tests";
 /** A single-process Kodama server on a free port, with its data in a temporary directory. */
 export class KodamaServer {
   readonly url: string;
+  readonly dataDirectory: string;
   readonly #port: number;
   readonly #folder: string;
   #process: ChildProcess | undefined;
@@ -35,6 +36,7 @@ export class KodamaServer {
   private constructor(port: number, folder: string) {
     this.#port = port;
     this.#folder = folder;
+    this.dataDirectory = join(folder, "data");
     this.url = `http://127.0.0.1:${port}`;
   }
 
@@ -68,7 +70,7 @@ export class KodamaServer {
         ...["-XX:+UseCompactObjectHeaders", `-XX:SharedArchiveFile=${ARCHIVE}`, "-Xshare:auto"],
         ...["-Xlog:cds=off", "-Xlog:cds+dynamic=off"],
         ...["-jar", JAR, "run", "--port", String(this.#port), "--http.host", "127.0.0.1"],
-        ...["--data", join(this.#folder, "data"), ...LIMITS, NO_DRAIN, ...flags],
+        ...["--data", this.dataDirectory, ...LIMITS, NO_DRAIN, ...flags],
       ],
       { stdio: ["ignore", log.fd, log.fd], env: { ...process.env, KODAMA_API_KEY: API_KEY } },
     );

@@ -1,0 +1,45 @@
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { JAR, java, KodamaServer } from "../src/server.js";
+
+const ROOT = join(import.meta.dirname, "../../..");
+
+let server: KodamaServer;
+
+beforeAll(async () => {
+  server = await KodamaServer.start();
+}, 180_000);
+afterAll(async () => {
+  await server?.close();
+});
+
+/** Runs the shell blocks of a page in one shell, against the test server, and returns the output. */
+async function runCommandsOf(page: string): Promise<string> {
+  const blocks = readFileSync(join(ROOT, "docs", page), "utf8").matchAll(/^```sh\n(.*?)^```/gms);
+  const script = [...blocks]
+    .map(([, commands]) => commands)
+    .join("\n")
+    .replaceAll("http://localhost:8080", server.url)
+    // The launcher would rebuild the jar that other tests are running.
+    .replaceAll("./kodama ", '"$JAVA" -jar "$JAR" ');
+  const { stdout } = await promisify(execFile)("bash", ["-euo", "pipefail", "-c", script], {
+    cwd: ROOT,
+    env: { ...process.env, JAVA: java(), JAR, KODAMA_DATA_DIR: server.dataDirectory },
+  });
+  return stdout;
+}
+
+test("the commands of the API quick start work", async () => {
+  const output = await runCommandsOf("develop/quick-start.md");
+
+  expect(output).toContain("1 Hello from curl\n2 Hello from the WebSocket\n");
+});
+
+test("the commands of the embedding guide work", async () => {
+  const output = await runCommandsOf("develop/embedding.md");
+
+  expect(output).toContain("\nOrder 4711\n");
+});
