@@ -36,13 +36,13 @@ final class AllMetrics {
 
   private static String registerAndScrape() throws IllegalAccessException {
     try (Metrics metrics = new Metrics()) {
-      metrics.registerIngestWindow(this, any -> 0, any -> 0);
-      metrics.registerIngestQueue(this, any -> 0, any -> 0);
-      metrics.registerIngestFrames(this, any -> 0);
-      metrics.registerConnections(this, any -> 0, any -> 0, any -> 0, any -> 0);
-      metrics.registerPartitions(this, any -> 0);
+      metrics.registerIngestWindow(AllMetrics.class, any -> 0, any -> 0);
+      metrics.registerIngestQueue(AllMetrics.class, any -> 0, any -> 0);
+      metrics.registerIngestFrames(AllMetrics.class, any -> 0);
+      metrics.registerConnections(AllMetrics.class, any -> 0, any -> 0, any -> 0, any -> 0);
+      metrics.registerPartitions(AllMetrics.class, any -> 0);
       Arrays.stream(ConsumerName.values())
-          .forEach(name -> metrics.registerConsumerLag(name, this, any -> 0));
+          .forEach(name -> metrics.registerConsumerLag(name, AllMetrics.class, any -> 0));
       declaredMeters().forEach(meter -> expose(metrics, meter));
       Arrays.stream(PushStage.values()).forEach(hop -> hop.record(metrics, PushKind.WEBPUSH, 1));
 
