@@ -85,6 +85,8 @@
     <!-- The server's tests can be skipped separately, so that a second Maven process can run the other modules in parallel. -->
     <skipTests>false</skipTests>
     <skipServerTests>${skipTests}</skipServerTests>
+    <!-- Likewise for the fault injection tests, which need the machine to themselves. -->
+    <skipVerifyTests>${skipTests}</skipVerifyTests>
   </properties>
 
   <dependencyManagement>
