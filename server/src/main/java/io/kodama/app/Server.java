@@ -15,6 +15,8 @@ import io.kodama.core.gateway.Gateway;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
@@ -289,18 +291,12 @@ public final class Server implements AutoCloseable {
             ApiSettings.of(config),
             new ProcessStatus(config.serverName(), metrics, samples),
             threads);
-    CoreStores stores = core.stores();
     demo =
         new DemoSeeder(
-            new DemoSeeder.Ports(
-                stores.users(),
-                stores.rooms(),
-                stores.messages(),
-                core.adapters().delivery(),
-                core.adapters().ingest()),
+            core,
             features.get(SignInFeature.class).accounts(),
-            core.ids(),
-            CLOCK);
+            features.get(IntegrationsFeature.class).bots(),
+            features.get(AttachmentsFeature.class).files());
     WebUi ui = startupTasks.ui();
     TeamNamePoller name = TeamNamePoller.start(ui::setServerName, core.teamSettings());
     lifecycle.onStop("the server name monitor", name::close);

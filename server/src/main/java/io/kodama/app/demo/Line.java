@@ -1,0 +1,53 @@
+package io.kodama.app.demo;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One message of the demo script.
+ *
+ * @param minutesAgo the age of the message when it is seeded
+ * @param threadReply whether it replies to the closest preceding line that is not a reply
+ */
+record Line(
+    String username,
+    int minutesAgo,
+    String text,
+    boolean threadReply,
+    boolean pinned,
+    @Nullable File file,
+    List<Reaction> reactions) {
+
+  /**
+   * @param content called only if the file is uploaded
+   */
+  record File(String name, Supplier<byte[]> content) {}
+
+  record Reaction(String emoji, String username) {}
+
+  Line(String username, int minutesAgo, String text) {
+    this(username, minutesAgo, text, false, false, null, List.of());
+  }
+
+  Line inThread() {
+    return new Line(username, minutesAgo, text, true, pinned, file, reactions);
+  }
+
+  Line withPin() {
+    return new Line(username, minutesAgo, text, threadReply, true, file, reactions);
+  }
+
+  Line withFile(String name, Supplier<byte[]> content) {
+    return new Line(
+        username, minutesAgo, text, threadReply, pinned, new File(name, content), reactions);
+  }
+
+  Line withReaction(String emoji, String... usernames) {
+    Stream<Reaction> added = Arrays.stream(usernames).map(name -> new Reaction(emoji, name));
+    List<Reaction> all = Stream.concat(reactions.stream(), added).toList();
+    return new Line(username, minutesAgo, text, threadReply, pinned, file, all);
+  }
+}
