@@ -265,7 +265,7 @@ public final class SimulatedUser implements FrameListener {
     SimulatedRoom room = rooms.get(index);
     SeqCursor.Place place = cursors[index].take(seq);
     if (place == SeqCursor.Place.AHEAD) {
-      ledger.recordEvent("gaps filled by sync");
+      ledger.recordEvent("gaps closed by sync");
       sync(index);
       return;
     }
@@ -278,7 +278,7 @@ public final class SimulatedUser implements FrameListener {
       ledger.recordViolation("room " + room.id() + " has two messages at seq " + seq);
     }
     if (place == SeqCursor.Place.PAST) {
-      ledger.recordEvent("duplicate deliveries");
+      ledger.recordEvent("messages delivered again");
       return;
     }
     ledger.recordDelivery((int) message, number, System.nanoTime());
@@ -302,9 +302,9 @@ public final class SimulatedUser implements FrameListener {
       case ServerFrame.Live live -> onLiveMessage(live.message());
       case ServerFrame.Reconnect reconnect ->
           loop.schedule(this::dropConnection, reconnect.afterMs(), TimeUnit.MILLISECONDS);
-      case ServerFrame.Read read -> ledger.recordEvent("read markers received");
-      case ServerFrame.Typing typing -> ledger.recordEvent("typing indicators received");
-      case ServerFrame.Presence presence -> ledger.recordEvent("presence updates received");
+      case ServerFrame.Read read -> ledger.recordEvent("read markers heard");
+      case ServerFrame.Typing typing -> ledger.recordEvent("typing heard");
+      case ServerFrame.Presence presence -> ledger.recordEvent("presence heard");
       case ServerFrame.RoomChange change -> {}
       case ServerFrame.Pong pong -> {}
       case ServerFrame.Unknown unknown -> {}
@@ -433,7 +433,7 @@ public final class SimulatedUser implements FrameListener {
       welcome.completeExceptionally(new IllegalStateException("left"));
       return;
     }
-    ledger.recordEvent(lost == null ? "failed connection attempts" : "lost connections");
+    ledger.recordEvent(lost == null ? "failed attempts to connect" : "lost connections");
     if (!welcome.isDone()) {
       welcome.completeExceptionally(new IllegalStateException(reason));
       return;

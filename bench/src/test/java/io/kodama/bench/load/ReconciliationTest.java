@@ -185,7 +185,7 @@ class ReconciliationTest {
 
     assertThat(reconcile().passed()).isTrue();
     assertThat(ledger.completedDeliveries()).isEqualTo(2 * MESSAGES);
-    assertThat(ledger.events()).containsEntry("duplicate deliveries", 1L);
+    assertThat(ledger.events()).containsEntry("messages delivered again", 1L);
   }
 
   @Test

@@ -72,7 +72,7 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
             statement.set("days", days.getAsInt());
           }
           statement.update();
-          String detail = days.isPresent() ? "days: " + days.getAsInt() : "server default";
+          String detail = days.isPresent() ? "days: " + days.getAsInt() : "as the server's";
           new AuditLogWriter(connection, by, now)
               .add(Action.RETENTION_CHANGED, room.toString(), detail);
           return true;

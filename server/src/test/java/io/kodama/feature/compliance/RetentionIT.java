@@ -55,7 +55,7 @@ class RetentionIT {
     assertThat(api.admin().get("/admin/audit?action=retention_changed").json().get("entries"))
         .filteredOn(entry -> entry.get("target").textValue().equals(room.toString()))
         .extracting(entry -> entry.get("detail").textValue())
-        .containsExactly("server default", "days: 30");
+        .containsExactly("as the server's", "days: 30");
   }
 
   @Test
