@@ -75,7 +75,7 @@ public final class SoakScenario implements Scenario {
                 latencies.deliveries().getValueAtPercentile(99) / 1000.0,
                 "ms"),
             ResultMetric.minimized(
-                "memory_growth", "memory growth, second to last quarter", growth, "×")),
+                "memory_growth", "memory, last quarter relative to the second", growth, "×")),
         List.of(),
         List.of(
             new Chart(

@@ -48,7 +48,7 @@ public final class BackupRestorer {
     if (config.composition() != Composition.EMBEDDED) {
       throw new StartupException(
           "This command restores only an embedded server. For a cluster, see"
-              + " docs/admin/disaster-recovery.md.");
+              + " docs/admin/backup.md.");
     }
     Path data = config.dataDir().toAbsolutePath().normalize();
     if (Files.exists(data.resolve(DATABASE))) {

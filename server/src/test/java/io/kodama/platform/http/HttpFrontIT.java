@@ -132,7 +132,7 @@ class HttpFrontIT {
       assertThat(log.messages())
           .filteredOn(line -> line.contains("127.0.0."))
           .satisfiesExactly(
-              line -> assertThat(line).contains("from 127.0.0.3 ", "http.trusted-proxies"),
+              line -> assertThat(line).contains("from 127.0.0.3,", "http.trusted-proxies"),
               line -> assertThat(line).contains("from 127.0.0.3 ", "Upgrade"));
     }
   }
