@@ -7,6 +7,7 @@ import static io.kodama.app.demo.DemoScript.MEI;
 
 import io.kodama.app.demo.DemoScript.Conversation;
 import io.kodama.model.RoomType;
+import io.kodama.platform.image.PngEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -159,11 +159,7 @@ public final class EmojiImageProcessor {
         (((alpha / count) << 24) | ((red / alpha) << 16) | ((green / alpha) << 8) | (blue / alpha));
   }
 
-  private static ByteBuffer png(BufferedImage image) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    if (!ImageIO.write(image, "png", bytes)) {
-      throw new IOException("no PNG writer is available in this Java runtime");
-    }
-    return ByteBuffer.wrap(bytes.toByteArray()).asReadOnlyBuffer();
+  private static ByteBuffer png(BufferedImage image) {
+    return ByteBuffer.wrap(PngEncoder.encode(image)).asReadOnlyBuffer();
   }
 }
