@@ -85,8 +85,7 @@ class HttpServiceIT {
       pushServer.goAway();
     }
 
-    // A closing connection may still accept requests, which are then retried on the next one.
-    assertThat(pushServer.requestCount()).isBetween(100, 200);
+    assertThat(pushServer.requestCount()).isEqualTo(100);
   }
 
   @Test

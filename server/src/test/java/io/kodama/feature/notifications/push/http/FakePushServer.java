@@ -2,6 +2,8 @@ package io.kodama.feature.notifications.push.http;
 
 import static org.awaitility.Awaitility.await;
 
+import static org.awaitility.Awaitility.await;
+
 import io.kodama.LocalhostCertificate;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.vertx.core.Vertx;
@@ -205,9 +207,10 @@ public final class FakePushServer implements AutoCloseable {
     willRespond(CLOSE, "");
   }
 
-  /** Sends GOAWAY on all connections, as a server does when it is idle or shutting down. */
+  /** Sends GOAWAY on all connections and waits until they are closed, as on an idle server. */
   public void goAway() {
     connections.forEach(connection -> connection.goAway(0));
+    await().until(connections::isEmpty);
   }
 
   /** Returns the number of connections accepted so far. */
@@ -224,7 +227,7 @@ public final class FakePushServer implements AutoCloseable {
   public Request take() throws InterruptedException {
     Request request = requests.poll(60, TimeUnit.SECONDS);
     if (request == null) {
-      throw new AssertionError("nobody asked");
+      throw new AssertionError("no request was received");
     }
     return request;
   }
