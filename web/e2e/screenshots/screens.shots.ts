@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { KodamaApi, MemoryTokenStore, type Room, Session } from "@kodama/client";
+import { MemoryTokenStore, type Room, Session } from "@kodama/client";
 import { type Browser, devices, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { account, sendMany } from "../src/accounts.js";
@@ -23,19 +23,11 @@ beforeAll(async () => {
     async () => {
       await session.login(AIKO);
       rooms = (await session.api.rooms()).rooms;
-      expect(rooms.filter((room) => room.lastSeq > 4)).toHaveLength(3);
+      expect(rooms.filter((room) => room.lastSeq > 4)).toHaveLength(5);
     },
     { timeout: 60_000, interval: 500 },
   );
   await session.logout();
-  const haru = await new KodamaApi({ baseUrl: server.url }).login({ ...AIKO, username: "haru" });
-  const general = rooms.find((room) => room.roomType === "channel");
-  if (general === undefined) {
-    throw new Error("the demo has no channel");
-  }
-  await sendMany(server.url, { token: haru.accessToken }, general.roomId, [
-    "**木曜のデモ**の手順です。\n\n```\n./kodama run --demo\n```\n\n1. 二つのブラウザーで開く\n2. 片方で送る\n3. もう片方で*すぐに*見える",
-  ]);
 }, 180_000);
 
 afterAll(async () => {
@@ -44,7 +36,10 @@ afterAll(async () => {
 });
 
 function pathOf(type: Room["roomType"]): string {
-  return `/r/${rooms.find((room) => room.roomType === type)?.roomId}`;
+  const room = rooms.find((one) =>
+    type === "channel" ? one.name === "general" : one.roomType === type,
+  );
+  return `/r/${room?.roomId}`;
 }
 
 /** Generates load, so that the operations page has data to show. */
@@ -93,6 +88,10 @@ describe.each(["en", "ja"])("in %s", (language) => {
         await page.getByRole("article").last().waitFor();
         await shoot(page, screen);
       }
+      await page.getByRole("link", { name: /5 replies|5\s*件/ }).click();
+      await page.getByText("Sure, give me an hour").waitFor();
+      await shoot(page, "thread");
+      await page.goto(pathOf("channel"));
       await page.locator("header button[aria-expanded]").click();
       await page.locator("[data-part=panel]").getByText("Ben Carter").waitFor();
       await shoot(page, "details");

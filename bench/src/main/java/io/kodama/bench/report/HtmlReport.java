@@ -58,7 +58,7 @@ final class HtmlReport {
         .append(
             result.held()
                 ? "<span class=\"good\">Reconciled:</span> every message sent was acked, stored and"
-                      + " delivered to each member."
+                    + " delivered to each member."
                 : "<span class=\"bad\">Not reconciled.</span>")
         .append("</p>");
     if (!result.machine().quiet()) {

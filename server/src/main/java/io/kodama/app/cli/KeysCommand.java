@@ -52,7 +52,7 @@ final class KeysCommand implements Callable<Integer> {
                 keys == 1
                     ? "Created the first signing key in " + path + "."
                     : "Added a key. Restart all processes one at a time so that they load it, then"
-                          + " run: keys use";
+                        + " run: keys use";
             case USE ->
                 "Restart all processes one at a time. After the old key's last token has expired"
                     + " (auth.access-ttl), run: keys retire";

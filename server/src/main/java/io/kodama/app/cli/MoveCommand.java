@@ -47,7 +47,7 @@ final class MoveCommand extends InstallationCommand {
     out.println(
         installation.isServerRunning()
             ? "The server is still running, so the cluster will not have its new data. Stop the"
-                  + " server and run this command again."
+                + " server and run this command again."
             : "The migration is complete. Start the cluster, and keep %s until you have verified that it works."
                 .formatted(config.dataDir()));
     return 0;

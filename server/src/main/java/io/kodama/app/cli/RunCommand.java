@@ -129,6 +129,6 @@ final class RunCommand implements Callable<Integer> {
         DemoSettings.isLoopbackOnly(config)
             ? "The demo accepts only local connections. Use --host 0.0.0.0 to allow other machines"
             : "The demo is reachable from other machines and its password is public. Do not store"
-                  + " private data in it");
+                + " private data in it");
   }
 }

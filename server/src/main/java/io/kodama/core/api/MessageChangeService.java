@@ -125,7 +125,9 @@ public final class MessageChangeService {
   private static ApiException toProblem(RejectionReason refusal) {
     return switch (refusal) {
       case NO_MESSAGE -> ApiException.notFound("message");
-      case NOT_ALLOWED -> ApiException.notAllowed("Only the author can edit this message. The author or a room admin can delete it.");
+      case NOT_ALLOWED ->
+          ApiException.notAllowed(
+              "Only the author can edit this message. The author or a room admin can delete it.");
       case TOO_LATE ->
           ApiException.notAllowed("The time limit for editing this message has passed.");
       case NAMES_TOO_MANY -> ApiException.notAllowed(Reason.NAMES_TOO_MANY.text());

@@ -2,8 +2,6 @@ package io.kodama.feature.notifications.push.http;
 
 import static org.awaitility.Awaitility.await;
 
-import static org.awaitility.Awaitility.await;
-
 import io.kodama.LocalhostCertificate;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.vertx.core.Vertx;
