@@ -39,16 +39,16 @@ public final class DatabaseStartup {
     return open(config, timeout, ids, schema -> {});
   }
 
-  /** What is done before a schema changes. */
+  /** Runs before a schema migration. */
   public interface BeforeMigration {
     /**
-     * @param schema the version that it has
-     * @throws StartupException when it may not change
+     * @param schema the current schema version
+     * @throws StartupException to prevent the migration
      */
     void run(String schema) throws StartupException;
   }
 
-  /** The same, with a precaution before the schema of a database that is in use changes. */
+  /** Opens the database, and runs a hook before it migrates an existing schema. */
   public static CoreStores open(
       DbConfig config, Duration timeout, LongSupplier ids, BeforeMigration beforeMigration)
       throws StartupException {
@@ -62,7 +62,7 @@ public final class DatabaseStartup {
     return CoreStores.on(database, ids);
   }
 
-  /** Holds the installation to the number of partitions that it began with. */
+  /** Checks that the number of partitions has not changed since the first start. */
   public static void requirePartitionCount(ChatDatabase database, int partitions)
       throws StartupException {
     String kept = database.getOrSetInstallationValue(PARTITIONS, String.valueOf(partitions));
@@ -109,7 +109,7 @@ public final class DatabaseStartup {
     }
   }
 
-  /** Carries a failure out of the migration. */
+  /** Wraps a checked exception that is thrown during the migration. */
   private static final class UncheckedStartFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

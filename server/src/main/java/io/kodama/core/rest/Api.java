@@ -26,12 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP API: every call, and its description at {@code /openapi.yaml}. Holds no connection and
- * no thread of its own; there is nothing to close.
+ * The HTTP API: all endpoints, and their description at {@code /openapi.yaml}. Owns no connections
+ * or threads, so it needs no closing.
  */
 public final class Api {
 
-  /** Where all calls are. */
+  /** The path prefix of all endpoints. */
   public static final String BASE = "/api/v1";
 
   private static final Logger LOG = LoggerFactory.getLogger(Api.class);
@@ -79,8 +79,8 @@ public final class Api {
   }
 
   /**
-   * Handles every request that it is given, also those for which there is nothing. One router may
-   * serve several servers and event loops.
+   * Returns a router that handles every request, including those for unknown paths. It may serve
+   * several servers and event loops.
    */
   public Router router(Vertx vertx) {
     Router router = Router.router(vertx);
@@ -117,7 +117,7 @@ public final class Api {
     return router;
   }
 
-  /** Every call, for those who describe them. */
+  /** Returns all endpoints. */
   public List<Endpoint> endpoints() {
     return List.copyOf(endpoints);
   }
@@ -126,12 +126,12 @@ public final class Api {
     EncodedResponse.write(routing.request(), problem.toResponse());
   }
 
-  /** What is read with GET can be asked about with HEAD (RFC 9110, 9.3.2). */
+  /** Every GET endpoint also supports HEAD (RFC 9110, 9.3.2). */
   private static List<String> methods(Endpoint endpoint) {
     return endpoint.method().equals("GET") ? READING : List.of(endpoint.method());
   }
 
-  /** For a method that a path does not take, and for OPTIONS, which asks which ones it does. */
+  /** Responds to OPTIONS, and to methods that a path does not support. */
   private static void answerOtherMethod(RoutingContext routing, String methods) {
     ApiResponse answer =
         HttpMethod.OPTIONS.equals(routing.request().method())

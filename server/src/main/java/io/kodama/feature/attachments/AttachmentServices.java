@@ -4,13 +4,13 @@ import io.kodama.platform.blob.BlobStore;
 import java.util.Optional;
 
 /**
- * What the API reaches files through.
+ * The services that the API uses to access files.
  *
- * @param storage where there is a place for files; a cluster has none until it is given one
+ * @param storage empty if file storage is not configured, which is possible only in a cluster
  */
 public record AttachmentServices(
     FileStore store, StorageUsageStore usage, FileLinkSigner links, Optional<Storage> storage) {
 
-  /** Where files lie, and who takes them in, at once or in parts. */
+  /** The blob store, and the services for single-request and resumable uploads. */
   public record Storage(BlobStore blobs, FileReceiver receiver, ResumableUploads uploads) {}
 }

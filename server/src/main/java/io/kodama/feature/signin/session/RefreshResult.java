@@ -2,7 +2,7 @@ package io.kodama.feature.signin.session;
 
 import io.kodama.model.UserId;
 
-/** What came of a refresh token exchange. */
+/** The result of a refresh token exchange. */
 public sealed interface RefreshResult {
   record Granted(SessionTokens grant) implements RefreshResult {}
 
