@@ -8,6 +8,8 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPRequest;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPResponse;
+import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.runtime.UntrustedCertificate;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -83,7 +85,9 @@ final class OpenIdHttpClient implements HTTPRequestSender, ResourceRetriever {
     try {
       return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
-      throw new IOException(request.uri().getHost() + " cannot be reached", e.getCause());
+      String reason = UntrustedCertificate.explain(e).orElse(StartupException.rootMessage(e));
+      throw new IOException(
+          "The request to %s failed: %s".formatted(request.uri().getHost(), reason), e.getCause());
     } catch (TimeoutException e) {
       throw new IOException(request.uri().getHost() + " timed out", e);
     } catch (InterruptedException e) {

@@ -3,6 +3,7 @@ package io.kodama.platform.mail.smtp;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailTransport;
+import io.kodama.platform.runtime.UntrustedCertificate;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
@@ -186,7 +187,7 @@ public final class SmtpMailTransport implements MailTransport {
         return new Outcome.Rejected(reason(cause));
       }
     }
-    return new Outcome.RetryLater(reason(failure));
+    return new Outcome.RetryLater(UntrustedCertificate.explain(failure).orElse(reason(failure)));
   }
 
   /**

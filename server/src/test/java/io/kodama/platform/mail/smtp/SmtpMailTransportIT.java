@@ -112,6 +112,17 @@ class SmtpMailTransportIT {
   }
 
   @Test
+  void shouldExplainUntrustedCertificate() throws Exception {
+    LocalhostCertificate other = LocalhostCertificate.create(folder.resolve("other.p12"));
+    try (MailServerStub server = new MailServerStub(other, Map.of())) {
+      assertThat(transport(server.port(), Security.STARTTLS).send(EMAIL))
+          .isInstanceOf(Outcome.RetryLater.class)
+          .asString()
+          .contains("The TLS certificate is not trusted", "#trust-a-private-ca");
+    }
+  }
+
+  @Test
   void shouldMapSmtpRepliesToOutcomes() throws Exception {
     assertThat(sendWithReplies(Map.of())).isEqualTo(new Outcome.Accepted());
     assertThat(sendWithReplies(Map.of("RCPT", "550 5.1.1 nobody here")))
