@@ -1,6 +1,6 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { launch, Visitor } from "../src/browser.js";
+import { launch } from "../src/browser.js";
 
 let browser: Browser;
 
@@ -13,8 +13,13 @@ afterAll(async () => {
 
 test("the API reference renders and sends requests without contacting another host", async () => {
   const url = inject("url");
-  const { page, consoleErrors } = await Visitor.open(browser, url);
+  const page = await browser.newPage({ baseURL: url });
+  page.setDefaultTimeout(60_000);
   const requests: string[] = [];
+  const errors: string[] = [];
+  // The console reports requests that the Content Security Policy blocks.
+  page.on("console", (line) => line.type() === "error" && errors.push(line.text()));
+  page.on("pageerror", (error) => errors.push(String(error)));
   page.on("request", (request) => requests.push(request.url()));
 
   await page.goto("/api-docs");
@@ -27,5 +32,5 @@ test("the API reference renders and sends requests without contacting another ho
   expect(requests).toContain(`${url}/api/v1/server`);
   const foreign = requests.filter((one) => one.startsWith("http") && !one.startsWith(`${url}/`));
   expect(foreign).toEqual([]);
-  expect(consoleErrors).toEqual([]);
+  expect(errors).toEqual([]);
 });

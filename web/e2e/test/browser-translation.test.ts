@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
+  details,
   launch,
   message,
   messages,
@@ -63,6 +64,8 @@ test("keeps working correctly while the browser translates the page", async () =
   await page.getByText("‹Private group · 2 members›").waitFor();
   const mei = await account(url, "Mei");
   await openDetails(page);
+  // The panel's content loads lazily and then takes the focus, which would interrupt typing.
+  await details(page).locator(":focus").waitFor();
   await ken.api.putMember(group.roomId, mei.userId, "member");
   await ken.api.updateRoom(group.roomId, { name: "Coffee" });
   await page.getByRole("heading", { name: "Coffee", level: 1 }).waitFor();
