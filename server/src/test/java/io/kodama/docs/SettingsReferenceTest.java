@@ -18,16 +18,6 @@ import org.junit.jupiter.api.Test;
 /** Checks that docs/reference/settings.md matches the declared settings. */
 class SettingsReferenceTest {
 
-  private static final String SECTION =
-      """
-
-      ## %s
-
-      | Setting | Environment variable | Default | Allowed values | Description |
-      |---|---|---|---|---|
-      %s\
-      """;
-
   @Test
   void shouldListEverySetting() throws IOException {
     List<Setting<?>> settings = new ArrayList<>(SettingsCatalog.all());
@@ -41,9 +31,20 @@ class SettingsReferenceTest {
                     mapping(SettingsReferenceTest::row, joining())));
 
     StringBuilder page = new StringBuilder();
-    rowsBySection.forEach((section, rows) -> page.append(SECTION.formatted(section, rows)));
+    rowsBySection.forEach((section, rows) -> page.append(table(section, rows)));
 
     GeneratedPage.assertCurrent("settings.md", page.toString());
+  }
+
+  private static String table(String section, String rows) {
+    return """
+
+        ## %s
+
+        | Setting | Environment variable | Default | Allowed values | Description |
+        |---|---|---|---|---|
+        %s"""
+        .formatted(section, rows);
   }
 
   private static String section(Setting<?> setting) {

@@ -101,6 +101,7 @@ class UserCommandIT {
     assertThat(kodama("team", "show", "--team.name=Fixed").out()).startsWith("name=Fixed\n");
     assertThat(kodama("team", "set", "name=Free", "--team.name=Fixed").status()).isEqualTo(1);
     assertThat(kodama("invite", "create", "nobody").status()).isEqualTo(1);
-    assertThat(kodama("invite", "create", "nobody", "--days=31").err()).contains("1 to 30");
+    assertThat(kodama("invite", "create", "nobody", "--days=31").err())
+        .contains("between 1 and 30");
   }
 }

@@ -137,7 +137,7 @@ class ImportReportIT {
 
     assertThat(people)
         .content()
-        .contains("here,guest,account\r\n", "ext@vendor.example,,guest,\r\n");
+        .contains("same username,guest,account\r\n", "ext@vendor.example,,guest,\r\n");
     assertThat(report.details())
         .isEqualTo(dryRun.details())
         .containsExactlyInAnyOrder(
