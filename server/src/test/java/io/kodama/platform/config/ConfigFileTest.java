@@ -220,9 +220,11 @@ class ConfigFileTest {
   void shouldSupportYamlAnchorsAndMerges() throws IOException {
     Config config =
         load(
-            "http: &a {port: 9000, idle-timeout: &t 7s}\n"
-                + "gateway: {drain: *t}\n"
-                + "limits: {<<: {watched-users: 5}}\n");
+            """
+            http: &a {port: 9000, idle-timeout: &t 7s}
+            gateway: {drain: *t}
+            limits: {<<: {watched-users: 5}}
+            """);
 
     assertThat(config.gateway().drain()).hasSeconds(7);
     assertThat(config.gateway().maxWatched()).isEqualTo(5);
