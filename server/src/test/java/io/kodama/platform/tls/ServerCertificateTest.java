@@ -108,10 +108,12 @@ class ServerCertificateTest {
     assertThat(problem()).contains("key.pem is encrypted: remove its passphrase");
 
     String older =
-        "-----BEGIN RSA PRIVATE KEY-----\n"
-            + "Proc-Type: 4,ENCRYPTED\n\n"
-            + "AAAA\n"
-            + "-----END RSA PRIVATE KEY-----";
+        """
+        -----BEGIN RSA PRIVATE KEY-----
+        Proc-Type: 4,ENCRYPTED
+
+        AAAA
+        -----END RSA PRIVATE KEY-----""";
     write(elliptic.certificatePem(), older);
     assertThat(problem()).contains("key.pem is encrypted");
 
