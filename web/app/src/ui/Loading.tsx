@@ -20,7 +20,7 @@ export function Loading(props: Props) {
   return useFailedLoads().count > 0 ? (
     <Unavailable {...props} />
   ) : (
-    <div className="comes-late flex flex-1 items-center justify-center">
+    <div aria-busy="true" className="comes-late flex flex-1 items-center justify-center">
       <Spinner label={t("app.loading")} />
     </div>
   );

@@ -2,15 +2,18 @@ import { fireEvent, render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it, vi } from "vitest";
 import { until } from "../../test/until";
+import { Loading } from "./Loading";
 import { LIST_ITEM, READABLE_ITEM, useListNavigation } from "./listNavigation";
 
 function Switcher({
   busy = false,
+  loading = false,
   kind = LIST_ITEM,
   names,
   onChoose,
 }: {
   readonly busy?: boolean;
+  readonly loading?: boolean;
   readonly kind?: typeof LIST_ITEM | typeof READABLE_ITEM;
   readonly names: readonly string[];
   readonly onChoose: (name: string) => void;
@@ -19,6 +22,7 @@ function Switcher({
   return (
     <div ref={choices}>
       <input type="search" />
+      {loading && <Loading />}
       <div aria-busy={busy}>
         {names.map((name) => (
           <button key={name} type="button" {...kind} onClick={() => onChoose(name)}>
@@ -68,6 +72,14 @@ describe("useChoices", () => {
     const view = render(<Switcher busy names={["Ann"]} onChoose={onChoose} />);
     await userEvent.type(screen.getByRole("searchbox"), "ben{Enter}");
     expect(onChoose).not.toHaveBeenCalled();
+    view.rerender(<Switcher names={["Ben"]} onChoose={onChoose} />);
+    await until(() => expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ben"));
+  });
+
+  it("keeps Enter until a lazily loaded list appears", async () => {
+    const onChoose = vi.fn();
+    const view = render(<Switcher loading names={[]} onChoose={onChoose} />);
+    await userEvent.type(screen.getByRole("searchbox"), "ben{Enter}");
     view.rerender(<Switcher names={["Ben"]} onChoose={onChoose} />);
     await until(() => expect(onChoose).toHaveBeenCalledExactlyOnceWith("Ben"));
   });
