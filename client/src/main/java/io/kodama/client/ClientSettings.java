@@ -10,12 +10,14 @@ import java.util.random.RandomGenerator;
  * The configuration of a client. See the builder for each setting.
  *
  * @param changes whether the application receives message changes
+ * @param features the optional parts of the protocol to request
  * @param random a thread-safe generator for jitter and WebSocket masks
  */
 record ClientSettings(
     Network network,
     String deviceId,
     boolean changes,
+    List<String> features,
     TokenSupplier tokens,
     Start start,
     Backoff backoff,
@@ -26,7 +28,7 @@ record ClientSettings(
   /** Returns the first frame of a connection. */
   OutboundFrame hello(AccessToken token) {
     ClientFrame.Hello hello = new ClientFrame.Hello(token.value(), deviceId, true);
-    return changes ? codec -> codec.encodeWithChanges(hello) : OutboundFrame.of(hello);
+    return codec -> codec.encodeHello(hello, changes, features);
   }
 
   /**

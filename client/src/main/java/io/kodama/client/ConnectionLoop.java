@@ -293,7 +293,7 @@ final class ConnectionLoop implements Runnable {
       established.closeGracefully();
     }
     maxContent = welcome.maxContent() > 0 ? welcome.maxContent() : DEFAULT_MAX_CONTENT;
-    outbound.onConnected(welcome);
+    outbound.onConnected(welcome, greeting.features());
     established.start();
     try {
       publishState(new ConnectionState.Online(welcome));

@@ -180,6 +180,10 @@ final class InboundHandler implements FrameHandler {
           });
       return;
     }
+    if (rejection.code().temporary() && rejection.roomId() == null) {
+      long retryAt = System.nanoTime() + Rejections.retryAfter(rejection).toNanos();
+      outbound.updateFocus(focus -> focus.onThrottled(retryAt));
+    }
     if (handleEventRejection(rejection)) {
       return;
     }

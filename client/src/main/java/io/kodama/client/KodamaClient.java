@@ -47,6 +47,7 @@ public final class KodamaClient implements AutoCloseable {
   private final ChangeQueue changeQueue;
   private final TimelineRegistry timelines;
   private final boolean changesEnabled;
+  private final boolean focusEnabled;
   private final ConnectionLoop loop;
   private final Thread thread;
   private final TimeSource time;
@@ -57,6 +58,7 @@ public final class KodamaClient implements AutoCloseable {
         new ChangeQueue(builder.changeStore, settings.limits().maxPending(), settings.random());
     this.timelines = new TimelineRegistry(changeQueue, settings.random());
     this.changesEnabled = settings.changes();
+    this.focusEnabled = settings.features().contains(RoomFocus.FEATURE);
     this.time = settings.time();
     ListenerDispatcher dispatcher = new ListenerDispatcher(builder.listener);
     MessageSequencer sequencer =
@@ -231,6 +233,29 @@ public final class KodamaClient implements AutoCloseable {
   }
 
   /**
+   * Sets the rooms that the application shows, replacing the previous list. The listener receives
+   * other users' read markers and typing indicators only for these rooms. Restored after a
+   * reconnect. A server that does not support focus keeps sending them for all rooms.
+   *
+   * <p>Missed read markers are not replayed. Fetch the room's members after this call.
+   *
+   * @param roomIds at most 10
+   * @throws IllegalStateException unless the client was built with {@link Builder#focus}
+   */
+  public void focus(List<String> roomIds) {
+    if (!focusEnabled) {
+      throw new IllegalStateException("Focus requires a client that was built with focus()");
+    }
+    List<String> copy = List.copyOf(roomIds);
+    if (copy.size() > RoomFocus.MAX_ROOMS) {
+      throw new IllegalArgumentException(
+          "At most 10 rooms can be in focus, but got " + copy.size());
+    }
+    copy.forEach(KodamaClient::checkName);
+    outbound.updateFocus(focus -> focus.set(copy));
+  }
+
+  /**
    * Subscribes to a room's live events, across reconnects, until the handle is closed. The listener
    * first receives the retained values, then new events. After a reconnect, it receives the values
    * that changed or were {@linkplain LiveEvent#isGone removed}.
@@ -326,6 +351,7 @@ public final class KodamaClient implements AutoCloseable {
     private ChangeStore changeStore = ChangeStore.inMemory();
     private Cursors cursors = Cursors.inMemory();
     private boolean changes;
+    private boolean focus;
     private ToLongFunction<String> firstKept = room -> ChangeTracker.NONE_RETAINED;
     private Start start = Start.LATEST;
     private Backoff backoff = Backoff.DEFAULT;
@@ -387,6 +413,15 @@ public final class KodamaClient implements AutoCloseable {
     public Builder changes(ToLongFunction<String> firstKept) {
       this.changes = true;
       this.firstKept = firstKept;
+      return this;
+    }
+
+    /**
+     * Limits other users' read markers and typing indicators to the rooms passed to {@link
+     * KodamaClient#focus}, initially none. By default, the listener receives them for all rooms.
+     */
+    public Builder focus() {
+      this.focus = true;
       return this;
     }
 
@@ -509,6 +544,7 @@ public final class KodamaClient implements AutoCloseable {
               new ClientSettings.Network(targets, answerTimeout),
               deviceId,
               changes,
+              focus ? List.of(RoomFocus.FEATURE) : List.of(),
               tokens,
               start,
               backoff,

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects all outgoing frames and decides which one is written next. One {@link OutboundLock}
- * guards {@link Outbox}, {@link PendingSyncs}, {@link SignalQueue}, {@link DeliveryReceipts},
- * {@link LiveEventSubscriptions} and {@link LiveEventQueue}. Frames whose response completes a
- * future are queued through {@link #messages} and {@link #history}.
+ * guards {@link Outbox}, {@link PendingSyncs}, {@link SignalQueue}, {@link RoomFocus}, {@link
+ * DeliveryReceipts}, {@link LiveEventSubscriptions} and {@link LiveEventQueue}. Frames whose
+ * response completes a future are queued through {@link #messages} and {@link #history}.
  *
  * <p>Callers enqueue from any thread, the connection's writer {@linkplain #take takes} frames, and
  * the client thread reports responses.
@@ -27,6 +27,7 @@ final class OutboundQueue {
   private final Outbox outbox;
   private final PendingSyncs syncs = new PendingSyncs();
   private final SignalQueue signals = new SignalQueue();
+  private final RoomFocus focus = new RoomFocus();
   private final DeliveryReceipts receipts = new DeliveryReceipts();
   private final LiveEventSubscriptions subscriptions = new LiveEventSubscriptions();
   private final LiveEventQueue events = new LiveEventQueue();
@@ -54,6 +55,10 @@ final class OutboundQueue {
 
   void updateSignals(Consumer<SignalQueue> change) {
     lock.update(() -> change.accept(signals));
+  }
+
+  void updateFocus(Consumer<RoomFocus> change) {
+    lock.update(() -> change.accept(focus));
   }
 
   /** Queues a delivery receipt for a message that the application received. */
@@ -109,11 +114,12 @@ final class OutboundQueue {
         });
   }
 
-  void onConnected(ServerFrame.Welcome welcome) {
+  void onConnected(ServerFrame.Welcome welcome, List<String> features) {
     lock.update(
         () -> {
           lock.setConnected(true);
           signals.onConnected(welcome);
+          focus.onConnected(features);
           subscriptions.onConnected();
           events.onConnected();
         });
@@ -193,6 +199,10 @@ final class OutboundQueue {
       pinging = false;
       return OutboundFrame.of(new ClientFrame.Ping());
     }
+    ClientFrame focused = focus.next(now);
+    if (focused != null) {
+      return OutboundFrame.of(focused);
+    }
     ClientFrame signal = signals.next();
     if (signal != null) {
       return OutboundFrame.of(signal);
@@ -222,6 +232,7 @@ final class OutboundQueue {
     long deadline =
         LongStream.of(
                 outbox.deadline(),
+                focus.deadline(),
                 syncs.deadline(now),
                 receipts.deadline(now),
                 subscriptions.deadline(now),

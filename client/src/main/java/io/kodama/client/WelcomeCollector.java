@@ -23,6 +23,7 @@ final class WelcomeCollector implements FrameHandler {
   private final List<Consumer<FrameHandler>> buffered = new ArrayList<>();
   private ServerFrame.@Nullable Welcome welcome;
   private Map<String, Long> revs = Map.of();
+  private List<String> features = List.of();
 
   /** Returns the welcome, or null if it has not arrived or another frame came first. */
   ServerFrame.@Nullable Welcome welcome() {
@@ -32,6 +33,11 @@ final class WelcomeCollector implements FrameHandler {
   /** Returns the change revision of each room in the welcome. */
   Map<String, Long> revs() {
     return revs;
+  }
+
+  /** Returns the requested features that the server accepted. */
+  List<String> features() {
+    return features;
   }
 
   /** Returns whether any frame other than an error has arrived. */
@@ -52,12 +58,14 @@ final class WelcomeCollector implements FrameHandler {
   }
 
   @Override
-  public void onWelcome(ServerFrame.Welcome first, Map<String, Long> roomRevs) {
+  public void onWelcome(
+      ServerFrame.Welcome first, Map<String, Long> roomRevs, List<String> accepted) {
     if (isComplete()) {
-      buffered.add(handler -> handler.onWelcome(first, roomRevs));
+      buffered.add(handler -> handler.onWelcome(first, roomRevs, accepted));
     } else {
       welcome = first;
       revs = roomRevs;
+      features = accepted;
     }
   }
 

@@ -47,6 +47,16 @@ public sealed interface ClientFrame {
     }
   }
 
+  /**
+   * Replaces the list of rooms for which this connection receives other users' read and typing
+   * frames. Requires the feature {@code focus}.
+   */
+  record Focus(List<String> roomIds) implements ClientFrame {
+    public Focus {
+      roomIds = List.copyOf(roomIds);
+    }
+  }
+
   /** Replaces the list of rooms whose live events this connection receives. */
   record Watch(List<String> roomIds) implements ClientFrame {
     public Watch {

@@ -33,10 +33,25 @@ public final class FrameCodec {
 
   /** Encodes a {@code hello} that also subscribes to message changes. */
   public byte[] encodeWithChanges(ClientFrame.Hello hello) {
+    return encodeHello(hello, true, List.of());
+  }
+
+  /**
+   * Encodes a {@code hello} with its options.
+   *
+   * @param changes whether to subscribe to message changes
+   * @param features the optional parts of the protocol to request, such as {@code focus}
+   */
+  public byte[] encodeHello(ClientFrame.Hello hello, boolean changes, List<String> features) {
     return encode(
         out -> {
           writeFields(hello, out);
-          out.writeBooleanField("changes", true);
+          if (changes) {
+            out.writeBooleanField("changes", true);
+          }
+          if (!features.isEmpty()) {
+            write("features", features, out);
+          }
         });
   }
 
@@ -180,6 +195,10 @@ public final class FrameCodec {
           out.writeString(userId);
         }
         out.writeEndArray();
+      }
+      case ClientFrame.Focus focus -> {
+        out.writeStringField("type", "focus");
+        write("room_ids", focus.roomIds(), out);
       }
       case ClientFrame.Watch watch -> {
         out.writeStringField("type", "watch");

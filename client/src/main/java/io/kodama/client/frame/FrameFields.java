@@ -90,7 +90,7 @@ final class FrameFields {
       values.put(name, objects(name, in));
     } else if (posts && name.equals("preview")) {
       values.put(name, new IntList(numbers(in)));
-    } else if (posts && name.equals("user_ids")) {
+    } else if (posts && (name.equals("user_ids") || name.equals("features"))) {
       values.put(name, texts(name, in));
     } else {
       in.skipChildren();

@@ -1,5 +1,6 @@
 package io.kodama.client.frame;
 
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,16 @@ public interface FrameHandler {
    * @param revs the change revision of each room in the welcome; empty if the server reports none
    */
   default void onWelcome(ServerFrame.Welcome welcome, Map<String, Long> revs) {}
+
+  /**
+   * Called for a welcome. By default, it calls {@link #onWelcome(ServerFrame.Welcome, Map)}.
+   *
+   * @param features the requested features that the server accepted
+   */
+  default void onWelcome(
+      ServerFrame.Welcome welcome, Map<String, Long> revs, List<String> features) {
+    onWelcome(welcome, revs);
+  }
 
   /**
    * @param rev the room's change revision, if the server reports it

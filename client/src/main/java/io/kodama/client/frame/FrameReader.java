@@ -42,7 +42,8 @@ final class FrameReader {
       case "message" -> handler.onPost(post(in));
       case "sync" -> handler.onPage(in.text("room_id"), page(in));
       case "changes" -> handler.onChanges(changes(in));
-      case "welcome" -> handler.onWelcome(welcome(in), revs(in.objects("rooms")));
+      case "welcome" ->
+          handler.onWelcome(welcome(in), revs(in.objects("rooms")), in.texts("features"));
       case "room" -> handler.onRoom(room(in), in.numberOrNull("last_rev"));
       case "unread" ->
           handler.onUnread(

@@ -35,6 +35,7 @@ public final class FakeConnection {
   private final List<RawFrame> pongs = new CopyOnWriteArrayList<>();
   private volatile boolean welcomed;
   private volatile boolean wantsChanges;
+  private volatile List<String> requestedFeatures = List.of();
   private volatile int closeCode;
   private volatile boolean ended;
   private volatile boolean ignoresClose;
@@ -92,6 +93,11 @@ public final class FakeConnection {
     return wantsChanges;
   }
 
+  /** Returns the features that the client's hello listed. */
+  public List<String> requestedFeatures() {
+    return requestedFeatures;
+  }
+
   void setWelcomed() {
     welcomed = true;
   }
@@ -108,6 +114,9 @@ public final class FakeConnection {
               JsonNode json = JSON.readTree(text.toString());
               ClientFrame said = WireJson.readFrame(json);
               wantsChanges |= json.path("changes").asBoolean();
+              if (json.has("features")) {
+                requestedFeatures = List.of(JSON.treeToValue(json.get("features"), String[].class));
+              }
               text.setLength(0);
               received.add(said);
               server.handle(this, said);

@@ -395,7 +395,7 @@ public final class FakeServer implements AutoCloseable {
       case ClientFrame.Sync sync -> sync(connection, sync);
       case ClientFrame.Read read -> read(read);
       case ClientFrame.Delivered _ -> {}
-      case ClientFrame.Typing _, ClientFrame.WatchPresence _ -> {}
+      case ClientFrame.Typing _, ClientFrame.WatchPresence _, ClientFrame.Focus _ -> {}
       case ClientFrame.Watch watch -> events.watch(connection, watch.roomIds(), rooms.keySet());
       case ClientFrame.Event event -> events.publish(event, connection);
       case ClientFrame.Ping _ -> connection.send(new ServerFrame.Pong(TIME));
@@ -429,7 +429,11 @@ public final class FakeServer implements AutoCloseable {
               4000,
               positions,
               rooms.size() > welcomeRooms);
-      connection.send(WireJson.writeWelcome(welcome, revs));
+      ObjectNode frame = WireJson.writeWelcome(welcome, revs);
+      connection.requestedFeatures().stream()
+          .filter(feature -> behaviour.supports(connection, feature))
+          .forEach(feature -> frame.withArrayProperty("features").add(feature));
+      connection.send(frame);
     } finally {
       lock.unlock();
     }

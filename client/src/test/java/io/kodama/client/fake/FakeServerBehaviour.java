@@ -77,4 +77,9 @@ public interface FakeServerBehaviour {
   default boolean onFrame(FakeConnection connection, ClientFrame frame) {
     return true;
   }
+
+  /** Returns whether the welcome accepts a requested feature. */
+  default boolean supports(FakeConnection connection, String feature) {
+    return true;
+  }
 }
