@@ -93,8 +93,9 @@ async function open(): Promise<void> {
       return token;
     },
   });
-  const client = new KodamaClient({ session });
+  const client = new KodamaClient({ session, features: ["focus"] });
   const { roomId } = first;
+  client.focus([roomId]);
   await loadMemberNames(client, roomId);
   const timeline = client.timeline(roomId);
   const update = () => render(client, timeline);

@@ -320,6 +320,16 @@ export class KodamaClient {
   }
 
   /**
+   * Sets the rooms that the application shows, at most 10, replacing the previous list. With the
+   * feature `focus`, other users' `read` and `typing` events arrive only for these rooms. Missed
+   * read markers are not replayed, so fetch the members after this call. The list survives
+   * reconnects. Without the feature, or if the server does not support it, this has no effect.
+   */
+  focus(roomIds: readonly string[]): void {
+    this.#signals.focus(roomIds);
+  }
+
+  /**
    * Opens the timeline of a room. Close it when it is no longer shown. It starts at the newest
    * messages or, with `from`, at that message, such as the first unread one.
    */
@@ -406,7 +416,7 @@ export class KodamaClient {
     }
     this.#feed.connected(rooms);
     this.#changes.connected();
-    this.#signals.connected(link, rooms);
+    this.#signals.connected(link, welcome);
     this.#deliveryReporter.connected(link);
     this.#outbox.connected(link);
     this.#events.emit("welcome", welcome);

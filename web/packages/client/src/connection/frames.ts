@@ -36,6 +36,7 @@ export type ClientFrame =
   | { type: "delivered"; roomId: string; seq: number }
   | { type: "typing"; roomId: string; isTyping: boolean }
   | { type: "watch_presence"; userIds: readonly string[] }
+  | { type: "focus"; roomIds: readonly string[] }
   | { type: "watch"; roomIds: readonly string[] }
   | { type: "event"; roomId: string; name: string; data: unknown; keep?: Keep }
   | { type: "ping" };

@@ -3,7 +3,7 @@ import { KodamaError } from "../errors.js";
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
 import type { FrameSender } from "./connection.js";
 import type { ErrorFrame } from "./frames.js";
-import type { MarkedUnread, ReadMark, RoomPosition, Typing } from "./types.js";
+import type { MarkedUnread, ReadMark, Typing, Welcome } from "./types.js";
 
 export interface SignalsOptions {
   readonly userId: string;
@@ -15,6 +15,9 @@ export interface SignalsOptions {
 /** The maximum number of users whose presence one connection can watch. */
 const MAX_WATCHED_USERS = 1_000;
 
+/** The maximum number of rooms that one connection can focus. */
+const MAX_FOCUSED_ROOMS = 10;
+
 /** The maximum number of read markers per batch. The server allows about 20 signals per second. */
 const READ_BATCH_SIZE = 5;
 
@@ -22,8 +25,9 @@ const READ_BATCH_SIZE = 5;
 const MAX_TYPING_USERS = 500;
 
 /**
- * Handles read markers, typing indicators and presence. Read markers and the presence subscription
- * are resent after a reconnect until the server has them. Typing indicators are not.
+ * Handles read markers, typing indicators, focus and presence. Read markers, the focus and the
+ * presence subscription are resent after a reconnect until the server has them. Typing indicators
+ * are not.
  */
 export class Signals {
   readonly #options: SignalsOptions;
@@ -39,6 +43,11 @@ export class Signals {
   #watched: readonly string[] = [];
   readonly #watchTimer = new Timer();
 
+  #focused: readonly string[] = [];
+  /** Whether the server of the current connection accepted the feature `focus`. */
+  #hasFocus = false;
+  readonly #focusTimer = new Timer();
+
   /**
    * The rooms in which this user is typing, with the time of the last frame and the expiry timer.
    */
@@ -49,9 +58,13 @@ export class Signals {
     this.#options = options;
   }
 
-  connected(link: FrameSender, positions: readonly RoomPosition[]): void {
+  connected(link: FrameSender, { rooms, features }: Welcome): void {
     this.#link = link;
-    for (const { roomId, readSeq } of positions) {
+    this.#hasFocus = !!features?.includes("focus");
+    if (this.#focused.length > 0) {
+      this.#sendFocus();
+    }
+    for (const { roomId, readSeq } of rooms) {
       this.#confirmRead(roomId, readSeq);
     }
     this.#resendReads();
@@ -64,6 +77,8 @@ export class Signals {
     this.#link = undefined;
     this.#readTimer.stop();
     this.#watchTimer.stop();
+    this.#hasFocus = false;
+    this.#focusTimer.stop();
     for (const own of this.#ownTyping.values()) {
       own.timer.stop();
     }
@@ -82,6 +97,7 @@ export class Signals {
       this.#pausedUntilMs =
         monotonicMs() + (frame.retryAfterMs ?? this.#options.timing.backoffBaseMs);
       this.#resendReads();
+      this.#focusTimer.set(this.#pausedUntilMs - monotonicMs(), () => this.#sendFocus());
       if (this.#watched.length > 0) {
         this.#watchTimer.set(this.#pausedUntilMs - monotonicMs(), () => this.#sendWatched());
       }
@@ -153,6 +169,40 @@ export class Signals {
   }
 
   // -------------------------------------------------------------------------------------------
+  // Focus
+
+  focus(roomIds: readonly string[]): void {
+    const unique = [...new Set(roomIds)];
+    if (unique.length > MAX_FOCUSED_ROOMS) {
+      this.#options.onError(new KodamaError(`cannot focus more than ${MAX_FOCUSED_ROOMS} rooms`));
+      unique.length = MAX_FOCUSED_ROOMS;
+    }
+    if (unique.join() === this.#focused.join()) {
+      return;
+    }
+    this.#focused = unique;
+    if (!this.#focusTimer.isSet) {
+      this.#sendFocus();
+    }
+    for (const [key, { typing }] of [...this.#othersTyping]) {
+      if (this.#isOutOfFocus(typing.roomId)) {
+        this.#stopTyping(key);
+      }
+    }
+  }
+
+  #isOutOfFocus(roomId: string): boolean {
+    return this.#hasFocus && !this.#focused.includes(roomId);
+  }
+
+  /** Not throttled, because the application fetches the read markers right after it. */
+  #sendFocus(): void {
+    if (this.#hasFocus && !this.#link?.send({ type: "focus", roomIds: this.#focused })) {
+      this.#focusTimer.set(this.#options.timing.signalIntervalMs, () => this.#sendFocus());
+    }
+  }
+
+  // -------------------------------------------------------------------------------------------
   // Presence
 
   watch(userIds: readonly string[]): void {
@@ -212,7 +262,8 @@ export class Signals {
   onTyping({ roomId, userId, isTyping }: Typing): void {
     const key = typingKey(roomId, userId);
     const known = this.#othersTyping.get(key);
-    if (!isTyping) {
+    // A frame can be in flight when its room leaves the focus. No frame would end that indicator.
+    if (!isTyping || this.#isOutOfFocus(roomId)) {
       this.#stopTyping(key);
       return;
     }

@@ -118,8 +118,11 @@ export interface Welcome {
   readonly features?: readonly string[];
 }
 
-/** An optional part of the protocol. `state` enables the `state` event. */
-export type Feature = "state";
+/**
+ * An optional part of the protocol. `state` enables the `state` event. `focus` limits other users'
+ * `read` and `typing` events to the rooms passed to `KodamaClient.focus`.
+ */
+export type Feature = "state" | "focus";
 
 /** The user changed their own state on some device, possibly this one. Fetch the current value. */
 export interface StateChange {

@@ -195,6 +195,72 @@ describe("typing", () => {
   });
 });
 
+describe("focus", () => {
+  /** Returns the lists that the connection has received. The acked message follows all of them. */
+  async function sentLists({ client }: TestClient) {
+    await client.acked(client.send("r1", "marker").clientId);
+    return server.only.of("focus").map((frame) => frame["room_ids"]);
+  }
+
+  it("should send each changed list, and the last one after a reconnect", async () => {
+    const ann = new TestClient(server, "ann", { features: ["focus"] });
+    ann.client.focus(["r1"]);
+    await ann.online();
+    ann.client.focus(["r1", "r1"]);
+    ann.client.focus([]);
+    ann.client.focus(["r2"]);
+    expect(await sentLists(ann)).toEqual([["r1"], [], ["r2"]]);
+    server.closeAll(1012);
+    expect(await sentLists(ann)).toEqual([["r2"]]);
+  });
+
+  it.each([
+    ["the application does not enable it", [], ["focus"]],
+    ["the server does not accept it", ["focus"], []],
+  ] as const)("should have no effect if %s", async (_, features, accepted) => {
+    server.features = [...accepted];
+    const ann = await new TestClient(server, "ann", { features }).online();
+    const received: Typing[] = [];
+    ann.client.on("typing", (typing) => received.push(typing));
+    ann.client.focus(["r1"]);
+    server.only.send({ type: "typing", room_id: "r2", user_id: "bob", is_typing: true });
+    expect(await sentLists(ann)).toEqual([]);
+    expect(received[0]).toEqual({ roomId: "r2", userId: "bob", isTyping: true });
+  });
+
+  it("should end the typing indicators of a room that leaves the focus", async () => {
+    const ann = await new TestClient(server, "ann", { features: ["focus"] }).online();
+    const received: string[] = [];
+    ann.client.on("typing", ({ roomId, isTyping }) => received.push(`${roomId} ${isTyping}`));
+    const typing = (room_id: string) =>
+      server.only.send({ type: "typing", room_id, user_id: "bob", is_typing: true });
+    ann.client.focus(["r1"]);
+    typing("r1");
+    await until(() => expect(received).toEqual(["r1 true"]));
+    ann.client.focus(["r2"]);
+    expect(received).toEqual(["r1 true", "r1 false"]);
+    typing("r1"); // Sent before the server received the new list.
+    typing("r2");
+    await until(() => expect(received).toEqual(["r1 true", "r1 false", "r2 true"]));
+  });
+
+  it("should resend the list after a rate limit", async () => {
+    const ann = await new TestClient(server, "ann", { features: ["focus"] }).online();
+    ann.client.focus(["r1"]);
+    server.only.send({ type: "error", code: "rate_limited", message: "", retry_after_ms: 20 });
+    await until(() => expect(server.only.of("focus")).toHaveLength(2));
+    expect(await sentLists(ann)).toEqual([["r1"], ["r1"]]);
+  });
+
+  it("should limit the number of rooms", async () => {
+    const ann = await new TestClient(server, "ann", { features: ["focus"] }).online();
+    const roomIds = upTo(11).map((n) => `r${n}`);
+    ann.client.focus(roomIds);
+    expect(await sentLists(ann)).toEqual([roomIds.slice(0, 10)]);
+    expect(ann.errors).toHaveLength(1);
+  });
+});
+
 describe("presence", () => {
   it("should resubscribe after a reconnect, but not for an unchanged list", async () => {
     const ann = await new TestClient(server, "ann").online();

@@ -107,6 +107,8 @@ export class FakeServer {
   maxDevices = Number.POSITIVE_INFINITY;
   /** The maximum number of rooms in a welcome. */
   maxListed = 1_000;
+  /** The features that a welcome accepts. */
+  features = ["state", "focus"];
   readonly calls: string[] = [];
   /** The URLs of `calls`, including the query string. */
   readonly queries: string[] = [];
@@ -330,6 +332,8 @@ export class FakeServer {
     connection.batch = frame["batch"] === true;
     connection.changes = frame["changes"] === true;
     const mine = [...this.rooms].filter(([, room]) => room.members.has(userId));
+    const requested = (frame["features"] ?? []) as string[];
+    const features = requested.filter((name) => this.features.includes(name));
     connection.send({
       type: "welcome",
       user_id: userId,
@@ -346,6 +350,7 @@ export class FakeServer {
         last_rev: room.lastRev,
       })),
       ...(mine.length > this.maxListed && { more_rooms: true }),
+      ...(features.length > 0 && { features }),
     });
   }
 
@@ -407,6 +412,7 @@ export class FakeServer {
         break;
       }
       case "delivered":
+      case "focus":
       case "typing":
         break;
       case "watch_presence": {
