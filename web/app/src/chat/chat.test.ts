@@ -1,9 +1,10 @@
-import type { KodamaEvents, Room } from "@kodama/client";
+import type { FollowedThread, KodamaEvents, Room } from "@kodama/client";
 import { KodamaError, ProblemError, RefusedError } from "@kodama/client";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { until } from "../../test/until";
 import { entry, member, message, OTHER, room, SELF } from "../../test/values";
 import { draftsOf } from "../features/drafts/plugin";
+import { NO_MEMBERS, ReadCounter } from "./store/members";
 import { clearSnapshot, saveSnapshot } from "./store/snapshot";
 
 /** A fake SDK. Tests emit its events and stub its responses. */
@@ -18,9 +19,13 @@ const fake = vi.hoisted(() => {
       me: vi.fn(),
       leave: vi.fn(),
       markMentionsRead: vi.fn(),
-      threads: { list: vi.fn(async () => ({ threads: [] })), markRead: vi.fn() },
+      threads: {
+        list: vi.fn(async () => ({ threads: [] as FollowedThread[] })),
+        markRead: vi.fn(),
+      },
     },
     watchPresence: vi.fn(),
+    focus: vi.fn(),
     read: vi.fn(),
     forget: vi.fn(async () => undefined),
     timeline: vi.fn((roomId: string, from?: number) => ({ roomId, from, close: vi.fn() })),
@@ -34,11 +39,12 @@ vi.mock("@kodama/client", async (original) => ({
     userId = "u-self";
     connection = { get: () => ({ status: "online" }), subscribe: () => () => undefined };
     watchPresence = fake.watchPresence;
+    focus = fake.focus;
     read = fake.read;
     forget = fake.forget;
     changes = {
       flush: async () => undefined,
-      pending: { subscribe: () => () => undefined },
+      pending: { get: () => [], subscribe: () => () => undefined },
     };
     timeline = fake.timeline;
     on(event: string, listener: (value: never) => void) {
@@ -388,4 +394,124 @@ describe("unread state", () => {
     runTimers();
     expect(fake.api.markMentionsRead).not.toHaveBeenCalled();
   });
+});
+
+describe("the shown room", () => {
+  const WELCOME = {
+    userId: SELF,
+    deviceId: "d",
+    sessionId: "s",
+    serverId: "x",
+    heartbeatMs: 25_000,
+    maxContent: 4000,
+    rooms: [],
+    moreRooms: false,
+  };
+  const sample = Array.from({ length: 100 }, (_, n) => member(`u${n}`));
+
+  async function openWith(rooms: readonly Room[], page: object) {
+    const opened = await open(rooms);
+    fake.api.members.mockReset().mockResolvedValue(page);
+    const list = () => opened.state().members.get("r1") ?? NO_MEMBERS;
+    const loaded = () => until(() => expect(list().status).toBe("ready"));
+    const readersOf = (seq: number) => new ReadCounter(list(), SELF).of(seq);
+    return { ...opened, list, loaded, readersOf };
+  }
+
+  it("is focused before its read markers are fetched, each time it is opened", async () => {
+    const rooms = [room(), room({ roomId: "r2" })];
+    const { chat, loaded, readersOf } = await openWith(rooms, { members: [member(OTHER)] });
+    const hide = chat.show("r1");
+    expect(fake.focus).toHaveBeenCalledBefore(fake.api.members);
+    await loaded();
+    hide();
+    chat.show("r2")();
+    fake.api.members.mockResolvedValue({ members: [member(OTHER, { readSeq: 5 })] });
+    const hideAgain = chat.show("r1");
+    await until(() => expect(readersOf(5)).toBe(1));
+    hideAgain();
+    await until(() => expect(fake.focus.mock.calls.flat()).toEqual([["r1"], ["r2"], ["r1"], []]));
+  });
+
+  it("keeps a read marker that arrives while the members load", async () => {
+    const { chat, loaded, readersOf } = await openWith([room()], { members: [member(OTHER)] });
+    chat.show("r1");
+    emit("read", { roomId: "r1", userId: OTHER, seq: 4 });
+    await loaded();
+    expect(readersOf(4)).toBe(1);
+  });
+
+  it("loads one page of a large room once, and watches none of its members", async () => {
+    const page = { members: sample, nextCursor: "u99" };
+    const { chat, loaded, readersOf } = await openWith([room({ membersCount: 15_000 })], page);
+    chat.show("r1")();
+    await loaded();
+    chat.show("r1");
+    expect(fake.api.members.mock.calls).toEqual([["r1", { limit: 100, cursor: undefined }]]);
+    expect(fake.watchPresence).not.toHaveBeenCalled();
+
+    emit("read", { roomId: "r1", userId: SELF, seq: 9 });
+    expect(readersOf(9)).toBe(0);
+    emit("read", { roomId: "r1", userId: "not-loaded", seq: 9 });
+    expect(readersOf(9)).toBe(1);
+  });
+
+  it("refetches a large room once for a message that may have been read meanwhile", async () => {
+    const large = room({ membersCount: 100, lastSeq: 5 });
+    const { chat, loaded } = await openWith([large], { members: sample });
+    chat.show("r1")();
+    await loaded();
+    chat.show("r1");
+    chat.members.verifyUnread("r1", 6); // Sent while the room is in focus.
+    expect(fake.api.members).toHaveBeenCalledTimes(1);
+    chat.members.verifyUnread("r1", 5);
+    chat.members.verifyUnread("r1", 5);
+    expect(fake.api.members).toHaveBeenCalledTimes(2);
+  });
+
+  it("watches the members of a large room only while they are listed", async () => {
+    const { chat, loaded, state } = await openWith([room({ membersCount: 100 })], {
+      members: sample,
+    });
+    chat.show("r1");
+    await loaded();
+    chat.store.setState({ listedRoomId: "r1" });
+    expect(fake.watchPresence.mock.lastCall?.[0]).toHaveLength(100);
+    emit("presence", { userId: "u1", status: "online", lastSeen: null });
+    chat.store.setState({ listedRoomId: undefined });
+    expect(fake.watchPresence).toHaveBeenLastCalledWith([]);
+    expect(state().presence.size).toBe(0);
+  });
+
+  it("is the only room whose members are refetched after a reconnect", async () => {
+    const rooms = ["r1", "r2"].map((roomId) => room({ roomId, membersCount: 100 }));
+    const { chat, loaded } = await openWith(rooms, { members: sample });
+    chat.show("r2")();
+    const hide = chat.show("r1");
+    await loaded();
+    emit("welcome", WELCOME);
+    const requested = () => fake.api.members.mock.calls.map(([roomId]) => roomId);
+    expect(requested()).toEqual(["r2", "r1", "r1"]);
+    hide();
+    chat.show("r2");
+    expect(requested()).toEqual(["r2", "r1", "r1", "r2"]);
+  });
+});
+
+it("refetches a room for another user's reply only if the user follows the thread", async () => {
+  const { chat, runTimers } = await open([room({ lastSeq: 2 })]);
+  await chat.threads.list.load();
+  emit("message", message(3, { threadSeq: 1 }));
+  runTimers();
+  await chat.threads.list.load();
+  runTimers();
+  expect(fake.api.room).not.toHaveBeenCalled();
+
+  const threads = [{ message: message(2, { userId: SELF }), unread: 1, readSeq: 2 }];
+  fake.api.threads.list.mockResolvedValueOnce({ threads });
+  emit("message", message(4, { threadSeq: 2 }));
+  runTimers();
+  await until(() => expect(chat.threads.list.items).toEqual(threads));
+  runTimers();
+  expect(fake.api.room).toHaveBeenCalledOnce();
 });

@@ -80,7 +80,7 @@ export class Chat {
     this.client = new KodamaClient({
       session,
       maxCatchUp: MAX_CATCH_UP,
-      features: ["state"],
+      features: ["state", "focus"],
       ...options,
     });
     const { api, changes, connection } = this.client;
@@ -146,6 +146,21 @@ export class Chat {
     await Promise.all(this.#plugins.map((plugin) => plugin.signOut(this)));
     await this.client.forget();
     await this.#session.logout();
+  }
+
+  /**
+   * Focuses a room and loads its members. Call the returned function when the room is no longer
+   * shown.
+   */
+  show(roomId: string): () => void {
+    // Focus first, so that no read marker is lost between the response and the live frames.
+    this.client.focus([roomId]);
+    this.members.show(roomId);
+    return () => {
+      this.members.show(undefined);
+      // Deferred, so that a switch to another room sends one frame.
+      queueMicrotask(() => this.members.shownRoomId ?? this.client.focus([]));
+    };
   }
 
   /** Updates the user's profile on the server and in the store. */

@@ -2,7 +2,7 @@ import type { KodamaClient, Message, RoomChange } from "@kodama/client";
 import { currentTranslator } from "../../i18n/i18n";
 import { describeRejection, reportUnhandled } from "../../requests/errors";
 import { assignDistinctHues } from "../../ui/userColor";
-import { withMemberRead } from "./members";
+import { SMALL_ROOM } from "./members";
 import type { Membership } from "./membership";
 import type { RoomList } from "./roomList";
 import { withRoomChange } from "./rooms";
@@ -48,6 +48,7 @@ export function applyEvents(chat: EventContext): (() => void)[] {
     const t = currentTranslator();
     const before = store.getState().rooms.get(change.roomId);
     store.setState((state) => ({ rooms: withRoomChange(state.rooms, change, selfId) }));
+    chat.members.invalidate(change.roomId);
     switch (change.change) {
       case "added":
       case "updated":
@@ -56,9 +57,6 @@ export function applyEvents(chat: EventContext): (() => void)[] {
           return missing.delete(change.roomId) ? { missingRooms: missing } : {};
         });
         void chat.rooms.loadOne(change.roomId);
-        if (store.getState().members.has(change.roomId)) {
-          void chat.members.load(change.roomId);
-        }
         return;
       case "removed":
       case "deleted":
@@ -75,18 +73,19 @@ export function applyEvents(chat: EventContext): (() => void)[] {
 
   /**
    * Subscribes to the presence of users who are or may soon be visible: direct message peers first,
-   * then known members.
+   * then the member list on screen, then the known members of small rooms.
    */
   function watchPresence(): void {
-    const { rooms, members } = store.getState();
+    const { rooms, members, listedRoomId, presence } = store.getState();
     const userIds = new Set<string>();
     for (const room of rooms.values()) {
       if (room.peer) {
         userIds.add(room.peer.userId);
       }
     }
-    for (const list of members.values()) {
-      for (const userId of list.byId.keys()) {
+    const small = [...members.values()].filter(({ byId }) => byId.size <= SMALL_ROOM);
+    for (const list of [members.get(listedRoomId ?? ""), ...small]) {
+      for (const userId of list?.byId.keys() ?? []) {
         userIds.add(userId);
       }
     }
@@ -96,6 +95,8 @@ export function applyEvents(chat: EventContext): (() => void)[] {
     if (key !== watched) {
       watched = key;
       client.watchPresence(ids);
+      // The status of a user who is no longer watched would become outdated.
+      store.setState({ presence: new Map([...presence].filter(([id]) => userIds.has(id))) });
     }
   }
 
@@ -108,20 +109,18 @@ export function applyEvents(chat: EventContext): (() => void)[] {
       }));
     }),
     client.on("welcome", (welcome) => {
-      store.setState({ maxContent: welcome.maxContent });
       catchUp();
+      store.setState(({ connects }) => ({
+        maxContent: welcome.maxContent,
+        connects: connects + 1,
+      }));
     }),
     client.on("message", (message) => onMessage(message)),
     client.on("refused", (change) => chat.notify(describeRejection(change, currentTranslator()))),
     client.on("read", (mark) => {
-      chat.members.ensureMember(mark.roomId, mark.userId);
-      store.setState((state) => {
-        const list = state.members.get(mark.roomId);
-        const next = list && withMemberRead(list, mark);
-        return next === undefined || next === list
-          ? {}
-          : { members: new Map(state.members).set(mark.roomId, next) };
-      });
+      if (mark.userId !== selfId) {
+        chat.members.onRead(mark);
+      }
     }),
     client.on("typing", (signal) => {
       store.setState((state) => ({ typing: withTyping(state.typing, signal, selfId) }));
@@ -141,7 +140,11 @@ export function applyEvents(chat: EventContext): (() => void)[] {
     client.on("room", (change) => onRoomChange(change)),
     client.on("error", reportUnhandled),
     store.subscribe((state, before) => {
-      if (state.rooms !== before.rooms || state.members !== before.members) {
+      if (
+        state.rooms !== before.rooms ||
+        state.members !== before.members ||
+        state.listedRoomId !== before.listedRoomId
+      ) {
         watchPresence();
       }
       for (const [roomId, { byId }] of state.members === before.members ? [] : state.members) {

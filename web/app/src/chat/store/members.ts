@@ -6,7 +6,12 @@ export interface MemberList {
   readonly byId: ReadonlyMap<string, Member>;
   /** Whether all members are loaded. */
   readonly complete: boolean;
+  /** The highest read marker received for a member who is not loaded. */
+  readonly unlistedReadSeq?: number;
 }
+
+/** The maximum number of members for which per-user read receipts and presence are shown. */
+export const SMALL_ROOM = 50;
 
 export const NO_MEMBERS: MemberList = { status: "loading", byId: new Map(), complete: false };
 
@@ -25,7 +30,7 @@ export function withMembers(
       readSeq: Math.max(member.readSeq, known?.readSeq ?? 0),
     });
   }
-  return { status: "ready", byId, complete };
+  return { ...list, status: "ready", byId, complete };
 }
 
 /** Returns the list with only these users. */
@@ -36,8 +41,12 @@ export function retainMembers(list: MemberList, userIds: ReadonlySet<string>): M
   return { ...list, byId: new Map([...list.byId].filter(([userId]) => userIds.has(userId))) };
 }
 
+/** Applies another user's read marker. */
 export function withMemberRead(list: MemberList, mark: ReadMark): MemberList {
   const member = list.byId.get(mark.userId);
+  if (member === undefined && !list.complete && mark.seq > (list.unlistedReadSeq ?? 0)) {
+    return { ...list, unlistedReadSeq: mark.seq };
+  }
   if (member === undefined || mark.seq <= member.readSeq) {
     return list;
   }
@@ -68,6 +77,7 @@ export class ReadCounter {
     this.#marks = [...list.byId.values()]
       .filter((member) => member.userId !== selfId)
       .map((member) => member.readSeq)
+      .concat(list.unlistedReadSeq ?? [])
       .sort((a, b) => a - b);
   }
 

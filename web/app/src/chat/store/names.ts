@@ -111,11 +111,9 @@ export function roomTitle(room: Room, t: Translate): string {
 export function useName(userId: string): string {
   const chat = useChat();
   const name = useChatState((state) => nameOf(state, userId));
-  useEffect(() => {
-    if (name === undefined) {
-      chat.users.request(userId);
-    }
-  }, [chat, name, userId]);
+  const connects = useChatState((state) => state.connects);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a reconnect invalidates the profile
+  useEffect(() => chat.users.request(userId), [chat, userId, connects]);
   return name ?? "…";
 }
 

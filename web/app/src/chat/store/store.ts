@@ -32,6 +32,8 @@ export interface ChatState {
   readonly connection: ConnectionState;
   /** Whether the client has connected since the page loaded. */
   readonly wasOnline: boolean;
+  /** The number of welcomes so far. Data that frames keep current is refetched when it changes. */
+  readonly connects: number;
   /** The maximum message length, in code points. */
   readonly maxContent: number;
 
@@ -56,6 +58,8 @@ export interface ChatState {
   readonly commandResponses: ReadonlyMap<string, readonly CommandResponse[]>;
 
   readonly members: ReadonlyMap<string, MemberList>;
+  /** The room whose member list is on screen. */
+  readonly listedRoomId: string | undefined;
   /** Known user profiles, by ID. */
   readonly users: ReadonlyMap<string, User>;
   readonly presence: ReadonlyMap<string, UserPresence>;
@@ -71,6 +75,7 @@ export function createChatStore(self: Self, snapshot: Snapshot | null = null) {
     self,
     connection: { status: "idle" },
     wasOnline: false,
+    connects: 0,
     maxContent: 4000,
     rooms: new Map(snapshot?.rooms.map((room) => [room.roomId, room])),
     roomsStatus: "loading",
@@ -82,6 +87,7 @@ export function createChatStore(self: Self, snapshot: Snapshot | null = null) {
     quoted: new Map(),
     commandResponses: new Map(),
     members: new Map(),
+    listedRoomId: undefined,
     users: new Map([...(snapshot?.users ?? []), self].map((user) => [user.userId, user])),
     presence: new Map(),
     typing: new Map(),

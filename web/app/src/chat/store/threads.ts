@@ -50,6 +50,17 @@ export class ThreadStore {
     return matters;
   }
 
+  /** Whether a reply is the user's own, or its thread is listed or may be beyond the loaded pages. */
+  mayFollow({ threadSeq = 0, roomId, userId }: Message): boolean {
+    const { list } = this.list.store.getState();
+    return (
+      userId === this.#selfId ||
+      !list ||
+      list.cursor !== undefined ||
+      findThread(list.items, roomId, threadSeq) !== undefined
+    );
+  }
+
   /** Applies an edit or a deletion. */
   changed(message: Message): void {
     if (message.threadSeq !== undefined && message.messageType === "deleted") {

@@ -8,14 +8,13 @@ export function useUsers(
   userIds: readonly string[],
 ): readonly Pick<User, "userId" | "displayName">[] {
   const chat = useChat();
-  const known = useChatState((state) => state.users);
+  const connects = useChatState((state) => state.connects);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a reconnect invalidates the profiles
   useEffect(() => {
     for (const userId of userIds) {
-      if (!known.has(userId)) {
-        chat.users.request(userId);
-      }
+      chat.users.request(userId);
     }
-  }, [chat, known, userIds]);
+  }, [chat, userIds, connects]);
   // One string, so that the selector's result is stable.
   const names = useChatState((state) =>
     userIds.map((userId) => nameOf(state, userId)).join("\n"),

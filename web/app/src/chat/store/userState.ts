@@ -3,6 +3,7 @@ import { isUnreadMention, type MentionStore, mentionsUser } from "./mentions";
 import type { ChatParts, ReadTracker } from "./readTracker";
 import { type Rooms, withChangedMessage, withMessage, withRead, withUnread } from "./rooms";
 import type { SavedMessageStore } from "./saved";
+import { findThread } from "./threads";
 import type { UserCache } from "./users";
 
 interface UserStateParts extends ChatParts {
@@ -66,7 +67,7 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     const room = roomOf(roomId);
     update((all) => withMessage(all, message, selfId));
     mentions.changed(message);
-    const isFollowed = threads.onMessage(message);
+    const isFollowed = threads.onMessage(message) && threads.mayFollow(message);
     if (!room) {
       void rooms.loadOne(roomId);
     } else if (isFollowed || mentionsUser(message, selfId) || seq > room.lastSeq + 1) {
@@ -127,6 +128,14 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
   loadSettings();
   return [
     client.changes.pending.subscribe(onPendingChanges),
+    // A thread enters the list with its first reply, which `onMessage` cannot attribute to this user.
+    threads.list.store.subscribe(({ list }, before) => {
+      for (const { message, unread } of (before.list && list?.items) ?? []) {
+        if (unread > 0 && !findThread(before.list?.items ?? [], message.roomId, message.seq)) {
+          rooms.invalidate(message.roomId);
+        }
+      }
+    }),
     client.on("welcome", loadAll),
     client.on("state", onState),
     client.on("message", onMessage),

@@ -19,7 +19,7 @@ function setUp() {
   return { store, user, users: new UserCache({ user, findUsers: async () => [] }, store) };
 }
 
-it("refetches individually loaded users after a reconnect", async () => {
+it("refetches individually loaded users when they are shown after a reconnect", async () => {
   const { store, user, users } = setUp();
   users.request(OTHER);
   users.request(OTHER);
@@ -28,6 +28,8 @@ it("refetches individually loaded users after a reconnect", async () => {
 
   user.mockResolvedValue(looking("Kenji"));
   users.catchUp();
+  expect(user).toHaveBeenCalledOnce();
+  users.request(OTHER);
 
   await until(() => expect(store.getState().users.get(OTHER)?.displayName).toBe("Kenji"));
 });

@@ -5,13 +5,15 @@ const MAX_CONCURRENT_REQUESTS = 4;
 
 /**
  * Caches user profiles: names, avatars and statuses. Users who are not in a loaded member list are
- * fetched individually. The server pushes changes while connected, and these users are refetched
- * after a reconnect. A user whose fetch fails has no name until then.
+ * fetched individually. The server pushes changes while connected, and after a reconnect these
+ * users are refetched when they are next requested. A user whose fetch fails has no name until then.
  */
 export class UserCache {
   readonly #api: Pick<KodamaApi, "user" | "findUsers">;
   readonly #store: ChatStore;
   readonly #requested = new Set<string>();
+  /** The requested users whose profile may have changed during a disconnect. */
+  #stale = new Set<string>();
   readonly #queue: string[] = [];
   #running = 0;
 
@@ -26,6 +28,7 @@ export class UserCache {
     const changedUsers = new Map<string, User>();
     for (const person of users) {
       const user = userOf(person);
+      this.#stale.delete(user.userId);
       if (!isSameProfile(user, known.get(user.userId))) {
         changedUsers.set(user.userId, user);
       }
@@ -48,9 +51,10 @@ export class UserCache {
     return found;
   }
 
-  /** Fetches a user's profile unless it is known or already requested. */
+  /** Fetches a user's profile unless it is current or already requested. */
   request(userId: string): void {
-    if (this.#requested.has(userId) || this.#store.getState().users.has(userId)) {
+    const isKnown = this.#requested.has(userId) || this.#store.getState().users.has(userId);
+    if (isKnown && !this.#stale.delete(userId)) {
       return;
     }
     this.#requested.add(userId);
@@ -58,11 +62,9 @@ export class UserCache {
     this.#pump();
   }
 
-  /** Refetches the individually loaded users after a reconnect. */
+  /** Invalidates the individually loaded users after a reconnect. */
   catchUp(): void {
-    const waiting = new Set(this.#queue);
-    this.#queue.push(...[...this.#requested].filter((userId) => !waiting.has(userId)));
-    this.#pump();
+    this.#stale = new Set(this.#requested);
   }
 
   #pump(): void {

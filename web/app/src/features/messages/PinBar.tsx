@@ -1,13 +1,12 @@
 import { isInRoom, type Message, type Room } from "@kodama/client";
 import { Pin } from "lucide-react";
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { navigate } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { routeOf } from "./navigation";
-import { withPin } from "./pinned";
 import { usePreview } from "./preview";
+import { usePins } from "./usePins";
 
 /**
  * Shows a room's pinned messages one at a time. A click jumps to the current pin and advances to
@@ -72,46 +71,4 @@ function PinLine({
       </span>
     </button>
   );
-}
-
-/**
- * Returns the pins, most recently pinned first. They are fetched when the room opens and after each
- * connect, and updated live.
- */
-function usePins(roomId: string): readonly Message[] {
-  const chat = useChat();
-  const online = useChatState((state) => state.connection.status === "online");
-  const [pins, setPins] = useState<readonly Message[]>([]);
-  useEffect(() => {
-    if (!online) {
-      return;
-    }
-    const { client } = chat;
-    /** Changes received while the list was loading. */
-    let concurrent: Message[] | null = [];
-    let isOver = false;
-    const end = client.on("changed", (message) => {
-      if (message.roomId === roomId) {
-        concurrent?.push(message);
-        setPins((before) => withPin(before, message));
-      }
-    });
-    client.api.changes.pins(roomId).then(
-      (read) => {
-        if (!isOver) {
-          setPins((concurrent ?? []).reduce(withPin, read));
-        }
-        concurrent = null;
-      },
-      // Keep the known pins until the next connect.
-      () => {
-        concurrent = null;
-      },
-    );
-    return () => {
-      isOver = true;
-      end();
-    };
-  }, [chat, roomId, online]);
-  return pins;
 }

@@ -37,7 +37,9 @@ export default function RoomDetails({
   const [change, setChange] = useState<RoomAction | null>(null);
   // Refresh, because not every member is notified of joins and leaves.
   useEffect(() => {
+    chat.store.setState({ listedRoomId: room.roomId });
     void chat.members.refresh(room.roomId);
+    return () => chat.store.setState({ listedRoomId: undefined });
   }, [chat, room.roomId]);
   const isAlone = useWidth() === "narrow"; // On narrow screens the panel replaces the conversation.
   const closeButton = useFocusWithin();

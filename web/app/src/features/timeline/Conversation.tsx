@@ -98,7 +98,7 @@ function Conversation({
 
   useEffect(() => {
     chat.reads.held.delete(roomId);
-    void chat.members.load(roomId);
+    return chat.show(roomId);
   }, [chat, roomId]);
 
   // A link to a reply passes through its room, which must not be read on the way.

@@ -1,7 +1,7 @@
 import type { Member, Room, TimelineView } from "@kodama/client";
 import { type RefObject, Suspense, useEffect, useMemo, useRef, useState } from "react";
-import { useChatState } from "../../chat/context";
-import { NO_MEMBERS, ReadCounter } from "../../chat/store/members";
+import { useChat, useChatState } from "../../chat/context";
+import { NO_MEMBERS, ReadCounter, SMALL_ROOM } from "../../chat/store/members";
 import { lazyComponent } from "../../ui/lazy";
 import { findAwaitingReply } from "./awaitingReply";
 import { BubbleSizer, BubbleSizerContext } from "./bubbleSizer";
@@ -15,8 +15,6 @@ import type { VirtualRows } from "./scroll/useVirtualRows";
 
 const CommandResponseRow = lazyComponent(() => import("./CommandResponseRow"));
 
-/** The maximum number of members for which per-user read receipts are shown. */
-const SMALL_GROUP = 50;
 const NO_USERS: readonly Member[] = [];
 
 /** Renders the rows in and near the viewport. */
@@ -132,7 +130,14 @@ function useReaders(
   const members = useMemo(() => withoutNewcomers(all, events), [all, events]);
   const before = useRef<ReadersAt>(undefined);
   const readers = useMemo(() => new ReadCounter(members, selfId), [members, selfId]);
-  const visibleMembers = room.membersCount <= SMALL_GROUP ? members : NO_MEMBERS;
+  const chat = useChat();
+  const ownSeq = messages.findLast(({ userId }) => userId === selfId)?.seq;
+  useEffect(() => {
+    if (ownSeq !== undefined && readers.of(ownSeq) === 0) {
+      chat.members.verifyUnread(room.roomId, ownSeq);
+    }
+  }, [chat, room.roomId, ownSeq, readers]);
+  const visibleMembers = room.membersCount <= SMALL_ROOM ? members : NO_MEMBERS;
   const at = useMemo(
     () => readersAt(visibleMembers, selfId, messages, !hasAfter, before.current),
     [visibleMembers, selfId, messages, hasAfter],

@@ -18,6 +18,17 @@ function serverWith(events: RoomEvent[]) {
 const numbers = (log: EventLog) => log.get().map((event) => event.number);
 
 describe("EventLog", () => {
+  it("fetches each version once, until it is invalidated", async () => {
+    const { log, requests } = serverWith([joined(1, 0)]);
+    await log.refresh("a");
+    await log.refresh("a");
+    expect(requests).toHaveLength(1);
+    await log.refresh("b");
+    log.invalidate();
+    await log.refresh("b");
+    expect(requests).toHaveLength(3);
+  });
+
   it("appends new events on refresh", async () => {
     const events = [joined(1, 0), joined(2, 7)];
     const { log, requests } = serverWith(events);

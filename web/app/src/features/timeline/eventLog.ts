@@ -14,6 +14,7 @@ export class EventLog {
   readonly #listeners = new Set<() => void>();
   #events: readonly RoomEvent[] = [];
   #hasOlder = false;
+  #version: string | undefined;
 
   constructor(load: (range: EventRange) => Promise<EventPage>) {
     this.#load = load;
@@ -27,14 +28,26 @@ export class EventLog {
   /** Returns the events in ascending order. */
   readonly get = (): readonly RoomEvent[] => this.#events;
 
-  /** Fetches new events. */
-  async refresh(): Promise<void> {
-    const newest = this.#events.at(-1);
-    if (newest) {
-      await this.#merge({ fromSeq: newest.afterSeq, limit: MAX_EVENTS });
-    } else {
-      this.#hasOlder = (await this.#merge({ limit: INITIAL_LIMIT }))?.hasMore ?? false;
+  /** Fetches new events, unless the previous call had the same `version` and succeeded. */
+  async refresh(version?: string): Promise<void> {
+    if (version !== undefined && version === this.#version) {
+      return;
     }
+    this.#version = version;
+    const newest = this.#events.at(-1);
+    const page = await this.#merge(
+      newest ? { fromSeq: newest.afterSeq, limit: MAX_EVENTS } : { limit: INITIAL_LIMIT },
+    );
+    if (!page) {
+      this.invalidate();
+    } else if (!newest) {
+      this.#hasOlder = page.hasMore;
+    }
+  }
+
+  /** Makes the next `refresh` fetch, whatever its version. */
+  invalidate(): void {
+    this.#version = undefined;
   }
 
   /** Loads older events if they are needed to show messages from `seq` on. */

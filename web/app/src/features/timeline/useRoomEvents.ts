@@ -1,26 +1,46 @@
 import type { Room, TimelineView } from "@kodama/client";
 import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
 import { useChat, useChatState } from "../../chat/context";
+import { perChat } from "../../chat/perChat";
 import { EventLog } from "./eventLog";
 import type { TimelineEvent } from "./rows";
 
+/** In larger rooms, the server sends no `room` frame when another user joins or leaves. */
+const MAX_NOTIFIED_MEMBERS = 1_000;
+
+/** The event logs of the rooms that have been opened, by room. */
+const logsOf = perChat(({ client }) => {
+  const logs = new Map<string, EventLog>();
+  client.on("room", ({ roomId }) => logs.get(roomId)?.invalidate());
+  client.on("restored", ({ roomId }) => logs.delete(roomId));
+  return logs;
+});
+
 /**
  * Returns the membership events and ephemeral bot responses for the loaded messages. Events are
- * fetched with the first page, again when the member count or name changes, and once more if the
- * user scrolls far back.
+ * fetched with the first page and cached. They are fetched again when the member count or name
+ * changes, after a reconnect, and once more if the user scrolls far back.
  */
 export function useRoomEvents(room: Room, view: TimelineView): readonly TimelineEvent[] {
-  const { client } = useChat();
-  const [log] = useState(() => new EventLog((range) => client.api.events(room.roomId, range)));
+  const chat = useChat();
+  const { roomId, membersCount, name } = room;
+  const [log] = useState(() => {
+    const logs = logsOf(chat);
+    const log = logs.get(roomId) ?? new EventLog((range) => chat.client.api.events(roomId, range));
+    logs.set(roomId, log);
+    return log;
+  });
+  const connects = useChatState((state) => state.connects);
   const first = view.messages[0]?.seq;
   // Direct rooms have no membership events.
   const requested = first !== undefined && room.roomType !== "direct";
-  // biome-ignore lint/correctness/useExhaustiveDependencies: these tell that something has happened
   useEffect(() => {
     if (requested) {
-      void log.refresh();
+      void log.refresh(
+        membersCount > MAX_NOTIFIED_MEMBERS ? undefined : `${connects} ${membersCount} ${name}`,
+      );
     }
-  }, [log, requested, room.membersCount, room.name]);
+  }, [log, requested, connects, membersCount, name]);
   useEffect(() => {
     if (requested) {
       void log.loadBackTo(first);
