@@ -93,6 +93,17 @@ info:
     Other users' actions also change the counts, but do not produce a `state` frame. They arrive as `message` and `changes` frames, and
     `GET /rooms/{room_id}` returns the new counts.
 
+    ## Focus
+
+    In a large team, most frames are other users' `read` and `typing` frames for rooms that the client does not show. If `hello` lists
+    `focus` in `features`, the connection receives those frames only for the rooms in its last `focus` frame. The list is empty after
+    connecting. The user's own `read` frames, messages and changes still arrive for all rooms.
+
+    To show read receipts, send `focus` first, then fetch the read markers with `GET /rooms/{room_id}/members`.
+
+    In rooms with more than 100 members, the server may delay other users' `read` frames by up to 2 seconds, and then sends only the
+    latest one per user. This also applies to connections without the feature.
+
     ## Live events
 
     Use live events for data that does not need to be stored, such as prices, positions, cursors or floating reactions. Use messages for
@@ -127,7 +138,7 @@ info:
     | Frames | Limit |
     |---|---|
     | `send` | 100 per second, with a burst of 500 |
-    | `read`, `delivered`, `ping`, `hello` and malformed frames, combined | 100 per second, with a burst of 500 |
+    | `read`, `delivered`, `focus`, `ping`, `hello` and malformed frames, combined | 100 per second, with a burst of 500 |
     | `typing` and `watch_presence`, combined | 20 per second |
     | `event` | 50 per second, with a burst of 50 |
     | `event`, from all clients to one room | 200 per second |
@@ -202,6 +213,7 @@ channels:
       read: {$ref: "#/components/messages/read"}
       delivered: {$ref: "#/components/messages/delivered"}
       typing: {$ref: "#/components/messages/typing"}
+      focus: {$ref: "#/components/messages/focus"}
       watch_presence: {$ref: "#/components/messages/watch_presence"}
       watch: {$ref: "#/components/messages/watch"}
       event: {$ref: "#/components/messages/event"}
@@ -274,6 +286,11 @@ operations:
     channel: {$ref: "#/channels/live"}
     summary: Send a typing indicator to the room's other members. Not acknowledged or stored.
     messages: [{$ref: "#/channels/live/messages/typing"}]
+  focus:
+    action: receive
+    channel: {$ref: "#/channels/live"}
+    summary: Select the rooms for which to receive other users' read markers and typing indicators. Not acknowledged.
+    messages: [{$ref: "#/channels/live/messages/focus"}]
   watchPresence:
     action: receive
     channel: {$ref: "#/channels/live"}
@@ -348,8 +365,7 @@ components:
             type: [array, "null"]
             items: {type: string}
             description: |
-              The optional frames to receive. The only supported value is `state`, and unknown values are ignored. Only the first
-              `hello` sets this field.
+              The optional features to use: `state` and `focus`. Unknown values are ignored. Only the first `hello` sets this field.
       examples:
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1}
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1, batch: true, changes: true, people: true}
@@ -477,6 +493,21 @@ components:
           is_typing: {type: boolean}
       examples:
         - payload: {type: typing, room_id: "18236051738700", is_typing: true}
+    focus:
+      summary: |
+        Replaces the list of rooms that the client shows. A room has no effect while the user is not a member. More than 10 rooms, or a
+        connection without the `focus` feature, produce `bad_request`.
+      payload:
+        type: object
+        required: [type, room_ids]
+        properties:
+          type: {const: focus}
+          room_ids:
+            type: array
+            maxItems: 10
+            items: {$ref: "#/components/schemas/Id"}
+      examples:
+        - payload: {type: focus, room_ids: ["18236051738700"]}
     watch_presence:
       summary: |
         Subscribes to the presence of up to 1,000 users. A longer list produces `bad_request`, and an empty list unsubscribes. Unknown
@@ -702,7 +733,7 @@ components:
         - payload: {type: changes, room_id: "18236051738700", after_rev: 3, rev: 4, messages: []}
     read_moved:
       summary: |
-        Reports that a member's read marker moved. Sent to all members, including the reader's own devices. After the reader marks
+        Reports that a member's read marker moved. Sent to the reader's own devices and, subject to `focus`, to all other members. After the reader marks
         messages as unread, other members keep the previous position, and only the reader's devices are notified as those messages are
         read again.
       payload:
@@ -752,7 +783,7 @@ components:
       examples:
         - payload: {type: state, changed: mentions, room_id: "18236051738700"}
     typing_told:
-      summary: Reports that a member started or stopped typing. Sent to the room's other members, but not to that member's own devices.
+      summary: Reports that a member started or stopped typing. Sent to the room's other members, subject to `focus`, but not to that member's own devices.
       payload:
         type: object
         required: [type, room_id, user_id, is_typing]

@@ -51,6 +51,7 @@ final class ConnectionRateLimits {
       }
       case ClientFrame.Read _,
           ClientFrame.Delivered _,
+          ClientFrame.Focus _,
           ClientFrame.Ping _,
           ClientFrame.Hello _,
           ClientFrame.Malformed _ -> {

@@ -52,14 +52,17 @@ public final class DeliveryDispatcher implements Receiver {
   @Override
   public void onSignal(RoomSignal signal) {
     switch (signal) {
-      case RoomSignal.ReadMoved(var room, var user, long seq) ->
-          feeds.broadcast(RoomFrame.signal(room, ServerFrames.read(room, user, seq), null));
+      case RoomSignal.ReadMoved(var room, var user, long seq) -> {
+        ActivityFrame frame = ActivityFrame.read(room, user, seq);
+        feeds.broadcast(frame);
+        sendToUser(room, user, false, frame.bytes());
+      }
       case RoomSignal.ReadAgain(var room, var user, long seq) ->
           sendToUser(room, user, false, ServerFrames.read(room, user, seq));
       case RoomSignal.MarkedUnread(var room, var user, long readSeq, long unread) ->
           sendToUser(room, user, true, ServerFrames.unread(room, readSeq, unread));
       case RoomSignal.Typing(var room, var user, boolean isTyping) ->
-          feeds.broadcast(RoomFrame.signal(room, ServerFrames.typing(room, user, isTyping), user));
+          feeds.broadcast(ActivityFrame.typing(room, user, isTyping));
       case RoomSignal.MessagesChanged(var room, long rev) -> revisions.onRevision(room, rev);
     }
   }

@@ -31,7 +31,7 @@ final class FanOutBatch {
               ? PersonalizedFrames.NONE
               : new PersonalizedFrames(
                   List.of(message), reactions, seen -> ServerFrames.message(seen.getFirst()));
-      add(shards, new RoomFrame(feed.roomId(), frame, own, message.seq(), null, committedAt));
+      add(shards, new RoomFrame(feed.roomId(), frame, own, message.seq(), committedAt));
     }
   }
 

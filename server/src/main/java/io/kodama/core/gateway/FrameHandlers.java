@@ -40,6 +40,10 @@ record FrameHandlers(
       case ClientFrame.Read read -> signals.read(connection, identity, read);
       case ClientFrame.Delivered delivered -> signals.delivered(connection, identity, delivered);
       case ClientFrame.Typing typing -> signals.typing(connection, identity, typing);
+      case ClientFrame.Focus _ when !connection.usesFocus() ->
+          connection.reject(
+              frame, ErrorCode.BAD_REQUEST, "List focus in the features of hello first.", null);
+      case ClientFrame.Focus focus -> connection.subscriptions().focus(focus.roomIds());
       case ClientFrame.WatchPresence watched -> connection.watchPresence(watched);
       case ClientFrame.Watch watched -> connection.live().watch(watched);
       case ClientFrame.Event _ when !handshake.mayWrite(identity) ->

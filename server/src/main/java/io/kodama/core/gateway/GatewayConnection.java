@@ -123,8 +123,8 @@ public final class GatewayConnection extends WebSocketConnection implements Live
     return state instanceof Closing;
   }
 
-  boolean isUser(@Nullable UserId user) {
-    return user != null && state instanceof Open open && open.identity().userId().equals(user);
+  boolean isUser(UserId user) {
+    return state instanceof Open open && open.identity().userId().equals(user);
   }
 
   // --- inbound frames
@@ -334,6 +334,11 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   /** Returns the accepted features. Thread-safe. */
   List<ProtocolFeature> features() {
     return features;
+  }
+
+  /** Returns whether the client observes only the rooms of its {@code focus} frames. */
+  boolean usesFocus() {
+    return features.contains(ProtocolFeature.FOCUS);
   }
 
   boolean isSubscribed(RoomId room) {

@@ -59,6 +59,7 @@ final class GatewayErrors {
       case ClientFrame.Malformed malformed -> new ErrorSubject(malformed.clientId(), null);
       case ClientFrame.Hello _,
           ClientFrame.WatchPresence _,
+          ClientFrame.Focus _,
           ClientFrame.Watch _,
           ClientFrame.Ping _ ->
           ErrorSubject.NONE;

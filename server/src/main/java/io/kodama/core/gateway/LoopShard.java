@@ -46,7 +46,8 @@ public final class LoopShard {
   private final InstantSource clock;
   private final Metrics metrics;
   private final ScheduledFuture<?> tickTask;
-  private final Map<RoomId, List<RoomSubscription>> rooms = new HashMap<>();
+  private final Map<RoomId, RoomSubscribers> rooms = new HashMap<>();
+  private final ActivityFanOut activity = new ActivityFanOut();
   private final List<GatewayConnection> connections = new ArrayList<>();
   private final List<GatewayConnection> unflushed = new ArrayList<>();
   private boolean flushScheduled;
@@ -132,10 +133,10 @@ public final class LoopShard {
    * @param stored the room head, read from the store after the bus subscription was established
    */
   RoomSubscription subscribe(GatewayConnection connection, RoomFeed feed, RoomHead stored) {
-    List<RoomSubscription> subscriptions = rooms.get(feed.roomId());
-    if (subscriptions == null) {
-      subscriptions = new ArrayList<>(2);
-      rooms.put(feed.roomId(), subscriptions);
+    RoomSubscribers subscribers = rooms.get(feed.roomId());
+    if (subscribers == null) {
+      subscribers = new RoomSubscribers();
+      rooms.put(feed.roomId(), subscribers);
       feed.addShard(this);
     }
     long rev =
@@ -145,26 +146,29 @@ public final class LoopShard {
     RoomSubscription subscription =
         new RoomSubscription(
             connection, feed, new RoomHead(Math.max(stored.seq(), feed.position()), rev));
-    subscription.setIndex(subscriptions.size());
-    subscriptions.add(subscription);
+    subscribers.add(subscription);
     return subscription;
+  }
+
+  /** Sets whether a subscription receives other users' {@code read} and {@code typing} frames. */
+  void setObserving(RoomSubscription subscription, boolean observing) {
+    RoomSubscribers subscribers = rooms.get(subscription.feed().roomId());
+    if (subscribers != null) {
+      subscribers.setObserving(subscription, observing);
+    }
   }
 
   void unsubscribe(RoomSubscription subscription) {
     RoomId room = subscription.feed().roomId();
-    List<RoomSubscription> subscriptions = rooms.get(room);
-    if (subscriptions == null) {
+    RoomSubscribers subscribers = rooms.get(room);
+    if (subscribers == null) {
       return;
     }
-    RoomSubscription last = subscriptions.removeLast();
-    if (last != subscription) {
-      subscriptions.set(subscription.index(), last);
-      last.setIndex(subscription.index());
-    }
+    subscribers.remove(subscription);
     if (subscription.connection().wantsChanges()) {
       subscription.feed().revs().removeSubscriber();
     }
-    if (subscriptions.isEmpty()) {
+    if (subscribers.all().isEmpty()) {
       rooms.remove(room);
       subscription.feed().removeShard(this);
     }
@@ -180,10 +184,7 @@ public final class LoopShard {
   void deliver(List<RoomFrame> roomFrames) {
     long copies = 0;
     for (RoomFrame roomFrame : roomFrames) {
-      List<RoomSubscription> subscriptions = rooms.get(roomFrame.roomId());
-      if (subscriptions == null) {
-        continue;
-      }
+      List<RoomSubscription> subscriptions = subscriptionsOf(roomFrame.roomId());
       boolean isShared =
           subscriptions.size() >= MIN_SUBSCRIBERS_FOR_SHARED_FRAME && roomFrame.own().isEmpty();
       ByteBuf shared = isShared ? WebSocketFrames.text(roomFrame.bytes()) : null;
@@ -191,7 +192,7 @@ public final class LoopShard {
       for (int i = subscriptions.size() - 1; i >= 0; i--) {
         RoomSubscription subscription = subscriptions.get(i);
         GatewayConnection connection = subscription.connection();
-        if (roomFrame.seq() > subscription.after() && !connection.isUser(roomFrame.except())) {
+        if (roomFrame.seq() > subscription.after()) {
           if (shared == null || !connection.writeShared(shared)) {
             connection.send(bytes(roomFrame, connection));
           }
@@ -214,7 +215,7 @@ public final class LoopShard {
 
   /** Queues a frame of message changes for the subscribers that requested changes. */
   void deliver(ChangesFrame frame) {
-    List<RoomSubscription> subscriptions = rooms.getOrDefault(frame.roomId(), List.of());
+    List<RoomSubscription> subscriptions = subscriptionsOf(frame.roomId());
     for (int i = subscriptions.size() - 1; i >= 0; i--) {
       GatewayConnection connection = subscriptions.get(i).connection();
       ConnectionState.Identity identity = connection.identity();
@@ -222,6 +223,19 @@ public final class LoopShard {
         connection.send(frame.bytesFor(identity.userId()));
       }
     }
+  }
+
+  /** Queues a {@code read} or {@code typing} frame for the observers of its room. */
+  void deliver(ActivityFrame frame) {
+    RoomSubscribers subscribers = rooms.get(frame.roomId());
+    if (subscribers != null) {
+      activity.deliver(subscribers, frame);
+    }
+  }
+
+  private List<RoomSubscription> subscriptionsOf(RoomId room) {
+    RoomSubscribers subscribers = rooms.get(room);
+    return subscribers == null ? List.of() : subscribers.all();
   }
 
   private void recordMetrics(List<RoomFrame> roomFrames, long copies) {
@@ -284,8 +298,9 @@ public final class LoopShard {
     return Math.clamp(MAX_PAUSE_NANOS - writing, 0, PAUSE_RATIO * writing);
   }
 
-  /** Runs the timers of all connections once. */
+  /** Sends deferred frames and runs the timers of all connections once. */
   void tick() {
+    activity.flush();
     long now = System.nanoTime();
     Instant time = clock.instant();
     long bytes = 0;

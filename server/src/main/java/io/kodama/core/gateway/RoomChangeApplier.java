@@ -84,7 +84,7 @@ public final class RoomChangeApplier {
   }
 
   private CompletionStage<Void> broadcast(RoomId room, byte[] frame) {
-    feeds.broadcast(RoomFrame.signal(room, frame, null));
+    feeds.broadcast(RoomFrame.signal(room, frame));
     return CompletableFuture.completedFuture(null);
   }
 

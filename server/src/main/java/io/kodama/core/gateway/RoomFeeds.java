@@ -197,6 +197,16 @@ public final class RoomFeeds {
     }
   }
 
+  /** Sends a {@code read} or {@code typing} frame to the local observers of a room. */
+  void broadcast(ActivityFrame frame) {
+    RoomFeed feed = feeds.get(frame.roomId());
+    if (feed != null) {
+      for (LoopShard shard : feed.shards()) {
+        shard.execute(() -> shard.deliver(frame));
+      }
+    }
+  }
+
   /** Returns the feed of a room, or null if it is not retained. */
   @Nullable RoomFeed find(RoomId room) {
     return feeds.get(room);

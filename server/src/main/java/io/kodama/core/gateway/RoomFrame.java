@@ -1,7 +1,6 @@
 package io.kodama.core.gateway;
 
 import io.kodama.model.RoomId;
-import io.kodama.model.UserId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -12,22 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param own variants for users who reacted to the message before it reached this gateway
  * @param seq the message's sequence number, or {@link #NOT_A_MESSAGE}. Only connections that are
  *     behind it receive the frame.
- * @param except a user to exclude
  * @param committedAt when the message was committed, or null for other frames
  */
 @SuppressWarnings("ArrayRecordComponent") // frames are never compared
 record RoomFrame(
-    RoomId roomId,
-    byte[] bytes,
-    PersonalizedFrames own,
-    long seq,
-    @Nullable UserId except,
-    @Nullable Instant committedAt) {
+    RoomId roomId, byte[] bytes, PersonalizedFrames own, long seq, @Nullable Instant committedAt) {
 
   /** Greater than any {@code seq}, so that every subscriber receives the frame. */
   static final long NOT_A_MESSAGE = Long.MAX_VALUE;
 
-  static RoomFrame signal(RoomId roomId, byte[] bytes, @Nullable UserId except) {
-    return new RoomFrame(roomId, bytes, PersonalizedFrames.NONE, NOT_A_MESSAGE, except, null);
+  static RoomFrame signal(RoomId roomId, byte[] bytes) {
+    return new RoomFrame(roomId, bytes, PersonalizedFrames.NONE, NOT_A_MESSAGE, null);
   }
 }

@@ -5,11 +5,14 @@ import io.kodama.core.store.RoomHead;
 /** A connection's subscription to a room. Confined to the connection's event loop. */
 public final class RoomSubscription {
 
+  static final int NOT_OBSERVING = -1;
+
   private final GatewayConnection connection;
   private final RoomFeed feed;
   private final RoomHead initialHead;
   private final long after;
   private int index;
+  private int observerIndex = NOT_OBSERVING;
 
   /**
    * @param initialHead the room head at the time of subscription; the live stream starts after it
@@ -45,5 +48,14 @@ public final class RoomSubscription {
 
   void setIndex(int newIndex) {
     index = newIndex;
+  }
+
+  /** Returns the index in the room's list of observers, or {@link #NOT_OBSERVING}. */
+  int observerIndex() {
+    return observerIndex;
+  }
+
+  void setObserverIndex(int newIndex) {
+    observerIndex = newIndex;
   }
 }

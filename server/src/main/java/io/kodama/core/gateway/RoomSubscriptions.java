@@ -22,6 +22,9 @@ final class RoomSubscriptions {
   /** Rooms whose membership is being verified before subscribing. */
   private final Set<RoomId> pending = new HashSet<>(1);
 
+  /** The rooms of the last {@code focus} frame. The user may not be a member of them yet. */
+  private List<RoomId> focused = List.of();
+
   RoomSubscriptions(GatewayConnection connection, LoopShard shard, RoomFeeds feeds) {
     this.connection = connection;
     this.shard = shard;
@@ -60,6 +63,22 @@ final class RoomSubscriptions {
    */
   void subscribe(RoomFeed feed, RoomHead stored) {
     subscriptions.put(feed.roomId(), shard.subscribe(connection, feed, stored));
+    updateObserving(feed.roomId());
+  }
+
+  /** Replaces the rooms for which the connection receives other users' activity. */
+  void focus(List<RoomId> rooms) {
+    List<RoomId> previous = focused;
+    focused = rooms;
+    previous.forEach(this::updateObserving);
+    rooms.forEach(this::updateObserving);
+  }
+
+  private void updateObserving(RoomId room) {
+    RoomSubscription subscription = subscriptions.get(room);
+    if (subscription != null) {
+      shard.setObserving(subscription, !connection.usesFocus() || focused.contains(room));
+    }
   }
 
   /** Marks a room as pending while the user's membership is verified. */

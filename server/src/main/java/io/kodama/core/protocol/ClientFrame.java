@@ -78,6 +78,13 @@ public sealed interface ClientFrame {
 
   record Typing(Optional<RoomId> roomId, boolean isTyping) implements ClientFrame {}
 
+  /**
+   * The rooms that the client shows.
+   *
+   * @param roomIds without invalid ids
+   */
+  record Focus(List<RoomId> roomIds) implements ClientFrame {}
+
   record WatchPresence(List<UserId> userIds) implements ClientFrame {}
 
   record Ping() implements ClientFrame {}

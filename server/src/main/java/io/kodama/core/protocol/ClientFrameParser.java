@@ -31,6 +31,7 @@ public final class ClientFrameParser {
 
   private static final int MAX_PAGE_SIZE = 200;
   private static final int DEFAULT_PAGE_SIZE = 50;
+  private static final int MAX_FOCUSED_ROOMS = 10;
   private static final int UUID_LENGTH = 36;
 
   private static final JsonFactory JSON =
@@ -85,6 +86,7 @@ public final class ClientFrameParser {
       case "read" -> new ClientFrame.Read(room(fields), seq(fields, "seq"));
       case "delivered" -> new ClientFrame.Delivered(room(fields), seq(fields, "seq"));
       case "typing" -> new ClientFrame.Typing(room(fields), flag(fields, "is_typing"));
+      case "focus" -> focus(fields);
       case "watch_presence" -> new ClientFrame.WatchPresence(users(fields));
       case "ping" -> new ClientFrame.Ping();
       case "watch" -> watch(fields);
@@ -150,6 +152,17 @@ public final class ClientFrameParser {
             fields.containsKey("in_room") && flag(fields, "in_room"),
             fields.containsKey("quiet") && flag(fields, "quiet"));
     return placement.isPlain() ? Placement.PLAIN : placement;
+  }
+
+  private static ClientFrame focus(Map<String, Object> fields) throws InvalidFieldException {
+    if (!(fields.get("room_ids") instanceof List<?> texts)) {
+      throw new InvalidFieldException("room_ids must be a list of strings");
+    }
+    if (texts.size() > MAX_FOCUSED_ROOMS) {
+      throw new InvalidFieldException("room_ids can have at most " + MAX_FOCUSED_ROOMS + " rooms");
+    }
+    return new ClientFrame.Focus(
+        texts.stream().flatMap(text -> RoomId.parse((String) text).stream()).toList());
   }
 
   private static ClientFrame watch(Map<String, Object> fields) throws InvalidFieldException {

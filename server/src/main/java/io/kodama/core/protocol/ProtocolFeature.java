@@ -8,7 +8,10 @@ import java.util.Locale;
 /** An optional part of the protocol that a client requests in its {@code hello}. */
 public enum ProtocolFeature {
   /** {@code state} frames. */
-  STATE;
+  STATE,
+
+  /** Other users' {@code read} and {@code typing} frames only for the rooms in {@code focus}. */
+  FOCUS;
 
   public String wireName() {
     return name().toLowerCase(Locale.ROOT);

@@ -66,6 +66,7 @@ class FrameAuthorisationIT {
       read           | read     read     read     not_member not_member
       delivered      | pong     pong     pong     not_member not_member
       typing         | typing   typing   typing   not_member not_member
+      focus          | bad_request bad_request bad_request bad_request bad_request
       watch_presence | presence presence presence presence   presence
       watch          | event    event    event    not_found  not_found
       event          | event    event    event    not_found  not_found

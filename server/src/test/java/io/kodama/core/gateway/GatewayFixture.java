@@ -122,7 +122,11 @@ final class GatewayFixture implements AutoCloseable {
   private volatile Duration clockOffset = Duration.ZERO;
 
   GatewayFixture() {
-    this(null, defaults(), log -> log, MANUAL);
+    this(defaults());
+  }
+
+  GatewayFixture(GatewayConfig config) {
+    this(null, config, log -> log, MANUAL);
   }
 
   /**
@@ -250,6 +254,15 @@ final class GatewayFixture implements AutoCloseable {
 
   /** The heartbeat interval equals one manual {@link #tick}. */
   static GatewayConfig config(Duration helloTimeout, Rate messages, Duration maxQueueDelay) {
+    return config(helloTimeout, messages, maxQueueDelay, 50);
+  }
+
+  static GatewayConfig withMaxConnections(int maxConnections) {
+    return config(NEVER, defaults().messages(), NEVER, maxConnections);
+  }
+
+  private static GatewayConfig config(
+      Duration helloTimeout, Rate messages, Duration maxQueueDelay, int maxConnections) {
     return new GatewayConfig(
         helloTimeout,
         NEVER,
@@ -260,7 +273,7 @@ final class GatewayFixture implements AutoCloseable {
         Rate.perSecond(20, 20),
         100,
         maxQueueDelay,
-        50,
+        maxConnections,
         TIMEOUT);
   }
 

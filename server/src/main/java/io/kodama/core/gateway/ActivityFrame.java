@@ -1,0 +1,22 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+
+/**
+ * A {@code read} or {@code typing} frame about one user, for the other users who observe the room.
+ *
+ * @param deferrable whether the frame may be delayed, and replaced by the user's next one
+ */
+@SuppressWarnings("ArrayRecordComponent") // frames are never compared
+record ActivityFrame(RoomId roomId, UserId userId, byte[] bytes, boolean deferrable) {
+
+  static ActivityFrame read(RoomId room, UserId user, long seq) {
+    return new ActivityFrame(room, user, ServerFrames.read(room, user, seq), true);
+  }
+
+  static ActivityFrame typing(RoomId room, UserId user, boolean isTyping) {
+    return new ActivityFrame(room, user, ServerFrames.typing(room, user, isTyping), false);
+  }
+}

@@ -1,0 +1,72 @@
+package io.kodama.core.gateway;
+
+import io.kodama.model.UserId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The subscriptions to one room on one event loop. Adding and removing take constant time, because
+ * each subscription stores its own indexes. Confined to that loop.
+ */
+final class RoomSubscribers {
+
+  private final List<RoomSubscription> all = new ArrayList<>(2);
+
+  /** The subscriptions that also receive other users' {@code read} and {@code typing} frames. */
+  private final List<RoomSubscription> observers = new ArrayList<>(0);
+
+  /** Returns the live list. Iterate backwards: sending a frame may remove its subscription. */
+  List<RoomSubscription> all() {
+    return all;
+  }
+
+  /** Returns the live list. Iterate backwards: sending a frame may remove its subscription. */
+  List<RoomSubscription> observers() {
+    return observers;
+  }
+
+  void add(RoomSubscription subscription) {
+    subscription.setIndex(all.size());
+    all.add(subscription);
+  }
+
+  void remove(RoomSubscription subscription) {
+    setObserving(subscription, false);
+    RoomSubscription last = all.removeLast();
+    if (last != subscription) {
+      all.set(subscription.index(), last);
+      last.setIndex(subscription.index());
+    }
+  }
+
+  void setObserving(RoomSubscription subscription, boolean observing) {
+    int index = subscription.observerIndex();
+    if (observing && index == RoomSubscription.NOT_OBSERVING) {
+      subscription.setObserverIndex(observers.size());
+      observers.add(subscription);
+    } else if (!observing && index != RoomSubscription.NOT_OBSERVING) {
+      RoomSubscription last = observers.removeLast();
+      if (last != subscription) {
+        observers.set(index, last);
+        last.setObserverIndex(index);
+      }
+      subscription.setObserverIndex(RoomSubscription.NOT_OBSERVING);
+    }
+  }
+
+  /** Returns whether more than {@code count} different users are subscribed. */
+  boolean hasMoreUsersThan(int count) {
+    if (all.size() <= count) {
+      return false;
+    }
+    Set<UserId> users = new HashSet<>();
+    for (RoomSubscription subscription : all) {
+      if (users.add(subscription.connection().userId()) && users.size() > count) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
