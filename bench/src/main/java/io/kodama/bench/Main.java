@@ -15,6 +15,7 @@ import io.kodama.bench.scenario.ScenarioException;
 import io.kodama.bench.scenario.SearchScenario;
 import io.kodama.bench.scenario.SoakScenario;
 import io.kodama.bench.scenario.StormScenario;
+import io.kodama.bench.scenario.WorkdayScenario;
 import io.kodama.local.LocalClusterException;
 import io.kodama.local.ParseOnlyMode;
 import java.time.InstantSource;
@@ -44,6 +45,8 @@ import picocli.CommandLine.Spec;
       "Both are removed after the run. --url URL --api-key KEY uses a running server.",
       "All scenarios accept the same options: ./kodama bench SCENARIO -h",
       "",
+      "  ./kodama bench workday --users 15000",
+      "  ./kodama bench workday --users 1000 --warm-up 10      a cold server",
       "  ./kodama bench latency",
       "  ./kodama bench capacity --cluster --seconds 30",
       "  ./kodama bench connections --cluster --gateways 6 --users 100000",
@@ -72,6 +75,11 @@ public final class Main implements Runnable {
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main());
+    addScenario(
+        line,
+        "workday",
+        "Simulate a team that uses the web app, and measure the latency of each action.",
+        new WorkdayScenario());
     addScenario(
         line,
         "latency",

@@ -34,16 +34,6 @@ import picocli.CommandLine.Spec;
 @Command(mixinStandardHelpOptions = true, sortOptions = false, usageHelpWidth = 100)
 final class ScenarioCommand implements Callable<Integer> {
 
-  private static final List<String> NOTES =
-      List.of(
-          "Latency is measured from a message's scheduled send time (open model, Poisson arrivals)."
-              + " Sender and receiver run in one process and share a clock.",
-          "Delivered: one sample for each member except the sender.",
-          "Commit: the time from the gateway accepting a message to its commit, as bucket upper"
-              + " bounds of the server's kodama_ack_to_commit_seconds.",
-          "Cores: CPU time divided by the sending time. The server's figure includes its database,"
-              + " broker and proxy if the benchmark started them.");
-
   private final String name;
   private final Scenario scenario;
   private final InstantSource clock;
@@ -66,11 +56,11 @@ final class ScenarioCommand implements Callable<Integer> {
   @Option(
       names = "--warm-up",
       description =
-          "Seconds of warm-up load for latency, capacity, burst, overload and history. Default:"
-              + " twice the step duration, at most 60.")
+          "Seconds of warm-up load for latency, capacity, burst, overload, history and workday."
+              + " Default: twice the step duration, at most 60.")
   private @Nullable Integer warmUp;
 
-  @Option(names = "--messages", description = "Number of messages in the burst.")
+  @Option(names = "--messages", description = "Number of messages in the burst, or of stored messages for history, search and workday.")
   private @Nullable Integer messages;
 
   @Option(
@@ -78,6 +68,13 @@ final class ScenarioCommand implements Callable<Integer> {
       description =
           "For history: put all messages into the room that is read, instead of every tenth.")
   private boolean oneRoom;
+
+  @Option(
+      names = "--announcement",
+      description =
+          "For workday: post one message to the channel with all users, who open it and mark it"
+              + " read within a minute.")
+  private boolean announcement;
 
   @Option(
       names = "--size",
@@ -160,7 +157,8 @@ final class ScenarioCommand implements Callable<Integer> {
         size,
         loops == null ? scenario.defaultThreads(Runtime.getRuntime().availableProcessors()) : loops,
         optionalAtLeast("--processes", processes, 1),
-        oneRoom);
+        oneRoom,
+        announcement);
   }
 
   private OptionalInt optionalAtLeast(String flag, @Nullable Integer value, int min) {
@@ -179,7 +177,7 @@ final class ScenarioCommand implements Callable<Integer> {
       ServerUnderTest target, MachineInfo machine, Instant start, ScenarioResult outcome) {
     List<String> notes = new ArrayList<>(outcome.problems());
     notes.addAll(outcome.notes());
-    notes.addAll(NOTES);
+    notes.addAll(scenario.methodNotes());
     List<String> arguments =
         Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs();
     return new BenchmarkResult(

@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -67,7 +66,7 @@ public record SyntheticHistory(
    */
   public void populate(TargetDatabase database, LongConsumer onProgress) {
     try (Connection connection = database.connect()) {
-      List<UniqueConstraint> keys = dropConstraints(connection);
+      DroppedConstraints constraints = DroppedConstraints.drop(connection);
       try (PreparedStatement insertTexts = connection.prepareStatement(loadSql("texts"))) {
         insertTexts.setArray(1, connection.createArrayOf("text", texts.toArray()));
         insertTexts.executeUpdate();
@@ -88,39 +87,14 @@ public record SyntheticHistory(
           onProgress.accept(last + 1);
         }
       }
-      for (UniqueConstraint key : keys) {
-        execute(
-            connection,
-            "ALTER TABLE messages ADD CONSTRAINT " + key.name() + " " + key.definition());
-      }
+      constraints.restore(connection);
       finish(connection);
     } catch (SQLException e) {
       throw new IllegalStateException("Failed to write the history: " + e.getMessage(), e);
     }
   }
 
-  /** A unique constraint, with its definition as reported by PostgreSQL. */
-  private record UniqueConstraint(String name, String definition) {}
-
-  /**
-   * Drops the unique constraints: rebuilding an index is much faster than updating it row by row.
-   */
-  private static List<UniqueConstraint> dropConstraints(Connection connection) throws SQLException {
-    List<UniqueConstraint> keys = new ArrayList<>();
-    try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(loadSql("unique_keys"))) {
-      while (rows.next()) {
-        keys.add(new UniqueConstraint(rows.getString(1), rows.getString(2)));
-      }
-    }
-    for (UniqueConstraint key : keys) {
-      execute(connection, "ALTER TABLE messages DROP CONSTRAINT " + key.name());
-    }
-    execute(connection, "SET maintenance_work_mem = '512MB'");
-    return keys;
-  }
-
-  private static void execute(Connection connection, String sql) throws SQLException {
+  static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }
@@ -153,7 +127,7 @@ public record SyntheticHistory(
     execute(connection, "CHECKPOINT");
   }
 
-  private static String loadSql(String name) {
+  static String loadSql(String name) {
     try (InputStream in =
         Objects.requireNonNull(SyntheticHistory.class.getResourceAsStream(name + ".sql"))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);

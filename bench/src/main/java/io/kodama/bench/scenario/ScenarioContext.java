@@ -104,6 +104,10 @@ public final class ScenarioContext implements AutoCloseable {
     return ledger;
   }
 
+  WebSocketConnector sockets() {
+    return sockets;
+  }
+
   void reportProgress(String line) {
     progress.report(line);
   }

@@ -12,6 +12,7 @@ import java.util.OptionalInt;
  * @param threads the number of generator event loops
  * @param processes the number of generator processes, for scenarios that support several
  * @param oneRoom whether the whole history goes into one room
+ * @param announcement whether all users read an announcement during the workday
  */
 public record ScenarioOptions(
     OptionalInt users,
@@ -22,7 +23,8 @@ public record ScenarioOptions(
     int contentChars,
     int threads,
     OptionalInt processes,
-    boolean oneRoom) {
+    boolean oneRoom,
+    boolean announcement) {
   public ScenarioOptions {
     rates = List.copyOf(rates);
   }

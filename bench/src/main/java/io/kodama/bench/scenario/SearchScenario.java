@@ -75,7 +75,7 @@ public final class SearchScenario implements Scenario {
             run.reportProgress(
                 "writing history: %,d of %,d messages".formatted(now, history.messages())));
     URI api = run.target().apis().getFirst();
-    double build = awaitIndex(run, history.messages(), api);
+    double build = awaitIndex(run, history.messages(), api, allRoomsUser.token());
     double share = run.target().scrape().value("kodama_search_bytes") / tableBytes(database);
     List<ResultMetric> metrics = new ArrayList<>();
     metrics.add(ResultMetric.maximized("messages", "messages", (double) history.messages(), ""));
@@ -128,22 +128,22 @@ public final class SearchScenario implements Scenario {
    * Waits for the index and returns the indexing rate in messages per second. Sends queries while
    * waiting, because indexing is throttled on a busy machine unless a user is searching.
    */
-  private static double awaitIndex(ScenarioContext run, long messages, URI api) {
+  static double awaitIndex(ScenarioContext run, long messages, URI api, String token) {
     try (KeepAliveHttpClient http =
-        new KeepAliveHttpClient(api, run.members().getFirst().token())) {
-      return awaitIndex(run, messages, http);
+        new KeepAliveHttpClient(api, token)) {
+      return awaitIndex(run, messages, api, http);
     } catch (IOException e) {
       throw new ScenarioException("Search failed: " + e.getMessage());
     }
   }
 
-  private static double awaitIndex(ScenarioContext run, long messages, KeepAliveHttpClient http)
+  private static double awaitIndex(ScenarioContext run, long messages, URI api, KeepAliveHttpClient http)
       throws IOException {
     long startNanos = 0;
     double first = 0;
     while (true) {
       http.get(searchPath("anything", ""));
-      double now = run.target().scrape().value("kodama_search_messages");
+      double now = run.target().scrape(api).value("kodama_search_messages");
       if (now > 0 && startNanos == 0) {
         startNanos = System.nanoTime();
         first = now;

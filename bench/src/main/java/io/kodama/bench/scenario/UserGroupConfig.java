@@ -52,6 +52,7 @@ public record UserGroupConfig(
             contentChars,
             threads,
             OptionalInt.empty(),
+            false,
             false);
     return new ScenarioContext(
         ServerUnderTest.at(api, gateways, apiKey), options, line -> {}, firstAddress);

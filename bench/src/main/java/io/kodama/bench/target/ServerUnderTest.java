@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -177,6 +178,13 @@ public final class ServerUnderTest implements AutoCloseable {
     startAction.run();
   }
 
+  /** Restarts the Kodama processes on their data, and blocks until they respond. */
+  public void restart() {
+    servers().forEach(ClusterComponent::stop);
+    servers().forEach(ClusterComponent::launch);
+    servers().forEach(ClusterComponent::awaitReady);
+  }
+
   private static String newKey() {
     return "kdm_" + UUID.randomUUID().toString().replace("-", "");
   }
@@ -237,6 +245,23 @@ public final class ServerUnderTest implements AutoCloseable {
     return CpuSnapshot.capture(generators, servers);
   }
 
+  /** Returns the CPU time and memory of all processes that the tool started. */
+  public ResourceUsage resourceUsage() {
+    return ResourceUsage.capture(components);
+  }
+
+  /** Returns the JVM options of a process that holds client connections, if they are visible. */
+  public List<String> jvmOptions() {
+    return connectionHolders().stream()
+        .limit(1)
+        .flatMap(component -> component.pid().flatMap(ProcessHandle::of).stream())
+        .flatMap(process -> process.info().arguments().stream())
+        .flatMap(Stream::of)
+        .takeWhile(argument -> !argument.equals("-jar"))
+        .map(argument -> argument.replaceFirst("=/.*/", "=…/"))
+        .toList();
+  }
+
   /**
    * Returns the resident memory of the Kodama processes, excluding the database, or 0 if
    * unavailable.
@@ -264,6 +289,11 @@ public final class ServerUnderTest implements AutoCloseable {
   /** Fetches the metrics of all processes, skipping any that do not respond. */
   public MetricsSnapshot scrape() {
     return new MetricsSnapshot(metrics.stream().map(this::metricsOf).toList());
+  }
+
+  /** Fetches the metrics of one process. */
+  public MetricsSnapshot scrape(URI process) {
+    return new MetricsSnapshot(List.of(metricsOf(process)));
   }
 
   private String metricsOf(URI uri) {

@@ -9,6 +9,16 @@ public interface FrameListener {
   void onUpgraded(MinimalWebSocket socket);
 
   /**
+   * Offers a frame to the listener before it is parsed.
+   *
+   * @param text the frame spans {@code from} to {@code to}; valid only during the call
+   * @return true if the listener has handled the frame, so that no other method is called for it
+   */
+  default boolean onRawFrame(byte[] text, int from, int to) {
+    return false;
+  }
+
+  /**
    * Called when a {@code send} is acked.
    *
    * @param message the message number, or a negative value if it is not from this run

@@ -45,6 +45,12 @@ public final class MinimalWebSocket extends ByteToMessageDecoder {
     flush();
   }
 
+  /** Sends a frame that is already encoded as JSON immediately. */
+  public void send(String json) {
+    write(TEXT, json.getBytes(StandardCharsets.UTF_8));
+    flush();
+  }
+
   /** Buffers a message until {@link #flush}. */
   public void write(SendTemplate template, long message) {
     ByteBuf frame = frame(TEXT, template.length());

@@ -70,13 +70,7 @@ public final class WebSocketConnector implements AutoCloseable {
    */
   public void connect(
       EventLoop loop, URI server, @Nullable String localAddress, FrameListener listener) {
-    Bootstrap bootstrap =
-        new Bootstrap()
-            .group(loop)
-            .channel(channel)
-            .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
-            .handler(new MinimalWebSocket(this, server, listener));
+    Bootstrap bootstrap = bootstrap(loop).handler(new MinimalWebSocket(this, server, listener));
     if (localAddress != null && Epoll.isAvailable()) {
       // Otherwise the kernel searches for a port that is free for all destinations, which slows
       // down as ports are used up.
@@ -94,6 +88,14 @@ public final class WebSocketConnector implements AutoCloseable {
             listener.onClosed("not connected: " + done.cause());
           }
         });
+  }
+
+  Bootstrap bootstrap(EventLoop loop) {
+    return new Bootstrap()
+        .group(loop)
+        .channel(channel)
+        .option(ChannelOption.TCP_NODELAY, true)
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS);
   }
 
   @Override

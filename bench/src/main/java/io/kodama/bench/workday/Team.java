@@ -1,0 +1,120 @@
+package io.kodama.bench.workday;
+
+import io.kodama.bench.history.TextGenerator;
+import io.kodama.bench.target.TargetDatabase;
+import io.kodama.client.http.AdminApi;
+import io.kodama.client.http.NewUser;
+import io.kodama.client.http.User;
+import io.kodama.client.http.UserToken;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** The users, rooms and stored messages of a workday. Immutable. */
+public final class Team {
+
+  static final long SEED = 39;
+
+  private static final int USER_BATCH_SIZE = 2000;
+  private static final int TEXTS = 20_000;
+  private static final Duration TOKEN_LIFETIME = Duration.ofDays(2);
+
+  private static final List<String> GIVEN_NAMES =
+      List.of(
+          "Anna", "Ben", "Carla", "Daiki", "Elena", "Farid", "Grace", "Hanako", "Ivan", "Julia",
+          "Kenji", "Lena", "Marco", "Nadia", "Omar", "Priya", "Ren", "Sofia", "Taro", "Yuki");
+  private static final List<String> FAMILY_NAMES =
+      List.of(
+          "Adams", "Becker", "Chen", "Dubois", "Evans", "Fischer", "Garcia", "Hayashi", "Ito",
+          "Jensen", "Kim", "Lopez", "Mori", "Novak", "Okafor", "Patel", "Rossi", "Sato", "Tanaka");
+
+  private final List<UserToken> users;
+  private final List<TeamRoom> rooms;
+  private final Map<String, Integer> userNumbers = new HashMap<>();
+  private final List<String> texts = new TextGenerator().texts(TEXTS, SEED);
+
+  private Team(List<UserToken> users, List<TeamRoom> rooms) {
+    this.users = List.copyOf(users);
+    this.rooms = List.copyOf(rooms);
+    users.forEach(user -> userNumbers.put(user.userId(), userNumbers.size()));
+  }
+
+  /**
+   * Creates the users through the API, and bulk-loads the rooms and their history.
+   *
+   * @param messages the number of stored messages; see {@link #rooms(int, int)}
+   */
+  public static Team create(
+      AdminApi api, TargetDatabase database, int users, int messages, Consumer<String> progress) {
+    progress.accept("creating %,d users".formatted(users));
+    Team team = new Team(createUsers(api, users), rooms(users, messages));
+    new TeamLoader(team, progress).load(database);
+    return team;
+  }
+
+  private static List<UserToken> createUsers(AdminApi api, int users) {
+    List<UserToken> tokens = new ArrayList<>(users);
+    for (int from = 0; from < users; from += USER_BATCH_SIZE) {
+      List<NewUser> batch =
+          IntStream.range(from, Math.min(users, from + USER_BATCH_SIZE))
+              .mapToObj(user -> new NewUser("user" + user, displayName(user)))
+              .toList();
+      List<String> ids = api.createUsers(batch).stream().map(User::userId).toList();
+      tokens.addAll(api.createTokens(ids, TOKEN_LIFETIME));
+    }
+    return tokens;
+  }
+
+  static String displayName(int user) {
+    return GIVEN_NAMES.get(user % GIVEN_NAMES.size())
+        + " "
+        + FAMILY_NAMES.get(user % FAMILY_NAMES.size());
+  }
+
+  /**
+   * Distributes the messages over the rooms in proportion to their members. Each room gets at least
+   * one thread, so a small number of messages is exceeded.
+   */
+  static List<TeamRoom> rooms(int users, int messages) {
+    long memberships = (long) users * RoomLayout.ROOMS_PER_USER;
+    List<TeamRoom> rooms = new ArrayList<>();
+    long counted = 0;
+    for (RoomLayout.Members room : RoomLayout.of(users, SEED)) {
+      long before = counted * messages / memberships;
+      counted += room.members().size();
+      int history = (int) Math.max(TeamRoom.BLOCK_SIZE, counted * messages / memberships - before);
+      rooms.add(new TeamRoom(rooms.size(), room.slot(), room.members(), history));
+    }
+    return rooms;
+  }
+
+  public List<UserToken> users() {
+    return users;
+  }
+
+  int userNumber(String userId) {
+    return Objects.requireNonNull(userNumbers.get(userId), "unknown user");
+  }
+
+  List<TeamRoom> rooms() {
+    return rooms;
+  }
+
+  /** Returns the content of a message: stored messages and new posts use the same texts. */
+  String text(int room, long seq) {
+    return texts.get((int) ((room * 7919L + seq) % texts.size()));
+  }
+
+  public int roomCount() {
+    return rooms.size();
+  }
+
+  public int storedMessages() {
+    return rooms.stream().mapToInt(TeamRoom::history).sum();
+  }
+}

@@ -1,0 +1,394 @@
+package io.kodama.bench.workday;
+
+import io.kodama.bench.wire.FrameListener;
+import io.kodama.bench.wire.MinimalWebSocket;
+import io.kodama.client.SeqCursor;
+import io.kodama.client.frame.Message;
+import io.kodama.client.frame.ServerFrame;
+import io.kodama.client.http.UserToken;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One user's WebSocket, which behaves like the TypeScript client's: it passes on each room's
+ * messages once and in order, reports deliveries, sends heartbeats, and resends unconfirmed posts
+ * and read markers after a reconnect.
+ */
+final class UserConnection implements FrameListener {
+
+  /** Receives the events of a connection. */
+  interface Listener {
+    /** Called after each {@code welcome}. */
+    void onWelcome();
+
+    void onPost(RoomState state, Post post);
+
+    /** Called when the server reports a change to the user's threads in a room. */
+    void onThreadsChanged(RoomState state);
+  }
+
+  private record PendingRead(RoomState state, long seq, Operation operation) {}
+
+  private static final long DELIVERY_REPORT_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final byte[] ROOM_ID = "\"room_id\":\"".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] USER_ID = "\"user_id\":\"".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] SEQ = "\"seq\":".getBytes(StandardCharsets.UTF_8);
+
+  private final Simulation simulation;
+  private final int user;
+  private final long userId;
+  private final String token;
+  private final List<RoomState> rooms;
+  private final Listener listener;
+  private final List<Post> unacked = new ArrayList<>();
+  private final List<PendingRead> pendingReads = new ArrayList<>();
+  private final Set<RoomState> unreported = new LinkedHashSet<>();
+
+  private @Nullable MinimalWebSocket socket;
+  private boolean online;
+  private boolean reconnecting;
+  private boolean hasFocus;
+  private long heartbeatNanos;
+  private long lastFrameNanos;
+  private long nextReportNanos = System.nanoTime();
+
+  UserConnection(Simulation simulation, int user, List<RoomState> rooms, Listener listener) {
+    UserToken account = simulation.team.users().get(user);
+    this.simulation = simulation;
+    this.user = user;
+    this.userId = Long.parseLong(account.userId());
+    this.token = account.accessToken();
+    this.rooms = rooms;
+    this.listener = listener;
+  }
+
+  void connect() {
+    simulation.sockets.connect(
+        simulation.loop, simulation.gateways.get(user % simulation.gateways.size()), null, this);
+  }
+
+  /** Drops the connection and connects again. Does nothing while it is not connected. */
+  void reconnect() {
+    if (online && socket != null) {
+      online = false;
+      reconnecting = true;
+      socket.close();
+    }
+  }
+
+  void focus(RoomState state) {
+    if (hasFocus) {
+      send("{\"type\":\"focus\",\"room_ids\":[\"" + state.id() + "\"]}");
+    }
+  }
+
+  /**
+   * @param userIds quoted IDs, separated by commas
+   */
+  void watchPresence(String userIds) {
+    send("{\"type\":\"watch_presence\",\"user_ids\":[" + userIds + "]}");
+  }
+
+  void typing(RoomState state, boolean isTyping) {
+    send(roomFrame("typing", state.id()) + "\"is_typing\":" + isTyping + "}");
+  }
+
+  /** Sends a post. Its operation continues until the ack and the author's copy have arrived. */
+  void post(Post post) {
+    post.operation.beginStep();
+    post.operation.beginStep();
+    unacked.add(post);
+    sendPost(post);
+  }
+
+  private void sendPost(Post post) {
+    send(
+        roomFrame("send", post.room.stored.id())
+            + ("\"client_id\":\"" + simulation.ledger.ids().format(post.number))
+            + ("\",\"content\":\"" + simulation.team.text(post.author, post.number))
+            + "\",\"message_type\":\"text\""
+            + (post.threadSeq == 0 ? "}" : ",\"thread_seq\":" + post.threadSeq + "}"));
+  }
+
+  /**
+   * Marks a room as read, if it has unread messages.
+   *
+   * @param operation if not null, continues until the server confirms the marker
+   */
+  void markRead(RoomState state, @Nullable Operation operation) {
+    if (state.newestSeq > state.readSeq) {
+      state.readSeq = state.newestSeq;
+      if (operation != null) {
+        operation.beginStep();
+        pendingReads.add(new PendingRead(state, state.readSeq, operation));
+      }
+      sendRead(state);
+    }
+  }
+
+  private void sendRead(RoomState state) {
+    send(roomFrame("read", state.id()) + "\"seq\":" + state.readSeq + "}");
+  }
+
+  private static String roomFrame(String type, long roomId) {
+    return "{\"type\":\"" + type + "\",\"room_id\":\"" + roomId + "\",";
+  }
+
+  /** Discards the frame while the connection is down. */
+  private void send(String json) {
+    if (online && socket != null) {
+      simulation.phase.countFrameOut();
+      socket.send(json);
+    }
+  }
+
+  @Override
+  public void onUpgraded(MinimalWebSocket open) {
+    socket = open;
+    simulation.phase.countFrameOut();
+    open.send(
+        "{\"type\":\"hello\",\"token\":\""
+            + token
+            + "\",\"device_id\":\"workday\",\"batch\":true,\"changes\":true,\"people\":true,"
+            + "\"features\":[\"state\",\"focus\"]}");
+  }
+
+  @Override
+  public boolean onRawFrame(byte[] text, int from, int to) {
+    if (simulation.stopped) {
+      return true;
+    }
+    lastFrameNanos = System.nanoTime();
+    FrameType type = FrameType.of(text, from, to);
+    simulation.phase.countFrameIn(type);
+    switch (type) {
+      case READ -> {
+        if (numberAfter(USER_ID, text, from, to) == userId) {
+          confirmRead(stateOf(text, from, to), numberAfter(SEQ, text, from, to));
+        }
+      }
+      case STATE -> {
+        if (contains(text, from, to, "\"threads\"") && numberAfter(ROOM_ID, text, from, to) > 0) {
+          listener.onThreadsChanged(stateOf(text, from, to));
+        }
+      }
+      case WELCOME -> {
+        hasFocus = contains(text, from, to, "\"focus\"");
+        simulation.focusAccepted = hasFocus;
+        return false;
+      }
+      case MESSAGE, ACK, OTHER -> {
+        return false;
+      }
+      case PRESENCE, CHANGES, TYPING, PONG -> {}
+    }
+    return true;
+  }
+
+  private static boolean contains(byte[] text, int from, int to, String part) {
+    return new String(text, from, to - from, StandardCharsets.UTF_8).contains(part);
+  }
+
+  /** Returns the decimal number that follows the first occurrence of a key, or 0. */
+  private static long numberAfter(byte[] key, byte[] text, int from, int to) {
+    for (int at = from; at + key.length < to; at++) {
+      if (text[at + 1] == key[1] && Arrays.equals(text, at, at + key.length, key, 0, key.length)) {
+        return number(text, at + key.length, to);
+      }
+    }
+    return 0;
+  }
+
+  private static long number(byte[] text, int from, int to) {
+    long number = 0;
+    for (int at = from; at < to && text[at] >= '0' && text[at] <= '9'; at++) {
+      number = number * 10 + text[at] - '0';
+    }
+    return number;
+  }
+
+  private RoomState stateOf(byte[] text, int from, int to) {
+    return stateOf(numberAfter(ROOM_ID, text, from, to));
+  }
+
+  private RoomState stateOf(long roomId) {
+    int slot = simulation.team.rooms().get((int) (roomId - TeamRoom.FIRST_ID)).slot();
+    RoomState state = rooms.get(slot);
+    if (state.id() != roomId) {
+      String problem = "user " + userId + " received a frame of a room that it is not in";
+      simulation.ledger.recordProblem(problem);
+      throw new IllegalStateException(problem);
+    }
+    return state;
+  }
+
+  private void confirmRead(RoomState state, long seq) {
+    state.confirmedReadSeq = Math.max(state.confirmedReadSeq, seq);
+    for (int i = pendingReads.size() - 1; i >= 0; i--) {
+      if (pendingReads.get(i).state == state && pendingReads.get(i).seq <= seq) {
+        pendingReads.remove(i).operation.endStep();
+      }
+    }
+  }
+
+  @Override
+  public void onAck(long message) {
+    for (Post post : unacked) {
+      if (post.number == message) {
+        unacked.remove(post);
+        post.acked = true;
+        post.operation.endStep();
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void onMessage(byte[] text, int roomFrom, int roomTo, long seq, long message) {
+    accept(stateOf(number(text, roomFrom, roomTo)), seq, message);
+  }
+
+  private void accept(Message message) {
+    long number = simulation.ledger.ids().parse(message.clientId());
+    accept(stateOf(Long.parseLong(message.roomId())), message.seq(), number);
+  }
+
+  private void accept(RoomState state, long seq, long number) {
+    SeqCursor.Place place = state.cursor.take(seq);
+    if (place == SeqCursor.Place.PAST) {
+      simulation.ledger.recordEvent("messages delivered again");
+      return;
+    }
+    if (place == SeqCursor.Place.AHEAD) {
+      simulation.ledger.recordEvent("gaps closed by sync");
+      syncIfBehind(state);
+      return;
+    }
+    Post post = simulation.ledger.recordDelivery(state.room, seq, number);
+    if (post == null) {
+      return;
+    }
+    if (post.threadSeq == 0) {
+      state.newestSeq = seq;
+    }
+    if (post.author == user) {
+      post.operation.endStep();
+    } else {
+      post.operation.phase().recordDelivery(post.operation.dueNanos());
+      reportDelivery(state);
+    }
+    listener.onPost(state, post);
+  }
+
+  /** Reports the first delivery at once, and further ones at most once per second. */
+  private void reportDelivery(RoomState state) {
+    boolean isScheduled = !unreported.isEmpty();
+    unreported.add(state);
+    if (isScheduled) {
+      return;
+    }
+    if (lastFrameNanos - nextReportNanos >= 0) {
+      sendDeliveryReports();
+    } else {
+      simulation.runAt(nextReportNanos, this::sendDeliveryReports);
+    }
+  }
+
+  private void sendDeliveryReports() {
+    for (RoomState state : unreported) {
+      send(roomFrame("delivered", state.id()) + "\"seq\":" + state.cursor.position() + "}");
+    }
+    unreported.clear();
+    nextReportNanos = System.nanoTime() + DELIVERY_REPORT_NANOS;
+  }
+
+  private void syncIfBehind(RoomState state) {
+    if (state.cursor.isBehind() && !state.syncing) {
+      state.syncing = true;
+      long position = state.cursor.position();
+      send(roomFrame("sync", state.id()) + "\"after_seq\":" + position + ",\"limit\":200}");
+    }
+  }
+
+  @Override
+  public void onFrame(ServerFrame frame) {
+    switch (frame) {
+      case ServerFrame.Welcome welcome -> onWelcome(welcome);
+      case ServerFrame.Ack ack -> onAck(simulation.ledger.ids().parse(ack.clientId()));
+      case ServerFrame.Live live -> accept(live.message());
+      case ServerFrame.SyncPage page -> {
+        RoomState state = stateOf(Long.parseLong(page.roomId()));
+        page.messages().forEach(this::accept);
+        state.syncing = false;
+        syncIfBehind(state);
+      }
+      case ServerFrame.Refusal refusal -> {
+        simulation.ledger.recordRefusal(refusal.word());
+        simulation.phase.recordError("error frame " + refusal.word());
+        simulation.runAt(System.nanoTime() + RETRY_NANOS, this::resend);
+      }
+      default -> {}
+    }
+  }
+
+  private void onWelcome(ServerFrame.Welcome welcome) {
+    online = true;
+    for (ServerFrame.RoomPosition position : welcome.rooms()) {
+      RoomState state = stateOf(Long.parseLong(position.roomId()));
+      state.cursor.heardOf(position.lastSeq());
+      confirmRead(state, position.readSeq());
+    }
+    listener.onWelcome();
+    resend();
+    if (heartbeatNanos == 0) {
+      heartbeatNanos = Duration.ofMillis(welcome.heartbeatMs()).toNanos();
+      // All users connect within seconds, but their heartbeats must be spread evenly.
+      long offset = heartbeatNanos / simulation.users.size() * user;
+      simulation.runAt(lastFrameNanos + heartbeatNanos + offset, this::checkHeartbeat);
+    }
+  }
+
+  /** Sends again whatever the server has not confirmed. */
+  private void resend() {
+    for (RoomState state : rooms) {
+      state.syncing = false;
+      syncIfBehind(state);
+      if (state.readSeq > state.confirmedReadSeq) {
+        sendRead(state);
+      }
+    }
+    unacked.forEach(this::sendPost);
+  }
+
+  private void checkHeartbeat() {
+    long now = System.nanoTime();
+    if (now - lastFrameNanos >= heartbeatNanos) {
+      send("{\"type\":\"ping\"}");
+      lastFrameNanos = now;
+    }
+    simulation.runAt(lastFrameNanos + heartbeatNanos, this::checkHeartbeat);
+  }
+
+  @Override
+  public void onClosed(String reason) {
+    online = false;
+    socket = null;
+    if (simulation.stopped || simulation.loop.isShuttingDown()) {
+      return;
+    }
+    if (reconnecting) {
+      reconnecting = false;
+      connect();
+    } else {
+      simulation.phase.recordError("WebSocket: " + reason);
+      simulation.runAt(System.nanoTime() + RETRY_NANOS, this::connect);
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package io.kodama.bench.workday;
+
+import io.kodama.bench.load.Reconciliation;
+import io.kodama.bench.target.ServerUnderTest;
+import io.kodama.bench.wire.ClientIdCodec;
+import io.kodama.bench.wire.WebSocketConnector;
+import io.kodama.client.http.KodamaApi;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Drives a team through a workday. Actions arrive as a seeded Poisson process, regardless of how
+ * fast the server responds. Call from one thread: each method hands its work to the event loop.
+ */
+public final class Workday implements AutoCloseable {
+
+  /** The average time between two actions of one user. */
+  public static final Duration ACTION_INTERVAL = Duration.ofSeconds(20);
+
+  /**
+   * The probability that a user has not opened a room since the last reconnect. It follows from the
+   * weights: 0.14 reconnects against (7.5 + 0.3) / 25 opens of that room.
+   */
+  private static final double STALE_SHARE = 0.31;
+
+  private static final int CONCURRENT_CONNECTS = 128;
+
+  private final Simulation simulation;
+  private final SplittableRandom random = new SplittableRandom(Team.SEED);
+  private int connecting;
+  private int connected;
+
+  public Workday(Team team, ServerUnderTest target, WebSocketConnector sockets, ClientIdCodec ids) {
+    simulation = new Simulation(team, target, sockets, ids);
+    int users = team.users().size();
+    List<List<RoomState>> states =
+        IntStream.range(0, users).<List<RoomState>>mapToObj(user -> new ArrayList<>()).toList();
+    int[] followedThreads = new int[users];
+    for (TeamRoom stored : team.rooms()) {
+      LiveRoom room = new LiveRoom(stored);
+      for (int user : stored.members()) {
+        states.get(user).add(new RoomState(room, user, random.nextDouble() < STALE_SHARE));
+      }
+      for (int thread = 0; thread < stored.threads(); thread++) {
+        stored.followers(TeamRoom.rootSeq(thread)).forEach(user -> followedThreads[user]++);
+      }
+    }
+    for (int user = 0; user < users; user++) {
+      simulation.users.add(
+          new WebApp(simulation, user, states.get(user), followedThreads[user], random.split()));
+    }
+  }
+
+  private <T> T onLoop(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(task, simulation.loop).join();
+  }
+
+  /** Starts connecting all users. Failed attempts are recorded as errors and retried. */
+  public void connect() {
+    for (int i = 0; i < CONCURRENT_CONNECTS; i++) {
+      simulation.loop.execute(this::connectNext);
+    }
+  }
+
+  private void connectNext() {
+    if (connecting < simulation.users.size()) {
+      simulation
+          .users
+          .get(connecting++)
+          .connect(
+              () -> {
+                connected++;
+                connectNext();
+              });
+    }
+  }
+
+  /** Returns the number of users who have connected. */
+  public int connected() {
+    return onLoop(() -> connected);
+  }
+
+  public boolean isFocusAccepted() {
+    return onLoop(() -> simulation.focusAccepted);
+  }
+
+  /** Returns the errors of the current phase as text. */
+  public String errors() {
+    return onLoop(() -> simulation.phase.errors().toString());
+  }
+
+  /**
+   * Starts a phase of load and returns at once.
+   *
+   * @return the phase's measurements; read them after {@link #close}
+   */
+  public Measurements startPhase(Duration duration) {
+    return onLoop(
+        () -> {
+          simulation.phase = new Measurements();
+          long now = System.nanoTime();
+          scheduleNext(now, now + duration.toNanos(), random.split());
+          return simulation.phase;
+        });
+  }
+
+  /** Stops counting frames and background requests. Actions in progress are still recorded. */
+  public void endPhase() {
+    onLoop(() -> simulation.phase = new Measurements());
+  }
+
+  private void scheduleNext(long previousNanos, long endNanos, SplittableRandom schedule) {
+    int users = simulation.users.size();
+    long due = previousNanos + (long) (schedule.nextExponential() * ACTION_INTERVAL.toNanos() / users);
+    if (due - endNanos < 0) {
+      simulation.runAt(
+          due,
+          () -> {
+            WebApp user = simulation.users.get(schedule.nextInt(users));
+            // An action draws from its own generator, so its state cannot change the schedule.
+            user.perform(Action.pick(schedule.nextDouble()), due, schedule.split());
+            scheduleNext(due, endNanos, schedule);
+          });
+    }
+  }
+
+  /** Posts an announcement now. Every user opens it at a random time within the period. */
+  public void announce(Duration period) {
+    SplittableRandom times = new SplittableRandom(Team.SEED);
+    long now = System.nanoTime();
+    simulation.runAt(
+        now,
+        () -> {
+          simulation.users.getFirst().announce(now);
+          for (WebApp user : simulation.users) {
+            long due = now + times.nextLong(period.toNanos());
+            simulation.runAt(due, () -> readAnnouncement(user, due, times));
+          }
+        });
+  }
+
+  /** A user cannot open the announcement before it has arrived. The wait counts as latency. */
+  private void readAnnouncement(WebApp user, long dueNanos, SplittableRandom random) {
+    if (user.everyone().newestSeq > user.everyone().room.stored.history()) {
+      user.perform(Action.READ_ANNOUNCEMENT, dueNanos, random);
+    } else {
+      long retry = System.nanoTime() + Duration.ofMillis(20).toNanos();
+      simulation.runAt(retry, () -> readAnnouncement(user, dueNanos, random));
+    }
+  }
+
+  /** Returns the number of users whose read marker of the announcement the server has confirmed. */
+  public long announcementReaders() {
+    return onLoop(
+        () ->
+            simulation.users.stream()
+                .map(WebApp::everyone)
+                .filter(state -> state.confirmedReadSeq > state.room.stored.history())
+                .count());
+  }
+
+  /** Returns the number of actions in progress. */
+  public int running() {
+    return onLoop(simulation.running::size);
+  }
+
+  /** Returns whether all actions have ended and all posts have been delivered. */
+  public boolean isDrained() {
+    return onLoop(() -> simulation.running.isEmpty() && simulation.ledger.isDrained());
+  }
+
+  /** Verifies the delivery of all posts against the stored history. Call after {@link #close}. */
+  public Reconciliation reconcile(KodamaApi api) {
+    return simulation.ledger.reconcile(api, simulation.team);
+  }
+
+  /** Stops all users. Actions that are still in progress fail. */
+  @Override
+  public void close() {
+    onLoop(
+        () -> {
+          List.copyOf(simulation.running).forEach(Operation::timeOut);
+          return simulation.stopped = true;
+        });
+  }
+}
