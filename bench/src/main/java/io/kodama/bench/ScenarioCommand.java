@@ -60,7 +60,10 @@ final class ScenarioCommand implements Callable<Integer> {
               + " Default: twice the step duration, at most 60.")
   private @Nullable Integer warmUp;
 
-  @Option(names = "--messages", description = "Number of messages in the burst, or of stored messages for history, search and workday.")
+  @Option(
+      names = "--messages",
+      description =
+          "Number of messages in the burst, or of stored messages for history, search and workday.")
   private @Nullable Integer messages;
 
   @Option(

@@ -16,13 +16,13 @@ public interface Scenario {
   /** Returns the notes on the measurement method that end the report. */
   default List<String> methodNotes() {
     return List.of(
-          "Latency is measured from a message's scheduled send time (open model, Poisson arrivals)."
-              + " Sender and receiver run in one process and share a clock.",
-          "Delivered: one sample for each member except the sender.",
-          "Commit: the time from the gateway accepting a message to its commit, as bucket upper"
-              + " bounds of the server's kodama_ack_to_commit_seconds.",
-          "Cores: CPU time divided by the sending time. The server's figure includes its database,"
-              + " broker and proxy if the benchmark started them.");
+        "Latency is measured from a message's scheduled send time (open model, Poisson arrivals)."
+            + " Sender and receiver run in one process and share a clock.",
+        "Delivered: one sample for each member except the sender.",
+        "Commit: the time from the gateway accepting a message to its commit, as bucket upper"
+            + " bounds of the server's kodama_ack_to_commit_seconds.",
+        "Cores: CPU time divided by the sending time. The server's figure includes its database,"
+            + " broker and proxy if the benchmark started them.");
   }
 
   /** Returns the default number of generator event loops. */

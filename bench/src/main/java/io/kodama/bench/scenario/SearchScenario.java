@@ -129,16 +129,15 @@ public final class SearchScenario implements Scenario {
    * waiting, because indexing is throttled on a busy machine unless a user is searching.
    */
   static double awaitIndex(ScenarioContext run, long messages, URI api, String token) {
-    try (KeepAliveHttpClient http =
-        new KeepAliveHttpClient(api, token)) {
+    try (KeepAliveHttpClient http = new KeepAliveHttpClient(api, token)) {
       return awaitIndex(run, messages, api, http);
     } catch (IOException e) {
       throw new ScenarioException("Search failed: " + e.getMessage());
     }
   }
 
-  private static double awaitIndex(ScenarioContext run, long messages, URI api, KeepAliveHttpClient http)
-      throws IOException {
+  private static double awaitIndex(
+      ScenarioContext run, long messages, URI api, KeepAliveHttpClient http) throws IOException {
     long startNanos = 0;
     double first = 0;
     while (true) {

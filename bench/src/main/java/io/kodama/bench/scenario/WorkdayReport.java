@@ -27,12 +27,14 @@ record WorkdayReport(
     ResourceUsage after) {
 
   List<ResultMetric> metrics() {
-    long actions = Stream.of(Action.values()).filter(Action::isWeighted).mapToLong(this::count).sum();
+    long actions =
+        Stream.of(Action.values()).filter(Action::isWeighted).mapToLong(this::count).sum();
     long requests =
         Stream.of(Route.values()).mapToLong(r -> measured.latencies(r).getTotalCount()).sum();
     long framesIn = Stream.of(FrameType.values()).mapToLong(measured::framesIn).sum();
     long errors = measured.errors().values().stream().mapToLong(Long::longValue).sum();
-    List<Action> bounded = Stream.of(Action.values()).filter(a -> a.boundMillis().isPresent()).toList();
+    List<Action> bounded =
+        Stream.of(Action.values()).filter(a -> a.boundMillis().isPresent()).toList();
     double slowest = bounded.stream().mapToDouble(this::p95).max().orElseThrow();
     long missed = bounded.stream().filter(action -> !isBoundMet(action)).count();
     Function<ResourceUsage, Usage> both = usage -> usage.server().plus(usage.postgres());

@@ -47,7 +47,9 @@ final class FastFrameParser {
       while (to < length && text[to] != '\n') {
         to++;
       }
-      if (!listener.onRawFrame(text, from, to) && !tryParseAck(text, from, to, listener) && !tryParseMessage(text, from, to, listener)) {
+      if (!listener.onRawFrame(text, from, to)
+          && !tryParseAck(text, from, to, listener)
+          && !tryParseMessage(text, from, to, listener)) {
         codec.parse(Arrays.copyOfRange(text, from, to), listener::onFrame);
       }
       from = to + 1;

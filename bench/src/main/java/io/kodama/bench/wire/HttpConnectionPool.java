@@ -80,7 +80,14 @@ public final class HttpConnectionPool {
             : (json.isEmpty() ? "" : "Content-Type: application/json\r\n")
                 + ("Content-Length: " + json.length() + "\r\n");
     String text =
-        method + " " + path + headers + content + "Authorization: Bearer " + token + "\r\n\r\n"
+        method
+            + " "
+            + path
+            + headers
+            + content
+            + "Authorization: Bearer "
+            + token
+            + "\r\n\r\n"
             + json;
     dispatch(new Request(text.getBytes(StandardCharsets.ISO_8859_1), onReply));
   }

@@ -6,13 +6,38 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** Assigns each user to one channel with all users, 2 rooms of 500, 4 of 100, 8 of 20 and 10 of 4. */
+/**
+ * Assigns each user to one channel with all users, 2 rooms of 500, 4 of 100, 8 of 20 and 10 of 4.
+ */
 final class RoomLayout {
 
   /** The size of each of a user's rooms, by slot. Slot 0 is the channel with all users. */
   private static final int[] SIZES = {
-    Integer.MAX_VALUE, 500, 500, 100, 100, 100, 100, 20, 20, 20, 20, 20, 20, 20, 20, 4, 4, 4, 4, 4,
-    4, 4, 4, 4, 4
+    Integer.MAX_VALUE,
+    500,
+    500,
+    100,
+    100,
+    100,
+    100,
+    20,
+    20,
+    20,
+    20,
+    20,
+    20,
+    20,
+    20,
+    4,
+    4,
+    4,
+    4,
+    4,
+    4,
+    4,
+    4,
+    4,
+    4
   };
 
   static final int ROOMS_PER_USER = SIZES.length;

@@ -121,14 +121,17 @@ final class TeamLoader {
   private void addThread(TeamRoom room, int thread, long lastReply, Instant time) {
     long root = TeamRoom.rootSeq(thread);
     long firstReply = root - TeamRoom.ROOT + TeamRoom.FIRST_REPLY;
-    String repliers = Stream.of(lastReply, firstReply).map(seq -> authorId(room, seq)).distinct().collect(Collectors.joining(","));
+    String repliers =
+        Stream.of(lastReply, firstReply)
+            .map(seq -> authorId(room, seq))
+            .distinct()
+            .collect(Collectors.joining(","));
     String summary = "{2," + lastReply + "," + time.toEpochMilli() + "," + repliers + "}";
     roots.add(room.id(), root, thread + 1, summary);
     for (int user : room.followers(root)) {
       followers.add(team.users().get(user).userId(), room.id(), root, true, lastReply);
     }
   }
-
 
   private String authorId(TeamRoom room, long seq) {
     return team.users().get(room.author(seq)).userId();

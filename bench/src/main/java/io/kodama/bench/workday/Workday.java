@@ -116,7 +116,8 @@ public final class Workday implements AutoCloseable {
 
   private void scheduleNext(long previousNanos, long endNanos, SplittableRandom schedule) {
     int users = simulation.users.size();
-    long due = previousNanos + (long) (schedule.nextExponential() * ACTION_INTERVAL.toNanos() / users);
+    long due =
+        previousNanos + (long) (schedule.nextExponential() * ACTION_INTERVAL.toNanos() / users);
     if (due - endNanos < 0) {
       simulation.runAt(
           due,

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.bench.workday;
+
+import org.jspecify.annotations.NullMarked;
