@@ -62,6 +62,6 @@ final class Simulation {
             ledger.recordProblem("the load generator failed: " + e);
           }
         };
-    var unused = loop.schedule(guarded, nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    var _ = loop.schedule(guarded, nanos - System.nanoTime(), TimeUnit.NANOSECONDS);
   }
 }

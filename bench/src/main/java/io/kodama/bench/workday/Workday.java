@@ -60,6 +60,10 @@ public final class Workday implements AutoCloseable {
     return CompletableFuture.supplyAsync(task, simulation.loop).join();
   }
 
+  private void runOnLoop(Runnable task) {
+    CompletableFuture.runAsync(task, simulation.loop).join();
+  }
+
   /** Starts connecting all users. Failed attempts are recorded as errors and retried. */
   public void connect() {
     for (int i = 0; i < CONCURRENT_CONNECTS; i++) {
@@ -111,7 +115,7 @@ public final class Workday implements AutoCloseable {
 
   /** Stops counting frames and background requests. Actions in progress are still recorded. */
   public void endPhase() {
-    onLoop(() -> simulation.phase = new Measurements());
+    runOnLoop(() -> simulation.phase = new Measurements());
   }
 
   private void scheduleNext(long previousNanos, long endNanos, SplittableRandom schedule) {
@@ -183,10 +187,10 @@ public final class Workday implements AutoCloseable {
   /** Stops all users. Actions that are still in progress fail. */
   @Override
   public void close() {
-    onLoop(
+    runOnLoop(
         () -> {
           List.copyOf(simulation.running).forEach(Operation::timeOut);
-          return simulation.stopped = true;
+          simulation.stopped = true;
         });
   }
 }
