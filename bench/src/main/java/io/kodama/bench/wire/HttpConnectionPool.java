@@ -46,7 +46,7 @@ public final class HttpConnectionPool {
       Sec-Fetch-Dest: empty\r
       """;
 
-  private record Request(byte[] bytes, Consumer<HttpReply> onReply) {}
+  private record Request(String text, Consumer<HttpReply> onReply) {}
 
   private final Bootstrap bootstrap;
   private final List<URI> servers;
@@ -89,7 +89,7 @@ public final class HttpConnectionPool {
             + token
             + "\r\n\r\n"
             + json;
-    dispatch(new Request(text.getBytes(StandardCharsets.ISO_8859_1), onReply));
+    dispatch(new Request(text, onReply));
   }
 
   private void dispatch(Request request) {
@@ -144,7 +144,8 @@ public final class HttpConnectionPool {
 
     void write(Request request) {
       current = request;
-      ByteBuf bytes = channel().alloc().ioBuffer(request.bytes.length).writeBytes(request.bytes);
+      byte[] text = request.text.getBytes(StandardCharsets.ISO_8859_1);
+      ByteBuf bytes = channel().alloc().ioBuffer(text.length).writeBytes(text);
       channel().writeAndFlush(bytes, channel().voidPromise());
     }
 
