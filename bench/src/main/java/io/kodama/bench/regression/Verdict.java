@@ -1,0 +1,23 @@
+package io.kodama.bench.regression;
+
+/** The outcome of a comparison with the allowance, from best to worst. */
+enum Verdict {
+  /** The whole confidence interval is at or below the limit. */
+  WITHIN,
+  /** The confidence interval contains the limit. */
+  INCONCLUSIVE,
+  /** The whole confidence interval is above the limit. */
+  EXCEEDED;
+
+  /** The cost that all changes since the baseline may add together. */
+  static final int ALLOWANCE_PERCENT = 5;
+
+  private static final double LIMIT = 1 + ALLOWANCE_PERCENT / 100.0;
+
+  static Verdict of(Ratio ratio) {
+    if (ratio.high() <= LIMIT) {
+      return WITHIN;
+    }
+    return ratio.low() > LIMIT ? EXCEEDED : INCONCLUSIVE;
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.bench.regression;
+
+import org.jspecify.annotations.NullMarked;
