@@ -113,7 +113,8 @@ public final class RegressionCommand implements Callable<Integer> {
     if (!Files.exists(workingTreeJar)) {
       throw new ScenarioException(workingTreeJar + " is missing. Run: ./kodama build");
     }
-    Repository repository = Repository.containing(Objects.requireNonNull(workingTreeJar.getParent()));
+    Repository repository =
+        Repository.containing(Objects.requireNonNull(workingTreeJar.getParent()));
     String hash = repository.resolve(against == null ? repository.baseline() : against);
     String commit = hash.substring(0, 8);
     Path baselineJar = repository.serverJar(hash);
@@ -209,7 +210,8 @@ public final class RegressionCommand implements Callable<Integer> {
     int status = Subprocess.run(new ProcessBuilder(command), log);
     try {
       if (!Files.exists(result)) {
-        throw new ScenarioException("The scenario exited with status " + status + " and no result.");
+        throw new ScenarioException(
+            "The scenario exited with status " + status + " and no result.");
       }
       List<Measurement> measurements = workload.measurements(BenchmarkResult.read(result), load);
       progress.println(

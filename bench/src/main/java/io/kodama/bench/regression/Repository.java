@@ -60,7 +60,8 @@ record Repository(Path root) {
     Path source = Files.createDirectories(cache.resolve("source"));
     Path log = cache.resolve("build.log");
     String archive = source.resolve("source.tar").toString();
-    ProcessBuilder maven = command(source, "mvn", "-B", "-Dquick", "-pl", "server", "-am", "package");
+    ProcessBuilder maven =
+        command(source, "mvn", "-B", "-Dquick", "-pl", "server", "-am", "package");
     maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
     for (ProcessBuilder step :
         List.of(

@@ -50,9 +50,13 @@ enum Workload {
               List.of(
                   new Measurement("CPU time per message, µs", CPU_TIME, cpuPerMessage(result)),
                   new Measurement(
-                      "delivery p50, ms", LATENCY, metric(result, "delivered_p50_at_" + load.rate())),
+                      "delivery p50, ms",
+                      LATENCY,
+                      metric(result, "delivered_p50_at_" + load.rate())),
                   new Measurement(
-                      "delivery p95, ms", LATENCY, metric(result, "delivered_p95_at_" + load.rate())));
+                      "delivery p95, ms",
+                      LATENCY,
+                      metric(result, "delivered_p95_at_" + load.rate())));
           case WORKDAY ->
               List.of(
                   new Measurement(
