@@ -60,7 +60,8 @@ enum Workload {
           case WORKDAY ->
               List.of(
                   new Measurement(
-                      "CPU time per action, µs", CPU_TIME, metric(result, "cpu_per_action")));
+                      "CPU time per action, µs", CPU_TIME, metric(result, "cpu_per_action")),
+                  new Measurement("open room p95, ms", LATENCY, metric(result, "open_room_p95")));
         };
     for (Measurement measurement : measurements) {
       if (!(measurement.value() > 0 && Double.isFinite(measurement.value()))) {
