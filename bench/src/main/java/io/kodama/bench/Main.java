@@ -1,5 +1,6 @@
 package io.kodama.bench;
 
+import io.kodama.bench.regression.RegressionCommand;
 import io.kodama.bench.scenario.BurstScenario;
 import io.kodama.bench.scenario.CapacityScenario;
 import io.kodama.bench.scenario.ChangesScenario;
@@ -140,6 +141,7 @@ public final class Main implements Runnable {
         "Measure 100 concurrent uploads and downloads under message load.",
         new FilesScenario());
     line.addSubcommand(new CompareCommand());
+    line.addSubcommand(new RegressionCommand());
     line.addSubcommand(new ViewersCommand());
     line.setCaseInsensitiveEnumValuesAllowed(true); // applies to the subcommands added above
     line.setExecutionExceptionHandler(
