@@ -3,63 +3,80 @@ package io.kodama.core.gateway;
 import io.kodama.core.presence.Presence.Status;
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.model.UserId;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One connection's current presence subscription. Changes can arrive while the initial statuses are
  * still being loaded; a change takes precedence over the older initial status. Confined to the
- * connection's event loop.
+ * connection's event loop, except where noted.
  */
 final class PresenceSubscription {
+  private static final long[] NONE = {};
 
-  private final GatewayConnection connection;
-  private final Set<UserId> users;
-  private final Set<UserId> changed = new HashSet<>();
-  private boolean initialized;
-  private boolean cancelled;
+  /** Null once cancelled, because a cancelled subscription may stay referenced for a while. */
+  private volatile @Nullable GatewayConnection connection;
 
-  PresenceSubscription(GatewayConnection connection, Set<UserId> users) {
+  /** Unboxed, because a large team has millions of these entries. */
+  private long[] users;
+
+  /** The users whose status changed before the initial statuses were sent, and null afterwards. */
+  private @Nullable Set<UserId> changed = new HashSet<>();
+
+  /**
+   * @param users without duplicates
+   */
+  PresenceSubscription(GatewayConnection connection, List<UserId> users) {
     this.connection = connection;
-    this.users = users;
-  }
-
-  GatewayConnection connection() {
-    return connection;
-  }
-
-  /** Returns the watched users in request order. */
-  Set<UserId> users() {
-    return users;
+    this.users = users.stream().mapToLong(UserId::value).toArray();
   }
 
   /** Sends the initial statuses. */
   void sendInitial(List<Status> statuses) {
-    initialized = true;
+    Set<UserId> newer = changed;
+    changed = null;
     for (Status status : statuses) {
-      if (!changed.contains(status.userId())) {
+      if (newer == null || !newer.contains(status.userId())) {
         send(status);
       }
     }
-    changed.clear();
   }
 
+  /** Callable from any thread. */
   void onChange(Status status) {
-    if (!initialized) {
+    GatewayConnection target = connection;
+    if (target != null) {
+      target.shard().execute(() -> sendChange(status));
+    }
+  }
+
+  /** Stops sending updates, and returns the users that were watched. */
+  List<UserId> cancel() {
+    List<UserId> watched = Arrays.stream(users).mapToObj(UserId::new).toList();
+    connection = null;
+    users = NONE;
+    return watched;
+  }
+
+  /** Callable from any thread. */
+  boolean isCancelled() {
+    return connection == null;
+  }
+
+  private void sendChange(Status status) {
+    if (changed != null) {
       changed.add(status.userId());
     }
     send(status);
   }
 
-  /** Stops sending updates. */
-  void cancel() {
-    cancelled = true;
-  }
-
   private void send(Status status) {
-    if (!cancelled) {
-      connection.send(ServerFrames.presence(status.userId(), status.online(), status.lastSeen()));
+    GatewayConnection target = connection;
+    if (target != null) {
+      target.send(ServerFrames.presence(status.userId(), status.online(), status.lastSeen()));
     }
   }
 }

@@ -6,11 +6,10 @@ import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.model.UserId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,7 @@ final class PresenceSubscriptions {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
   private final Presence presence;
-  private final Map<UserId, Set<PresenceSubscription>> watchers = new ConcurrentHashMap<>();
+  private final Map<UserId, Watchers> watchers = new ConcurrentHashMap<>();
 
   PresenceSubscriptions(Presence presence) {
     this.presence = presence;
@@ -39,23 +38,18 @@ final class PresenceSubscriptions {
       GatewayConnection connection,
       @Nullable PresenceSubscription previous,
       Collection<UserId> users) {
-    PresenceSubscription watch = new PresenceSubscription(connection, new LinkedHashSet<>(users));
-    for (UserId user : watch.users()) {
-      watchers.compute(
-          user,
-          (id, known) -> {
-            Set<PresenceSubscription> all = known == null ? ConcurrentHashMap.newKeySet(2) : known;
-            all.add(watch);
-            return all;
-          });
+    List<UserId> distinct = users.stream().distinct().toList();
+    PresenceSubscription watch = new PresenceSubscription(connection, distinct);
+    for (UserId user : distinct) {
+      watchers.compute(user, (_, known) -> (known == null ? new Watchers() : known).add(watch));
     }
     if (previous != null) {
       cancel(previous);
     }
     presence
-        .watch(watch.users())
+        .watch(distinct)
         .handle((done, failure) -> null)
-        .thenCompose(done -> presence.statuses(watch.users()))
+        .thenCompose(done -> presence.statuses(distinct))
         .whenComplete(
             (statuses, failure) ->
                 connection
@@ -77,13 +71,11 @@ final class PresenceSubscriptions {
 
   /** Runs on the connection's event loop. */
   void cancel(PresenceSubscription watch) {
-    watch.cancel();
-    for (UserId user : watch.users()) {
+    for (UserId user : watch.cancel()) {
       watchers.computeIfPresent(
           user,
           (id, known) -> {
-            known.remove(watch);
-            if (!known.isEmpty()) {
+            if (known.release()) {
               return known;
             }
             presence.unwatch(List.of(id));
@@ -94,8 +86,37 @@ final class PresenceSubscriptions {
 
   /** Runs on the presence adapter's thread. */
   private void onChange(Status status) {
-    for (PresenceSubscription watch : watchers.getOrDefault(status.userId(), Set.of())) {
-      watch.connection().shard().execute(() -> watch.onChange(status));
+    Watchers known = watchers.get(status.userId());
+    if (known != null) {
+      known.snapshot().forEach(watch -> watch.onChange(status));
+    }
+  }
+
+  /**
+   * The subscriptions that watch one user. A list takes a tenth of the memory of a set. Cancelled
+   * subscriptions are removed when they fill half of it, which takes amortized constant time.
+   */
+  private static final class Watchers {
+    private final List<PresenceSubscription> subscriptions = new ArrayList<>(1);
+    private int active;
+
+    synchronized Watchers add(PresenceSubscription subscription) {
+      subscriptions.add(subscription);
+      active++;
+      return this;
+    }
+
+    /** Counts a cancelled subscription, and returns whether any active one remains. */
+    synchronized boolean release() {
+      active--;
+      if (subscriptions.size() > 2 * active) {
+        subscriptions.removeIf(PresenceSubscription::isCancelled);
+      }
+      return active > 0;
+    }
+
+    synchronized List<PresenceSubscription> snapshot() {
+      return List.copyOf(subscriptions);
     }
   }
 }
