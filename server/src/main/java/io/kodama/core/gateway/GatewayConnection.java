@@ -379,6 +379,20 @@ public final class GatewayConnection extends WebSocketConnection implements Live
     return outboxBytes() <= handlers.config().outboxBytes() / 4;
   }
 
+  /**
+   * Returns whether queued frames may wait for a paced flush. They must not fill the write queue,
+   * or hold back live events, which are written only to an idle connection.
+   */
+  boolean canWaitForFlush() {
+    return live == null && outboxBytes() <= handlers.config().outboxBytes() / 16;
+  }
+
+  void flushIfQueued() {
+    if (outboxBytes() > 0) {
+      flush();
+    }
+  }
+
   @Override
   protected void scheduleFlush() {
     shard.flushSoon(this);

@@ -41,6 +41,9 @@ public final class LoopShard {
    */
   private static final long MAX_SOCKET_WRITE_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
+  /** Minimum number of a room's subscribers on this loop at which changes are written gradually. */
+  static final int MIN_SUBSCRIBERS_FOR_PACING = 500;
+
   private final EventLoop loop;
   private final Duration tick;
   private final InstantSource clock;
@@ -48,6 +51,8 @@ public final class LoopShard {
   private final ScheduledFuture<?> tickTask;
   private final Map<RoomId, RoomSubscribers> rooms = new HashMap<>();
   private final ActivityFanOut activity = new ActivityFanOut();
+  private final PacedFlusher<GatewayConnection> paced =
+      new PacedFlusher<>(GatewayConnection::flushIfQueued, this::executeAfter);
   private final List<GatewayConnection> connections = new ArrayList<>();
   private final List<GatewayConnection> unflushed = new ArrayList<>();
   private boolean flushScheduled;
@@ -213,14 +218,24 @@ public final class LoopShard {
         : roomFrame.own().forUser(identity.userId(), roomFrame.bytes());
   }
 
-  /** Queues a frame of message changes for the subscribers that requested changes. */
+  /**
+   * Queues a frame of message changes for the subscribers that requested changes. In a very large
+   * room, the connections that do not show the room receive it gradually.
+   */
   void deliver(ChangesFrame frame) {
     List<RoomSubscription> subscriptions = subscriptionsOf(frame.roomId());
+    boolean isPaced = subscriptions.size() >= MIN_SUBSCRIBERS_FOR_PACING;
     for (int i = subscriptions.size() - 1; i >= 0; i--) {
-      GatewayConnection connection = subscriptions.get(i).connection();
+      RoomSubscription subscription = subscriptions.get(i);
+      GatewayConnection connection = subscription.connection();
       ConnectionState.Identity identity = connection.identity();
       if (connection.wantsChanges() && identity != null) {
-        connection.send(frame.bytesFor(identity.userId()));
+        byte[] bytes = frame.bytesFor(identity.userId());
+        if (!isPaced || subscription.isObserving() || !connection.canWaitForFlush()) {
+          connection.send(bytes);
+        } else if (connection.enqueue(bytes)) {
+          paced.add(connection);
+        }
       }
     }
   }

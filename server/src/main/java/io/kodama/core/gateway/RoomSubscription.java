@@ -55,6 +55,10 @@ public final class RoomSubscription {
     return observerIndex;
   }
 
+  boolean isObserving() {
+    return observerIndex != NOT_OBSERVING;
+  }
+
   void setObserverIndex(int newIndex) {
     observerIndex = newIndex;
   }

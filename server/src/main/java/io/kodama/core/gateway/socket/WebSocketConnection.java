@@ -125,18 +125,28 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
 
   /** Queues a text frame. Closes the connection if the client reads too slowly. */
   public final void send(byte[] text) {
-    if (isClosing()) {
-      return;
-    }
-    if (!writeQueue.offer(text)) {
-      close(CloseCode.TOO_SLOW);
-      return;
-    }
-    updateBackpressure();
-    if (!unflushed) {
+    if (enqueue(text) && !unflushed) {
       unflushed = true;
       scheduleFlush();
     }
+  }
+
+  /**
+   * Queues a text frame without scheduling a flush. It is written with the next frame, or when the
+   * caller flushes.
+   *
+   * @return false if the connection is closing
+   */
+  public final boolean enqueue(byte[] text) {
+    if (isClosing()) {
+      return false;
+    }
+    if (!writeQueue.offer(text)) {
+      close(CloseCode.TOO_SLOW);
+      return false;
+    }
+    updateBackpressure();
+    return true;
   }
 
   /**
