@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,8 @@ public enum Compression {
   /** Browsers accept it over TLS and from localhost. */
   BROTLI("br", ".br"),
   GZIP("gzip", ".gz");
+
+  private static final int BUFFER_BYTES = 4096;
 
   private final String coding;
   private final String extension;
@@ -43,8 +46,22 @@ public enum Compression {
 
   /** Compresses text with {@link #GZIP}. */
   public static byte[] gzip(byte[] text) {
-    ByteArrayOutputStream compressed = new ByteArrayOutputStream(text.length / 4);
-    try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {
+    return gzip(text, Deflater.DEFAULT_COMPRESSION);
+  }
+
+  /** Compresses a response with {@link #GZIP} at the fastest level, which takes half the time. */
+  public static byte[] gzipFast(byte[] text) {
+    return gzip(text, Deflater.BEST_SPEED);
+  }
+
+  private static byte[] gzip(byte[] text, int level) {
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream(text.length / 3);
+    try (GZIPOutputStream gzip =
+        new GZIPOutputStream(compressed, BUFFER_BYTES) {
+          {
+            def.setLevel(level);
+          }
+        }) {
       gzip.write(text);
     } catch (IOException e) {
       throw new UncheckedIOException("failed to compress in memory", e);
