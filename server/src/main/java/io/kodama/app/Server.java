@@ -31,6 +31,7 @@ import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.RequestExecutor;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.Version;
 import io.kodama.platform.telemetry.MessageTracer;
@@ -46,8 +47,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +72,9 @@ public final class Server implements AutoCloseable {
 
   /** All dependencies have just responded, so this only needs to cover one round of checks. */
   private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Twice the size of the database pool. Further requests run on virtual threads. */
+  private static final int REQUEST_THREADS = 32;
 
   private final Config config;
   private final Lifecycle lifecycle = new Lifecycle();
@@ -278,9 +280,8 @@ public final class Server implements AutoCloseable {
   private SiteRouter createSite(
       CoreServices core, Features features, StartupTasks startupTasks, SystemSampler samples)
       throws StartupException {
-    ExecutorService threads =
-        Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request-", 0).factory());
-    lifecycle.onStop("requests", threads::shutdownNow);
+    RequestExecutor threads = new RequestExecutor("request", REQUEST_THREADS);
+    lifecycle.onStop("requests", threads::close);
     ApiKeyMonitor keys = new ApiKeyMonitor(core.stores().tokens());
     lifecycle.onStop("the API key monitor", keys::close);
     keys.start();

@@ -62,16 +62,16 @@ public record ApiContext(
   /**
    * Creates an API with the routes of the messaging core, followed by those of the features.
    *
-   * @param virtualThreads runs the handlers, which block
+   * @param executor runs the handlers, which block
    */
   public static Api createApi(
       CoreServices core,
       List<Feature> features,
       ApiSettings settings,
       ServerStatus status,
-      Executor virtualThreads)
+      Executor executor)
       throws StartupException {
-    ApiContext context = create(core, features, settings, status, virtualThreads);
+    ApiContext context = create(core, features, settings, status, executor);
     context.addMessagingRoutes(core);
     for (Feature feature : features) {
       feature.registerRoutes(context);
@@ -84,7 +84,7 @@ public record ApiContext(
       List<Feature> features,
       ApiSettings settings,
       ServerStatus status,
-      Executor virtualThreads)
+      Executor executor)
       throws StartupException {
     CoreStores stores = core.stores();
     RoomStore rooms = stores.rooms();
@@ -97,9 +97,9 @@ public record ApiContext(
             core.adapters().limiter(), settings.login(), settings.rooms(), settings.messages());
     RoomChangePublisher roomChanges = new RoomChangePublisher(core.adapters().delivery());
     MembershipNotifier membershipNotifier =
-        new MembershipNotifier(rooms::find, roomChanges::publish, virtualThreads, Thread::sleep);
+        new MembershipNotifier(rooms::find, roomChanges::publish, executor, Thread::sleep);
     return new ApiContext(
-        new Api(settings, authentication, virtualThreads),
+        new Api(settings, authentication, executor),
         features,
         settings,
         status,

@@ -25,7 +25,7 @@ public interface Feature {
 
   /**
    * Adds what this feature stores about a user to the user's data export. Never add a credential.
-   * Called on a request's virtual thread.
+   * Called on a request thread.
    */
   default void exportUserData(UserId user, UserDataExport export) {}
 

@@ -1,24 +1,18 @@
 package io.kodama.core.rest;
 
-import static java.util.stream.Collectors.flatMapping;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
-
 import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.EndpointTable.Match;
 import io.kodama.platform.http.ClientAddress;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -47,14 +41,14 @@ public final class Api {
   /**
    * Creates an API without routes. Add them from one thread, before calling {@link #router}.
    *
-   * @param virtualThreads runs the handlers, which block
+   * @param executor runs the handlers, which block
    */
-  public Api(ApiSettings settings, RequestAuthenticator authentication, Executor virtualThreads) {
+  public Api(ApiSettings settings, RequestAuthenticator authentication, Executor executor) {
     this.front =
         new RequestDispatcher(
             authentication,
             new ClientAddress(settings.trustedProxy()),
-            virtualThreads,
+            executor,
             settings.maxRequests(),
             settings.linger());
     this.crossOrigin = new CorsHandler(settings.origins());
@@ -65,7 +59,6 @@ public final class Api {
    */
   public void add(Routes routes) {
     routes.endpoints().forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
-    endpoints.sort(Comparator.comparing(endpoint -> endpoint.path().replaceAll(":\\w+", "~")));
   }
 
   /** Runs a handler on the event loop before each request to a path below {@link #BASE}. */
@@ -86,20 +79,6 @@ public final class Api {
     Router router = Router.router(vertx);
     router.route().handler(crossOrigin::handle);
     filters.forEach(filter -> router.route(BASE + filter.getKey()).handler(filter.getValue()));
-    for (Endpoint endpoint : endpoints) {
-      Route route = router.route(BASE + endpoint.path());
-      methods(endpoint).forEach(method -> route.method(HttpMethod.valueOf(method)));
-      route.handler(routing -> front.dispatch(routing, endpoint));
-    }
-    endpoints.stream()
-        .collect(
-            groupingBy(
-                Endpoint::path,
-                LinkedHashMap::new,
-                flatMapping(endpoint -> methods(endpoint).stream().distinct(), joining(", "))))
-        .forEach(
-            (path, methods) ->
-                router.route(BASE + path).handler(routing -> answerOtherMethod(routing, methods)));
     router
         .route("/" + DESCRIPTION)
         .method(HttpMethod.GET)
@@ -110,6 +89,8 @@ public final class Api {
     router
         .route("/" + DESCRIPTION)
         .handler(routing -> answerOtherMethod(routing, String.join(", ", READING)));
+    EndpointTable table = new EndpointTable(BASE, endpoints);
+    router.route().handler(routing -> dispatch(routing, table));
     router.errorHandler(
         400, routing -> fail(routing, ApiException.invalid("The request is malformed.")));
     router.errorHandler(404, routing -> fail(routing, ApiException.notFound("call")));
@@ -126,9 +107,19 @@ public final class Api {
     EncodedResponse.write(routing.request(), problem.toResponse());
   }
 
-  /** Every GET endpoint also supports HEAD (RFC 9110, 9.3.2). */
-  private static List<String> methods(Endpoint endpoint) {
-    return endpoint.method().equals("GET") ? READING : List.of(endpoint.method());
+  private void dispatch(RoutingContext routing, EndpointTable table) {
+    Match match;
+    try {
+      match = table.find(routing.request().method().name(), routing.normalizedPath());
+    } catch (IllegalArgumentException e) {
+      routing.fail(400);
+      return;
+    }
+    switch (match) {
+      case Match.Found found -> front.dispatch(routing, found.endpoint(), found.parameters());
+      case Match.OtherMethod other -> answerOtherMethod(routing, other.allowed());
+      case Match.NotFound _ -> routing.fail(404);
+    }
   }
 
   /** Responds to OPTIONS, and to methods that a path does not support. */

@@ -32,7 +32,7 @@ public record ApiResponse(int status, @Nullable Object body, Map<String, String>
   /** A body that is too large to buffer and is streamed as it is written. */
   public record Stream(String contentType, BodyWriter writer) {}
 
-  /** Writes a body on a virtual thread. */
+  /** Writes a body on a request thread. */
   @FunctionalInterface
   public interface BodyWriter {
 

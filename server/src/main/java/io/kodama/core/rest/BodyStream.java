@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a request body: either the raw file or the file part of a multipart form. A single
- * virtual thread reads it, and backpressure slows the sender, so a file of any size needs only a
+ * request thread reads it, and backpressure slows the sender, so a file of any size needs only a
  * few buffers. There is an idle timeout but no limit on the total duration.
  */
 public final class BodyStream extends InputStream {

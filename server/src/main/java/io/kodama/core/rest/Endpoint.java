@@ -53,7 +53,7 @@ public record Endpoint(
     return maxBody > DEFAULT_MAX_BODY_BYTES;
   }
 
-  /** Runs on a virtual thread and may block. */
+  /** Runs on a request thread and may block. */
   @FunctionalInterface
   public interface Handler {
 

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Streams files from a remote blob store to clients. The number of concurrent downloads is bounded,
- * and each uses one thread and a few buffers. Blocking; call on a virtual thread.
+ * and each uses one thread and a few buffers. Blocking; call on a request thread.
  */
 final class RemoteFileForwarder {
 

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dispatches requests from the event loops to handlers on virtual threads.
+ * Dispatches requests from the event loops to handlers on request threads.
  *
  * <p>An ordinary request acquires one of a fixed number of slots only after its body has been read,
  * so slow senders cannot exhaust the slots. If the body may be large, the caller is authenticated
@@ -45,7 +45,7 @@ final class RequestDispatcher {
 
   private final RequestAuthenticator authenticator;
   private final ClientAddress addresses;
-  private final Executor virtualThreads;
+  private final Executor executor;
   private final Duration linger;
   private final Semaphore slots;
 
@@ -63,22 +63,21 @@ final class RequestDispatcher {
   RequestDispatcher(
       RequestAuthenticator authenticator,
       ClientAddress addresses,
-      Executor virtualThreads,
+      Executor executor,
       int maxRequests,
       Duration linger) {
     this.authenticator = authenticator;
     this.addresses = addresses;
-    this.virtualThreads = virtualThreads;
+    this.executor = executor;
     this.linger = linger;
     this.slots = new Semaphore(maxRequests);
     this.requestsPerUser = new UserConcurrencyLimit(maxRequests - maxRequests / 4, "requests");
   }
 
   /** Runs on the event loop. */
-  void dispatch(RoutingContext routing, Endpoint endpoint) {
+  void dispatch(RoutingContext routing, Endpoint endpoint, Map<String, String> path) {
     Context context = routing.vertx().getOrCreateContext();
     HttpServerRequest request = routing.request();
-    Map<String, String> path = Map.copyOf(routing.pathParams());
     Map<String, String> query;
     try {
       query = parseQuery(routing);
@@ -118,7 +117,7 @@ final class RequestDispatcher {
       return;
     }
     try {
-      virtualThreads.execute(() -> respond(exchange, body, pool));
+      executor.execute(() -> respond(exchange, body, pool));
     } catch (RejectedExecutionException e) {
       pool.release();
       rejectBusy(exchange);
@@ -126,7 +125,7 @@ final class RequestDispatcher {
   }
 
   /**
-   * Runs on a virtual thread. Releases the slot before sending, so that a slow reader does not hold
+   * Runs on a request thread. Releases the slot before sending, so that a slow reader does not hold
    * it.
    */
   private void respond(RequestExchange exchange, @Nullable Buffer body, Semaphore pool) {

@@ -35,7 +35,7 @@ record RequestExchange(
     return agent == null || !ApiJson.isText(agent) ? "" : agent;
   }
 
-  /** Blocks until the event loop has read the body. Call on a virtual thread. */
+  /** Blocks until the event loop has read the body. Call on a request thread. */
   Buffer readBody() {
     CompletableFuture<Buffer> body = new CompletableFuture<>();
     context.runOnContext(
@@ -80,7 +80,7 @@ record RequestExchange(
     return new ResponseStream(context, response);
   }
 
-  /** Returns the body as a stream, to be read by the calling virtual thread. */
+  /** Returns the body as a stream, to be read by the calling request thread. */
   BodyStream stream() {
     return BodyStream.of(request, context, gate);
   }

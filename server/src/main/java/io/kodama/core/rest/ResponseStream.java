@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * Streams a response body in chunks, sending each only after the previous write has completed. Used
- * by a single virtual thread, which it blocks.
+ * by a single request thread, which it blocks.
  */
 final class ResponseStream extends OutputStream {
 

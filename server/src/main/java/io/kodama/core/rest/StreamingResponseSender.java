@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends responses that last as long as the client takes to read them: archives, and files relayed
  * from remote storage. If one cannot be completed, the connection is closed, so that the client
- * does not mistake a part for the whole. Blocks the calling virtual thread. The methods throw only
+ * does not mistake a part for the whole. Blocks the calling request thread. The methods throw only
  * while nothing has been sent.
  */
 final class StreamingResponseSender {

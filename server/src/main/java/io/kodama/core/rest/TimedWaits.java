@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Waits on a virtual thread for an asynchronous result, with a timeout. */
+/** Waits on a request thread for an asynchronous result, with a timeout. */
 public final class TimedWaits {
 
   private static final Logger LOG = LoggerFactory.getLogger(TimedWaits.class);
