@@ -66,7 +66,7 @@ public final class ReadStateRoutes implements Routes {
       Membership membership = access.requireMember(mark.roomId(), mark.userId());
       publisher.publishSignal(
           new RoomSignal.MarkedUnread(
-              mark.roomId(), mark.userId(), membership.readSeq(), membership.unread()));
+              mark.roomId(), mark.userId(), membership.readSeq(), rooms.countUnread(membership)));
     }
     publisher.publishStateChange(mark.userId(), Topic.MENTIONS, mark.roomId());
     return ApiResponse.noContent();

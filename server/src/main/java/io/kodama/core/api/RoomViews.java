@@ -186,7 +186,7 @@ public final class RoomViews {
         rooms.findPublishers(room),
         membership.role(),
         membership.readSeq(),
-        membership.unread(),
+        rooms.countUnread(membership),
         last,
         peer,
         state);

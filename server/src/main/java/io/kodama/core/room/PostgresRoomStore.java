@@ -7,6 +7,7 @@ import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.ProfileStore;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
@@ -39,6 +40,7 @@ public final class PostgresRoomStore implements RoomStore {
 
   private static final Sql FIND_ROOM = Sql.of("find_room");
   private static final Sql FIND_MEMBERSHIP = Sql.of("find_membership");
+  private static final Sql COUNT_UNREAD = Sql.of("count_unread");
   private static final Sql LIST_CHANNELS = Sql.of("list_channels");
   private static final Sql SEARCH_CHANNELS = Sql.of("search_channels");
   private static final Sql LIST_MEMBERS = Sql.of("list_members");
@@ -107,12 +109,20 @@ public final class PostgresRoomStore implements RoomStore {
         .set("user_id", user)
         .one(
             row ->
-                new Membership(
-                    Rows.room(row),
-                    user,
-                    Rows.role(row.getString(9)),
-                    row.getLong(10),
-                    RoomListReader.readUnreadCount(row, 10, 11)));
+                new Membership(Rows.room(row), user, Rows.role(row.getString(9)), row.getLong(10)));
+  }
+
+  @Override
+  public long countUnread(Membership membership) {
+    if (membership.readSeq() >= membership.room().lastSeq()) {
+      return 0;
+    }
+    return database
+        .query(COUNT_UNREAD)
+        .set("room_id", membership.room().roomId())
+        .set("read_seq", membership.readSeq())
+        .one(row -> row.getLong(1))
+        .orElse(0L);
   }
 
   @Override
@@ -155,11 +165,12 @@ public final class PostgresRoomStore implements RoomStore {
                 row ->
                     new Member(
                         new UserId(row.getLong(1)),
-                        row.getString(2),
-                        row.getString(3),
-                        Rows.role(row.getString(4)),
-                        SqlValues.instant(row, 5),
-                        row.getLong(6)));
+                        row.getString(13),
+                        row.getString(14),
+                        Rows.role(row.getString(15)),
+                        SqlValues.instant(row, 16),
+                        row.getLong(17),
+                        ProfileStore.readProfile(row)));
     boolean hasMore = rows.size() > limit;
     List<Member> page = hasMore ? rows.subList(0, limit) : rows;
     return new Slice<>(List.copyOf(page), hasMore ? page.getLast().userId().toString() : null);

@@ -4,9 +4,13 @@ FROM rooms WHERE room_id = :room_id
 
 -- name: find_membership
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
-       m.role, m.read_seq, CASE WHEN r.has_details THEN skipped_messages(r.room_id, m.read_seq) ELSE 0 END
+       m.role, m.read_seq
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
+
+-- name: count_unread
+SELECT greatest(0, last_seq - :read_seq - CASE WHEN has_details THEN skipped_messages(room_id, :read_seq) ELSE 0 END)
+FROM rooms WHERE room_id = :room_id
 
 -- name: list_channels
 -- Excludes archived channels, which are found only by name.
@@ -25,9 +29,14 @@ ORDER BY archived_at IS NOT NULL,
               WHEN strpos(names, ' ' || :part) > 0 THEN 2 ELSE 3 END, name_key USING ~<~, room_id LIMIT :limit
 
 -- name: list_members
--- :after_user comes from the last row of the previous page, or is 0.
-SELECT u.user_id, u.username, u.display_name, m.role, m.joined_at, greatest(m.read_seq, m.furthest_seq)
+-- :after_user comes from the last row of the previous page, or is 0. The first columns are those of find_profiles.
+SELECT u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
+  s.status_emoji, s.status_text, s.status_until, u.is_bot, u.deactivated AND NOT u.former,
+  u.username, u.display_name, m.role, m.joined_at, greatest(m.read_seq, m.furthest_seq)
 FROM room_members m JOIN users u ON u.user_id = m.user_id
+LEFT JOIN LATERAL (SELECT * FROM profiles WHERE user_id = m.user_id LIMIT 1) p ON true
+LEFT JOIN LATERAL (SELECT p.status_emoji, p.status_text, p.status_until WHERE p.status_until IS NULL OR p.status_until > now()) s
+  ON true
 WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.user_id > :after_user
 ORDER BY m.user_id LIMIT :limit
 

@@ -113,7 +113,7 @@ record RoomListReader(ChatDatabase database) {
    * Returns the number of messages after the read marker, excluding those that do not count as
    * unread. The room's columns must come first.
    */
-  static long readUnreadCount(ResultSet row, int readSeq, int skipped) throws SQLException {
+  private static long readUnreadCount(ResultSet row, int readSeq, int skipped) throws SQLException {
     return Math.max(0, row.getLong(5) - row.getLong(readSeq) - row.getLong(skipped));
   }
 }

@@ -7,7 +7,8 @@ SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, 
        {details},
        CASE WHEN r.room_type = 'direct' THEN CASE WHEN r.direct_low = m.user_id THEN r.direct_high ELSE r.direct_low END END
          AS peer,
-       CASE WHEN r.has_details THEN skipped_messages(r.room_id, m.read_seq) ELSE 0 END AS skipped, coalesce(t.shown_seq, r.last_seq)
+       CASE WHEN r.has_details AND m.read_seq < r.last_seq THEN skipped_messages(r.room_id, m.read_seq) ELSE 0 END AS skipped,
+       coalesce(t.shown_seq, r.last_seq)
 FROM (
   SELECT m.room_id, m.user_id, m.role, m.read_seq, coalesce(r.last_message_at, r.created_at) AS activity
   FROM room_members m JOIN rooms r ON r.room_id = m.room_id

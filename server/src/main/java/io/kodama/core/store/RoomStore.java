@@ -51,6 +51,9 @@ public interface RoomStore {
    */
   Optional<Membership> findMembership(RoomId room, UserId user);
 
+  /** Returns the number of unread messages after a member's read position. */
+  long countUnread(Membership membership);
+
   /**
    * Lists a user's rooms for the room list, most recently active first. Matches rooms whose
    * normalized name contains the text; a direct room matches by the other user's name. An empty
@@ -238,9 +241,8 @@ public interface RoomStore {
    * A user's membership in a room.
    *
    * @param readSeq the member's read position, including any later mark as unread
-   * @param unread the number of unread messages
    */
-  record Membership(Room room, UserId userId, Role role, long readSeq, long unread) {
+  record Membership(Room room, UserId userId, Role role, long readSeq) {
 
     /** Returns the room's latest position. */
     public RoomHead head() {
@@ -259,7 +261,8 @@ public interface RoomStore {
       String displayName,
       Role role,
       Instant joinedAt,
-      long readSeq) {}
+      long readSeq,
+      Profile profile) {}
 
   record RoomPosition(RoomId roomId, RoomHead head, long readSeq, boolean archived) {}
 

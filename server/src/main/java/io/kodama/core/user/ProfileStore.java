@@ -51,7 +51,8 @@ public record ProfileStore(ChatDatabase database) {
         .toMap(row -> new UserId(row.getLong(1)), row -> readProfile(row));
   }
 
-  private static Profile readProfile(ResultSet row) throws SQLException {
+  /** Reads a profile from columns 2 to 12, as {@code find_profiles} returns them. */
+  public static Profile readProfile(ResultSet row) throws SQLException {
     return new Profile(
         row.getString(2),
         readStatus(row),

@@ -27,7 +27,6 @@ import io.kodama.platform.db.Slice;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +67,7 @@ public record MemberRoutes(
       long readSeq,
       @JsonUnwrapped Profile profile) {
 
-    static MemberView of(Member member, Profile profile) {
+    static MemberView of(Member member) {
       return new MemberView(
           member.userId(),
           member.username(),
@@ -76,7 +75,7 @@ public record MemberRoutes(
           member.role(),
           member.joinedAt(),
           member.readSeq(),
-          profile);
+          member.profile());
     }
   }
 
@@ -89,12 +88,7 @@ public record MemberRoutes(
     access.requireMember(id, request.userId());
     Slice<Member> slice =
         rooms.listMembers(id, request.queryText("cursor"), request.limit(500, 100));
-    Map<UserId, Profile> profilesById =
-        profiles.findProfiles(slice.items().stream().map(Member::userId).toList());
-    List<MemberView> members =
-        slice.items().stream()
-            .map(one -> MemberView.of(one, profilesById.getOrDefault(one.userId(), Profile.EMPTY)))
-            .toList();
+    List<MemberView> members = slice.items().stream().map(MemberView::of).toList();
     return ApiResponse.ok(new Page(members, slice.nextCursor()));
   }
 

@@ -230,7 +230,9 @@ public abstract class RepliesContractTest {
                 draft(cem, "6", inThread(2))));
     assertThat(summary(bob)).returns(2L, RoomSummary::unread);
     assertThat(summary(bob).lastMessage()).isEqualTo(read(4));
-    assertThat(stores().rooms().findMembership(room, bob).orElseThrow().unread()).isEqualTo(2);
+    assertThat(
+            stores().rooms().countUnread(stores().rooms().findMembership(room, bob).orElseThrow()))
+        .isEqualTo(2);
 
     change(5, ann, new Change.Delete());
     change(4, ann, new Change.Delete());

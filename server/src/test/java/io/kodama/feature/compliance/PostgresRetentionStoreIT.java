@@ -182,7 +182,8 @@ class PostgresRetentionStoreIT {
           fresh.stream()
               .filter(m -> m.seq() > mark && !m.isDeleted() && !m.placement().quiet())
               .count());
-      unread.add(store.rooms.findMembership(room, users.get(i)).orElseThrow().unread());
+      unread.add(
+          store.rooms.countUnread(store.rooms.findMembership(room, users.get(i)).orElseThrow()));
     }
     assertThat(unread).isEqualTo(expected);
     assertThat(store.rooms.findMembership(room, ben).orElseThrow().readSeq()).isEqualTo(7);
