@@ -90,8 +90,12 @@ info:
     unread mentions, thread read markers, followed threads, saved messages or notification settings. The frame identifies what changed
     but has no value, so the client must fetch the current one. The client must also fetch these values after each reconnect.
 
-    Other users' actions also change the counts, but do not produce a `state` frame. They arrive as `message` and `changes` frames, and
-    `GET /rooms/{room_id}` returns the new counts.
+    After a thread reply is stored, the room members who follow the thread receive a `state` frame with `"changed": "threads"` and the
+    `room_id`. This includes the author of the reply. One frame can cover several replies. Other members receive no `state` frame, so a
+    client does not need to fetch `GET /threads` when a reply arrives.
+
+    Other actions of other users also change the counts, but do not produce a `state` frame. They arrive as `message` and `changes`
+    frames, and `GET /rooms/{room_id}` returns the new counts.
 
     ## Focus
 

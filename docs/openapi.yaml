@@ -1504,21 +1504,29 @@ paths:
       operationId: findUsers
       x-permission: read
       tags: [users]
-      summary: Search users
+      summary: Search users, or get users by ID
       description: |
         Returns users whose username, display name or phonetic name (`reading`) contains the query. Matching ignores case, accents,
         character width and the difference between hiragana and katakana.
 
         Names that start with the query come first, then names with a word that starts with it. Ties are sorted by username. Without a
         query, the first users are returned and bots are excluded. Search for a bot by name.
+
+        With `ids`, returns those users in no particular order, as `GET /users/{user_id}` does. This includes bots and deleted users.
+        Unknown IDs are omitted, and `limit` is ignored.
       parameters:
         - $ref: "#/components/parameters/Query"
+        - name: ids
+          in: query
+          description: 1 to 100 user IDs, separated by commas. Cannot be combined with `query`.
+          schema: {type: string, pattern: "^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$"}
+          example: "18236051738624,18236051738625"
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 100, default: 20}
       responses:
         "200":
-          description: Up to `limit` users.
+          description: Up to `limit` matching users, or the users in `ids`.
           content:
             application/json:
               schema:
@@ -1528,7 +1536,7 @@ paths:
                   users:
                     type: array
                     maxItems: 100
-                    items: {$ref: "#/components/schemas/User"}
+                    items: {$ref: "#/components/schemas/KnownUser"}
               examples:
                 found:
                   value: {users: [{user_id: "18236051738624", username: alice, display_name: Alice}]}

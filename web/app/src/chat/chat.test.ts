@@ -498,20 +498,22 @@ describe("the shown room", () => {
   });
 });
 
-it("refetches a room for another user's reply only if the user follows the thread", async () => {
+it("refetches the thread list and the room on a state frame, and not on a reply", async () => {
   const { chat, runTimers } = await open([room({ lastSeq: 2 })]);
   await chat.threads.list.load();
+  fake.api.threads.list.mockClear();
   emit("message", message(3, { threadSeq: 1 }));
+  emit("message", message(4, { threadSeq: 2, userId: SELF }));
   runTimers();
-  await chat.threads.list.load();
-  runTimers();
+  expect(fake.api.threads.list).not.toHaveBeenCalled();
   expect(fake.api.room).not.toHaveBeenCalled();
 
   const threads = [{ message: message(2, { userId: SELF }), unread: 1, readSeq: 2 }];
   fake.api.threads.list.mockResolvedValueOnce({ threads });
-  emit("message", message(4, { threadSeq: 2 }));
+  emit("message", message(5, { threadSeq: 2 }));
+  emit("state", { changed: "threads", roomId: "r1" });
   runTimers();
   await until(() => expect(chat.threads.list.items).toEqual(threads));
-  runTimers();
+  expect(fake.api.threads.list).toHaveBeenCalledOnce();
   expect(fake.api.room).toHaveBeenCalledOnce();
 });

@@ -105,7 +105,7 @@ export class Chat {
     this.messageCache = new MessageCache(this.client, (roomId, seq) =>
       this.timelines.findMessage(roomId, seq),
     );
-    this.threads = new ThreadStore(api, changes, self.userId, refresher);
+    this.threads = new ThreadStore(api, changes, refresher);
     this.mentions = new MentionStore(api, self.userId, refresher);
     this.saved = new SavedMessageStore(api, changes, refresher);
     this.groupMembers = new GroupMemberLoader(api, this.store, self.userId);

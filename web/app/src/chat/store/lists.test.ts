@@ -101,19 +101,15 @@ test("a thread with a new reply moves to the top with its unread count", async (
   const pending = { get: () => [] };
   const changes = { follow: vi.fn(), unfollow: vi.fn(), pending } as never;
   const refresher = manual();
-  const threads = new ThreadStore({ threads: api as never }, changes, SELF, refresher);
+  const threads = new ThreadStore({ threads: api as never }, changes, refresher);
   await threads.list.load();
   const answered = [{ ...thread(2), unread: 1 }, thread(1)];
   api.list.mockResolvedValue({ threads: answered });
-  expect(threads.onMessage(message(6, { threadSeq: 2 }))).toBe(true);
+  threads.list.loadSoon();
   refresher.flush();
   await until(() => expect(threads.list.items).toEqual(answered));
   threads.read("r1", 2, 6);
   expect(threads.list.items[0]).toEqual({ ...thread(2), readSeq: 6 });
-  // Only the first reply in an unlisted thread needs a request, unless the user writes it.
-  expect(threads.onMessage(message(7, { threadSeq: 3 }))).toBe(true);
-  expect(threads.onMessage(message(8, { threadSeq: 3 }))).toBe(false);
-  expect(threads.onMessage(message(9, { threadSeq: 3, userId: SELF }))).toBe(true);
   threads.follow(message(2), false);
   expect(threads.list.items.map((thread) => thread.message.seq)).toEqual([1]);
   threads.follow(message(2), true);

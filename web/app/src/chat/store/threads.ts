@@ -4,67 +4,30 @@ import { ServerList } from "./serverList";
 
 const PAGE_SIZE = 50;
 
-/** The threads that the user follows, with their unread counts, ordered by latest reply. */
+/**
+ * The threads that the user follows, with their unread counts, ordered by latest reply. The server
+ * sends a `state` frame after each reply in one of them, which causes a refetch.
+ */
 export class ThreadStore {
   readonly #changes: Pick<LocalChanges, "follow" | "unfollow" | "pending">;
-  readonly #selfId: string;
-  /** Unlisted threads for which a reply has already caused a refetch: the user does not follow them. */
-  readonly #unfollowed = new Set<string>();
   readonly list: ServerList<FollowedThread>;
 
   constructor(
     api: Pick<KodamaApi, "threads">,
     changes: Pick<LocalChanges, "follow" | "unfollow" | "pending">,
-    selfId: string,
     refresher: Refresher,
   ) {
     this.#changes = changes;
-    this.#selfId = selfId;
     this.list = new ServerList("threads", refresher, async (cursor) => {
       const { threads, nextCursor } = await api.threads.list({ limit: PAGE_SIZE, cursor });
-      for (const { message } of threads) {
-        this.#unfollowed.delete(`${message.roomId} ${message.seq}`);
-      }
       return { items: this.#withPending(threads, cursor === undefined), nextCursor };
     });
-  }
-
-  /** Refetches the list after a change to which threads are followed or listed. */
-  invalidate(): void {
-    this.#unfollowed.clear();
-    this.list.loadSoon();
-  }
-
-  /** Refetches the list if a new message may be a reply in a followed thread, and returns whether it may. */
-  onMessage({ threadSeq, roomId, userId }: Message): boolean {
-    const key = `${roomId} ${threadSeq}`;
-    const matters =
-      threadSeq !== undefined &&
-      (userId === this.#selfId ||
-        !this.#unfollowed.has(key) ||
-        findThread(this.list.items, roomId, threadSeq) !== undefined);
-    if (matters) {
-      this.#unfollowed.add(key);
-      this.list.loadSoon();
-    }
-    return matters;
-  }
-
-  /** Whether a reply is the user's own, or its thread is listed or may be beyond the loaded pages. */
-  mayFollow({ threadSeq = 0, roomId, userId }: Message): boolean {
-    const { list } = this.list.store.getState();
-    return (
-      userId === this.#selfId ||
-      !list ||
-      list.cursor !== undefined ||
-      findThread(list.items, roomId, threadSeq) !== undefined
-    );
   }
 
   /** Applies an edit or a deletion. */
   changed(message: Message): void {
     if (message.threadSeq !== undefined && message.messageType === "deleted") {
-      this.invalidate();
+      this.list.loadSoon();
     }
     this.#update(message.roomId, message.seq, (thread) =>
       (thread.message.rev ?? 0) < (message.rev ?? 0) ? { ...thread, message } : thread,

@@ -3,7 +3,6 @@ import { isUnreadMention, type MentionStore, mentionsUser } from "./mentions";
 import type { ChatParts, ReadTracker } from "./readTracker";
 import { type Rooms, withChangedMessage, withMessage, withRead, withUnread } from "./rooms";
 import type { SavedMessageStore } from "./saved";
-import { findThread } from "./threads";
 import type { UserCache } from "./users";
 
 interface UserStateParts extends ChatParts {
@@ -45,7 +44,7 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
   }
 
   function loadListsSoon(): void {
-    threads.invalidate();
+    threads.list.loadSoon();
     mentions.list.loadSoon();
     saved.list.loadSoon();
   }
@@ -67,12 +66,12 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     const room = roomOf(roomId);
     update((all) => withMessage(all, message, selfId));
     mentions.changed(message);
-    const isFollowed = threads.onMessage(message) && threads.mayFollow(message);
     if (!room) {
       void rooms.loadOne(roomId);
-    } else if (isFollowed || mentionsUser(message, selfId) || seq > room.lastSeq + 1) {
+    } else if (mentionsUser(message, selfId) || seq > room.lastSeq + 1) {
       rooms.invalidate(roomId);
-    } else if (message.userId === selfId) {
+    } else if (message.userId === selfId && message.threadSeq === undefined) {
+      // An own reply is followed by a `state` frame, which refetches the room.
       rooms.verifyUnreadCount(roomId, true);
     }
   }
@@ -101,7 +100,7 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
       rooms.invalidate(roomId);
     }
     if (changed === "threads") {
-      threads.invalidate();
+      threads.list.loadSoon();
     } else if (changed === "saved") {
       saved.list.loadSoon();
     } else if (changed === "settings") {
@@ -128,14 +127,6 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
   loadSettings();
   return [
     client.changes.pending.subscribe(onPendingChanges),
-    // A thread enters the list with its first reply, which `onMessage` cannot attribute to this user.
-    threads.list.store.subscribe(({ list }, before) => {
-      for (const { message, unread } of (before.list && list?.items) ?? []) {
-        if (unread > 0 && !findThread(before.list?.items ?? [], message.roomId, message.seq)) {
-          rooms.invalidate(message.roomId);
-        }
-      }
-    }),
     client.on("welcome", loadAll),
     client.on("state", onState),
     client.on("message", onMessage),

@@ -1,10 +1,12 @@
 import type { User } from "@kodama/client";
 import { expect, it, vi } from "vitest";
 import { until } from "../../../test/until";
-import { member, OTHER, room, SELF } from "../../../test/values";
+import { member, room, SELF } from "../../../test/values";
 import { NO_MEMBERS, withMembers } from "./members";
 import { createChatStore } from "./store";
 import { UserCache } from "./users";
+
+const OTHER = "7";
 
 const looking = (displayName: string, more: Partial<User> = {}): User => ({
   userId: OTHER,
@@ -15,20 +17,43 @@ const looking = (displayName: string, more: Partial<User> = {}): User => ({
 
 function setUp() {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
-  const user = vi.fn(async () => looking("Ken"));
-  return { store, user, users: new UserCache({ user, findUsers: async () => [] }, store) };
+  const fetchUsers = vi.fn(async (userIds: readonly string[]) =>
+    userIds.map((userId) => looking("Ken", { userId })),
+  );
+  const users = new UserCache({ users: fetchUsers, findUsers: async () => [] }, store);
+  return { store, fetchUsers, users };
 }
 
-it("refetches individually loaded users when they are shown after a reconnect", async () => {
-  const { store, user, users } = setUp();
+it("fetches the users that are requested in the same tick together, 100 per request", async () => {
+  const { store, fetchUsers, users } = setUp();
+  const ids = Array.from({ length: 101 }, (_, i) => String(i + 1));
+  for (const userId of [...ids, ...ids]) {
+    users.request(userId);
+  }
+  await until(() => expect(ids.filter((id) => !store.getState().users.has(id))).toEqual([]));
+
+  expect(fetchUsers.mock.calls).toEqual([[ids.slice(0, 100)], [["101"]]]);
+});
+
+it("leaves malformed IDs out of a request", async () => {
+  const { fetchUsers, users } = setUp();
+  for (const userId of ["", OTHER, "ken"]) {
+    users.request(userId);
+  }
+
+  await until(() => expect(fetchUsers).toHaveBeenCalledExactlyOnceWith([OTHER]));
+});
+
+it("refetches users when they are shown after a reconnect", async () => {
+  const { store, fetchUsers, users } = setUp();
   users.request(OTHER);
   users.request(OTHER);
   await until(() => expect(store.getState().users.get(OTHER)?.displayName).toBe("Ken"));
-  expect(user).toHaveBeenCalledOnce();
+  expect(fetchUsers).toHaveBeenCalledOnce();
 
-  user.mockResolvedValue(looking("Kenji"));
+  fetchUsers.mockResolvedValue([looking("Kenji")]);
   users.catchUp();
-  expect(user).toHaveBeenCalledOnce();
+  expect(fetchUsers).toHaveBeenCalledOnce();
   users.request(OTHER);
 
   await until(() => expect(store.getState().users.get(OTHER)?.displayName).toBe("Kenji"));

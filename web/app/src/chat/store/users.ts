@@ -1,23 +1,25 @@
 import type { KodamaApi, Member, User } from "@kodama/client";
 import type { ChatState, ChatStore } from "./store";
 
-const MAX_CONCURRENT_REQUESTS = 4;
+const MAX_IDS_PER_REQUEST = 100;
+/** The server rejects a whole request if one of its IDs is malformed. */
+const USER_ID = /^[1-9]\d{0,18}$/;
 
 /**
  * Caches user profiles: names, avatars and statuses. Users who are not in a loaded member list are
- * fetched individually. The server pushes changes while connected, and after a reconnect these
- * users are refetched when they are next requested. A user whose fetch fails has no name until then.
+ * fetched on demand, in one request for all that are requested in the same tick. The server pushes
+ * changes while connected, and after a reconnect these users are refetched when they are next
+ * requested. A user whose fetch fails has no name until then.
  */
 export class UserCache {
-  readonly #api: Pick<KodamaApi, "user" | "findUsers">;
+  readonly #api: Pick<KodamaApi, "users" | "findUsers">;
   readonly #store: ChatStore;
   readonly #requested = new Set<string>();
   /** The requested users whose profile may have changed during a disconnect. */
   #stale = new Set<string>();
   readonly #queue: string[] = [];
-  #running = 0;
 
-  constructor(api: Pick<KodamaApi, "user" | "findUsers">, store: ChatStore) {
+  constructor(api: Pick<KodamaApi, "users" | "findUsers">, store: ChatStore) {
     this.#api = api;
     this.#store = store;
   }
@@ -54,36 +56,27 @@ export class UserCache {
   /** Fetches a user's profile unless it is current or already requested. */
   request(userId: string): void {
     const isKnown = this.#requested.has(userId) || this.#store.getState().users.has(userId);
-    if (isKnown && !this.#stale.delete(userId)) {
+    if ((isKnown && !this.#stale.delete(userId)) || !USER_ID.test(userId)) {
       return;
     }
     this.#requested.add(userId);
+    if (this.#queue.length === 0) {
+      queueMicrotask(() => this.#fetchQueued());
+    }
     this.#queue.push(userId);
-    this.#pump();
   }
 
-  /** Invalidates the individually loaded users after a reconnect. */
+  /** Invalidates the users that were fetched on demand, after a reconnect. */
   catchUp(): void {
     this.#stale = new Set(this.#requested);
   }
 
-  #pump(): void {
-    while (this.#running < MAX_CONCURRENT_REQUESTS) {
-      const userId = this.#queue.shift();
-      if (userId === undefined) {
-        return;
-      }
-      this.#running++;
-      this.#api
-        .user(userId)
-        .then(
-          (user) => this.update([user]),
-          () => undefined,
-        )
-        .finally(() => {
-          this.#running--;
-          this.#pump();
-        });
+  #fetchQueued(): void {
+    while (this.#queue.length > 0) {
+      this.#api.users(this.#queue.splice(0, MAX_IDS_PER_REQUEST)).then(
+        (users) => this.update(users),
+        () => undefined,
+      );
     }
   }
 }

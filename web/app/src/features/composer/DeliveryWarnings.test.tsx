@@ -24,7 +24,7 @@ function show(shown: Room, members = [member(SELF), KEN]) {
     changes: { pending: empty },
     on: (event: string, listener: (value: unknown) => void) => listeners.set(event, listener),
   };
-  const users = new UserCache({ user: async () => MEI, findUsers: async () => [MEI] }, store);
+  const users = new UserCache({ users: async () => [MEI], findUsers: async () => [MEI] }, store);
   render(
     <ChatProvider value={{ store, client, users } as unknown as Chat}>
       <DeliveryWarnings room={shown} />

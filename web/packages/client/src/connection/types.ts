@@ -124,7 +124,10 @@ export interface Welcome {
  */
 export type Feature = "state" | "focus";
 
-/** The user changed their own state on some device, possibly this one. Fetch the current value. */
+/**
+ * The user changed their own state on some device, possibly this one, or a thread that they follow
+ * has a new reply. Fetch the current value.
+ */
 export interface StateChange {
   /** `all` means that the server may have lost such events. Ignore unknown values. */
   readonly changed:

@@ -177,6 +177,12 @@ describe("KodamaApi", () => {
     calls = Number.NEGATIVE_INFINITY;
   });
 
+  it("should get several users in one request", async () => {
+    const { api, requests } = await startStubServer(json(200, { users: [{ user_id: "7" }] }));
+    expect(await api.users(["7", "8"])).toEqual([{ userId: "7" }]);
+    expect(requests.map((call) => call.url)).toEqual(["/api/v1/users?ids=7%2C8"]);
+  });
+
   it("should not retry after a second 401", async () => {
     const { api, requests } = await startStubServer(json(401, { code: "token_expired" }));
     await expect(api.me()).rejects.toMatchObject({ status: 401, code: "token_expired" });

@@ -1,15 +1,17 @@
 package io.kodama.bench.workday;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * The user profiles that one web app has cached. The member lists provide everyone who shares a
- * small room with the user. Other authors are fetched one by one when they are shown.
+ * small room with the user. Other authors are fetched when they are shown: in one request, or one by one from an older server without {@code focus}.
  */
 final class ProfileCache {
 
@@ -26,13 +28,30 @@ final class ProfileCache {
     this.rooms = rooms;
   }
 
-  /** Fetches the profiles that are not cached. */
+  /** Fetches the profiles that are not cached. A view shows fewer than the limit of 100. */
   void show(Operation operation, IntStream users) {
     Queue<Integer> missing = new ArrayDeque<>();
     users.filter(user -> !sharesRoom(user) && fetched.add(user)).forEach(missing::add);
-    for (int i = 0; i < CONCURRENT_REQUESTS; i++) {
-      fetchNext(operation, missing);
+    if (!simulation.focusAccepted) {
+      for (int i = 0; i < CONCURRENT_REQUESTS; i++) {
+        fetchNext(operation, missing);
+      }
+    } else if (!missing.isEmpty()) {
+      fetchAll(operation, missing);
     }
+  }
+
+  private void fetchAll(Operation operation, Collection<Integer> users) {
+    String ids =
+        users.stream()
+            .map(user -> String.valueOf(simulation.team.users().get(user).userId()))
+            .collect(Collectors.joining("%2C"));
+    List<String> names = users.stream().map(Team::displayName).sorted().toList();
+    api.send(
+        operation,
+        Route.USERS_BY_ID,
+        "/users?ids=" + ids,
+        body -> body.findValuesAsText("display_name").stream().sorted().toList().equals(names));
   }
 
   private boolean sharesRoom(int user) {
@@ -58,7 +77,7 @@ final class ProfileCache {
     }
   }
 
-  /** Marks the individually fetched profiles as stale, after a reconnect. */
+  /** Marks the fetched profiles as stale, after a reconnect. */
   void clear() {
     fetched.clear();
   }

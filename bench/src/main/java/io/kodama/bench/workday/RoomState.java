@@ -17,7 +17,7 @@ final class RoomState {
   /** The highest read marker that the server has confirmed. */
   long confirmedReadSeq;
 
-  /** The thread whose replies no longer cause a refetch of the thread list, or 0. */
+  /** The thread whose replies no longer cause a refetch, or 0. Only used with an older server. */
   long seenThread;
 
   /** Whether the members, pins and events are refetched on the next open, as after a reconnect. */

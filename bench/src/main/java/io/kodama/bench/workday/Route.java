@@ -18,6 +18,7 @@ public enum Route {
   NOTIFICATION_SETTINGS("GET", "/users/me/notifications", ""),
   USER("GET", "/users/{id}", "user_id"),
   USERS("GET", "/users", "users"),
+  USERS_BY_ID("GET", "/users?ids", "users"),
   CHANNELS("GET", "/channels", "channels"),
   SEARCH("GET", "/search", "messages"),
   REACTION("PUT", "/rooms/{id}/messages/{seq}/reactions/{emoji}", ""),

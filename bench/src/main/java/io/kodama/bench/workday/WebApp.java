@@ -446,7 +446,9 @@ final class WebApp implements UserConnection.Listener {
   @Override
   public void onPost(RoomState state, Post post) {
     if (post.threadSeq != 0) {
-      onReply(state, post.threadSeq);
+      if (!simulation.focusAccepted) {
+        onReplyFromOlderServer(state, post.threadSeq);
+      }
       return;
     }
     if (state == shown || post.author == user) {
@@ -460,8 +462,11 @@ final class WebApp implements UserConnection.Listener {
     }
   }
 
-  /** The web app cannot tell whether the user follows a new thread, so it refetches the list. */
-  private void onReply(RoomState state, long thread) {
+  /**
+   * A server without {@code focus} sends no {@code state} frame to a thread's followers. Its web app
+   * cannot tell whether the user follows a new thread, so it refetches the list.
+   */
+  private void onReplyFromOlderServer(RoomState state, long thread) {
     boolean isNew = state.seenThread != thread;
     state.seenThread = thread;
     if (state.room.followers(thread).contains(user) || (isNew && hasMoreThreads)) {

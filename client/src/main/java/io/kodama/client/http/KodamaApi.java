@@ -5,6 +5,7 @@ import io.kodama.client.frame.NewPost;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -186,6 +187,12 @@ public final class KodamaApi {
   /** Searches users by any part of the user name or display name, best matches first. */
   public List<User> findUsers(String text, @Nullable Integer limit) {
     QueryBuilder path = new QueryBuilder("/users").with("query", text).with("limit", limit);
+    return transport.call("GET", path, null, UsersResponse.class).users();
+  }
+
+  /** Returns the users with the given 1 to 100 IDs, in no particular order. Omits unknown IDs. */
+  public List<User> users(Collection<String> userIds) {
+    QueryBuilder path = new QueryBuilder("/users").with("ids", String.join(",", userIds));
     return transport.call("GET", path, null, UsersResponse.class).users();
   }
 

@@ -116,6 +116,8 @@ class KodamaApiIT {
     assertLastRequest("GET /api/v1/users?query=a%26b%20%C3%A9&limit=20", "");
     api.findUsers("al", null);
     assertLastRequest("GET /api/v1/users?query=al", "");
+    assertThat(api.users(List.of("1", "2"))).containsExactly(ALICE);
+    assertLastRequest("GET /api/v1/users?ids=1%2C2", "");
 
     server.respondWith(
         StubResponse.json(200, "{\"user_id\":\"1\",\"status\":\"offline\",\"last_seen\":null}"));

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public record ProfileStore(ChatDatabase database) {
 
   private static final Sql FIND_PROFILES = Sql.of("find_profiles");
+  private static final Sql FIND_USER_PROFILES = Sql.of("find_user_profiles");
   private static final Sql LOCK = Sql.of("lock_profile");
   private static final Sql UPSERT_PROFILE = Sql.of("upsert_profile");
   private static final Sql DELETE_AVATAR = Sql.of("delete_avatar");
@@ -82,14 +83,10 @@ public record ProfileStore(ChatDatabase database) {
 
   /** Returns users with their public profiles. Omits users that do not exist. */
   public List<UserProfile> findUserProfiles(Collection<UserId> users) {
-    return database.transact(
-        "read users with profiles",
-        connection -> {
-          Map<UserId, Profile> known = findProfiles(connection, users);
-          return UserStore.findAll(connection, users).stream()
-              .map(user -> new UserProfile(user, known.getOrDefault(user.userId(), Profile.EMPTY)))
-              .toList();
-        });
+    return database
+        .query(FIND_USER_PROFILES)
+        .setLongs("user_ids", users, UserId::value)
+        .all(row -> new UserProfile(UserStore.readUser(row, 12), readProfile(row)));
   }
 
   /** Updates the non-null fields. Returns empty if the user does not exist. */

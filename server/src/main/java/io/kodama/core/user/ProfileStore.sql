@@ -8,6 +8,17 @@ LEFT JOIN LATERAL (SELECT p.status_emoji, p.status_text, p.status_until WHERE p.
   ON true
 WHERE u.user_id = ANY (:user_ids) AND (u.is_bot OR u.deactivated OR p.user_id IS NOT NULL)
 
+-- name: find_user_profiles
+-- The columns of find_profiles, followed by the user's. Also returns users without a profile.
+SELECT u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
+  s.status_emoji, s.status_text, s.status_until, u.is_bot, u.deactivated AND NOT u.former,
+  u.user_id, u.username, u.display_name, u.is_admin, u.created_at
+FROM users u
+LEFT JOIN profiles p ON p.user_id = u.user_id
+LEFT JOIN LATERAL (SELECT p.status_emoji, p.status_text, p.status_until WHERE p.status_until IS NULL OR p.status_until > now()) s
+  ON true
+WHERE u.user_id = ANY (:user_ids)
+
 -- name: lock_profile
 -- Locks the user's row, because the profile row may not exist yet.
 SELECT user_id FROM users WHERE user_id = :user_id AND NOT former FOR NO KEY UPDATE

@@ -2,6 +2,7 @@ package io.kodama.core.worker;
 
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.delivery.StateChange;
 import io.kodama.core.ingest.IngestBatch.RejectedDraft;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.MessageStore;
@@ -9,6 +10,7 @@ import io.kodama.model.Draft;
 import io.kodama.model.DraftRejection;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import io.kodama.platform.telemetry.MessageTracer;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -18,8 +20,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -80,13 +84,15 @@ final class BatchCommitter {
     Instant committedAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     List<Message> messages = new ArrayList<>(outcomes.size());
     Map<RoomId, Long> revs = new HashMap<>(0);
+    Set<StateChange> threadChanges = new HashSet<>(0);
     int stored = 0;
     MessageTracer tracer = metrics.traces();
     for (AppendOutcome outcome : outcomes) {
       switch (outcome) {
-        case AppendOutcome.Stored(Message message, long rev) -> {
+        case AppendOutcome.Stored(Message message, long rev, Set<UserId> followers) -> {
           stored++;
           messages.add(message);
+          addThreadChanges(threadChanges, message.roomId(), followers);
           if (rev > 0) {
             revs.merge(message.roomId(), rev, Math::max);
           }
@@ -100,7 +106,10 @@ final class BatchCommitter {
               message.seq());
         }
         // publish again: the worker that committed it may have crashed before publishing
-        case AppendOutcome.Duplicate(Message message) -> messages.add(message);
+        case AppendOutcome.Duplicate(Message message, Set<UserId> followers) -> {
+          messages.add(message);
+          addThreadChanges(threadChanges, message.roomId(), followers);
+        }
         case AppendOutcome.NotMember _ -> {}
       }
     }
@@ -109,7 +118,7 @@ final class BatchCommitter {
         stored,
         messages.size() - stored,
         Duration.ofNanos(System.nanoTime() - startNanos));
-    CompletionStage<Void> published = publish(messages, revs, committedAt);
+    CompletionStage<Void> published = publish(messages, revs, threadChanges, committedAt);
     List<Result> results = new ArrayList<>(parts.size());
     int from = 0;
     for (List<Draft> part : parts) {
@@ -120,13 +129,20 @@ final class BatchCommitter {
     return results;
   }
 
+  private static void addThreadChanges(Set<StateChange> changes, RoomId room, Set<UserId> followers) {
+    for (UserId follower : followers) {
+      changes.add(new StateChange(follower, StateChange.Topic.THREADS, room));
+    }
+  }
+
   /**
    * Publishes the delivery hint.
    *
    * @param revs the room revisions that replies caused; their signals are not awaited
+   * @param threadChanges one per follower and room with new replies; they are not awaited either
    */
   private CompletionStage<Void> publish(
-      List<Message> messages, Map<RoomId, Long> revs, Instant committedAt) {
+      List<Message> messages, Map<RoomId, Long> revs, Set<StateChange> threadChanges, Instant committedAt) {
     if (messages.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -135,6 +151,7 @@ final class BatchCommitter {
       CompletionStage<Void> published = delivery.publishMessages(messages, committedAt);
       revs.forEach(
           (room, rev) -> delivery.publishSignal(new RoomSignal.MessagesChanged(room, rev)));
+      threadChanges.forEach(delivery::publishStateChange);
       return published;
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);

@@ -28,12 +28,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Serves user profiles, user search and presence. */
 public final class UserRoutes implements Routes {
 
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
+  private static final int MAX_IDS = 100;
+
+  /** An ID has at most 19 digits and is followed by a comma. */
+  private static final int MAX_IDS_LENGTH = MAX_IDS * 20;
 
   private final UserStore users;
   private final ProfileStore profiles;
@@ -61,7 +66,7 @@ public final class UserRoutes implements Routes {
     return List.of(
         Endpoint.of("GET", "/users/me", READ, this::getCurrentUser),
         Endpoint.of("PATCH", "/users/me", WRITE, this::updateCurrentUser),
-        Endpoint.of("GET", "/users", READ, this::search),
+        Endpoint.of("GET", "/users", READ, this::list),
         Endpoint.of("GET", "/users/:user_id", READ, this::get),
         Endpoint.of("GET", "/users/:user_id/presence", READ, this::getPresence));
   }
@@ -92,9 +97,8 @@ public final class UserRoutes implements Routes {
   }
 
   private ApiResponse getCurrentUser(ApiRequest request) {
-    User user = users.find(request.userId()).orElseThrow(ApiException::userDeleted);
     return ApiResponse.ok(
-        OwnUserView.of(new UserProfile(user, profiles.getProfile(user.userId()))));
+        OwnUserView.of(findProfile(request.userId()).orElseThrow(ApiException::userDeleted)));
   }
 
   private ApiResponse updateCurrentUser(ApiRequest request) {
@@ -105,6 +109,22 @@ public final class UserRoutes implements Routes {
             profiles.update(request.userId(), change).orElseThrow(ApiException::userDeleted)));
   }
 
+  private ApiResponse list(ApiRequest request) {
+    String ids = request.queryText("ids", MAX_IDS_LENGTH);
+    if (ids == null) {
+      return search(request);
+    }
+    if (request.queryText("query") != null) {
+      throw ApiException.invalid("ids cannot be combined with query");
+    }
+    List<String> requested = List.of(ids.split(",", -1));
+    if (requested.size() > MAX_IDS) {
+      throw ApiException.invalid("ids must contain at most " + MAX_IDS + " user IDs");
+    }
+    List<UserProfile> found = profiles.findUserProfiles(RequestFields.users(requested, "ids"));
+    return ApiResponse.ok(new UserList(found.stream().map(UserRoutes::toView).toList()));
+  }
+
   private ApiResponse search(ApiRequest request) {
     String text = request.queryText("query");
     int limit = request.limit(100, 20);
@@ -112,7 +132,22 @@ public final class UserRoutes implements Routes {
   }
 
   private ApiResponse get(ApiRequest request) {
-    return ApiResponse.ok(views.users(List.of(requireUser(request))).getFirst());
+    return ApiResponse.ok(
+        toView(findProfile(request.userInPath()).orElseThrow(() -> ApiException.notFound("user"))));
+  }
+
+  private Optional<UserProfile> findProfile(UserId user) {
+    return profiles.findUserProfiles(List.of(user)).stream().findFirst();
+  }
+
+  private static UserView toView(UserProfile found) {
+    User user = found.user();
+    return new UserView(
+        user.userId(),
+        user.username(),
+        user.displayName(),
+        user.isDeleted() ? true : null,
+        found.profile());
   }
 
   private ApiResponse getPresence(ApiRequest request) {

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.model.RoomId;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +130,43 @@ class ThreadsIT {
     assertThat(nonMember.put(messagePath(room, 1) + "/follow", "").status()).isEqualTo(404);
     cem.post("/rooms/" + room + "/leave");
     assertThat(cem.get("/threads").json().get("threads")).isEmpty();
+  }
+
+  @Test
+  void shouldPublishStateChangeOnlyToFollowersOfThread() {
+    send(ann, room, "root", Map.of());
+    sendReply(bob, 1);
+    assertThreadChanges(1, 1, 0);
+
+    cem.put(messagePath(room, 1) + "/follow", "");
+    ann.delete(messagePath(room, 1) + "/follow");
+    assertThreadChanges(2, 1, 1);
+    sendReply(bob, 1);
+    assertThreadChanges(2, 2, 2);
+
+    cem.post("/rooms/" + room + "/leave");
+    sendReply(bob, 1);
+    send(ann, room, "quote", Map.of("quote_seq", 1));
+    assertThreadChanges(2, 3, 2);
+  }
+
+  /** Asserts how many thread state changes each user has received for the room so far. */
+  private void assertThreadChanges(int ofAnn, int ofBob, int ofCem) {
+    // The worker stores a room's next batch only after it has published the previous one.
+    send(ann, room, "plain", Map.of());
+    // Hints arrive in order, so the hint for this request follows all earlier ones.
+    int before = countChanges(ann, Topic.ROOM_SETTINGS);
+    ann.put("/rooms/" + room + "/notifications", Map.of("level", "none"));
+    await().until(() -> countChanges(ann, Topic.ROOM_SETTINGS) > before);
+
+    assertThat(List.of(ann, bob, cem))
+        .extracting(user -> countChanges(user, Topic.THREADS))
+        .containsExactly(ofAnn, ofBob, ofCem);
+  }
+
+  private int countChanges(ApiUser user, Topic topic) {
+    return Collections.frequency(
+        api.deliveries.stateChangesOf(user.userId()), new StateChange(user.userId(), topic, room));
   }
 
   @Test

@@ -82,7 +82,7 @@ public abstract class MessageStoreContractTest {
   }
 
   private static Message stored(AppendOutcome outcome) {
-    if (outcome instanceof AppendOutcome.Stored(Message message, _)) {
+    if (outcome instanceof AppendOutcome.Stored(Message message, _, _)) {
       return message;
     }
     throw new AssertionError(outcome);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -97,7 +98,7 @@ public abstract class RepliesContractTest {
   }
 
   private static Message stored(AppendOutcome outcome) {
-    if (outcome instanceof AppendOutcome.Stored(Message message, _)) {
+    if (outcome instanceof AppendOutcome.Stored(Message message, _, _)) {
       return message;
     }
     throw new AssertionError(outcome);
@@ -180,7 +181,7 @@ public abstract class RepliesContractTest {
                     draft(ann, "plain", Placement.PLAIN),
                     draft(cem, "2", inThreadAndRoom(1))));
 
-    assertThat(outcomes.getFirst()).isEqualTo(new AppendOutcome.Stored(read(2), 1));
+    assertThat(outcomes.getFirst()).isEqualTo(new AppendOutcome.Stored(read(2), 1, Set.of(ann, bob)));
     assertThat(read(1).revision().replies())
         .isEqualTo(new ThreadSummary(2, 4, NOW, List.of(cem, bob)));
     Message replyToReply = send(ann, "3", inThread(2));
@@ -195,6 +196,33 @@ public abstract class RepliesContractTest {
     change(2, bob, new Change.Delete());
     change(4, cem, new Change.Delete());
     assertThat(read(1).revision().replies()).isNull();
+  }
+
+  @Test
+  void shouldReturnThreadFollowersWithRepliesOnly() {
+    List<AppendOutcome> outcomes =
+        stores()
+            .messages()
+            .append(
+                List.of(
+                    draft(ann, "root", Placement.PLAIN),
+                    draft(bob, "reply", inThread(1)),
+                    draft(cem, "quote", quoting(1))));
+
+    assertThat(outcomes)
+        .extracting(outcome -> ((AppendOutcome.Stored) outcome).threadFollowers())
+        .containsExactly(Set.of(), Set.of(ann, bob), Set.of());
+  }
+
+  @Test
+  void shouldReturnThreadFollowersWithDuplicateReply() {
+    send(ann, "root");
+    List<Draft> reply = List.of(draft(bob, "1", inThread(1)));
+    stores().messages().append(reply);
+    send(cem, "2", inThread(2));
+
+    assertThat(stores().messages().append(reply))
+        .containsExactly(new AppendOutcome.Duplicate(read(2), Set.of(ann, bob, cem)));
   }
 
   @Test

@@ -84,6 +84,33 @@ class UsersIT {
   }
 
   @Test
+  void shouldReturnUsersByIdAndOmitUnknownIds() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    bob.patch("/users/me", Map.of("reading", "ぼぶ", "status", Map.of("text", "away")));
+
+    TestResponse found = ann.get("/users?ids=" + bob.id() + ",1," + ann.id() + "," + bob.id());
+
+    assertThat(found.json().get("users"))
+        .containsExactlyInAnyOrder(
+            ann.get("/users/" + ann.id()).json(), ann.get("/users/" + bob.id()).json());
+    assertThat(found.json().findValuesAsText("reading")).containsExactly("ぼぶ");
+    assertThat(found.json().findValuesAsText("text")).containsExactly("away");
+  }
+
+  @Test
+  void shouldRejectInvalidIdLists() {
+    ApiUser ann = api.createUser();
+    String longest = String.join(",", Collections.nCopies(100, Long.toString(Long.MAX_VALUE)));
+    String tooMany = String.join(",", Collections.nCopies(101, "1"));
+
+    assertThat(ann.get("/users?ids=" + longest).status()).isEqualTo(200);
+    for (String ids : List.of("", "x", "1,", "1,,2", "01", "1&query=a", "1&query=", tooMany)) {
+      assertThat(ann.get("/users?ids=" + ids).status()).as(ids).isEqualTo(422);
+    }
+  }
+
+  @Test
   void shouldReturnPresenceAndLastSeenTime() throws Exception {
     ApiUser ann = api.createUser();
     ApiUser bob = api.createUser();

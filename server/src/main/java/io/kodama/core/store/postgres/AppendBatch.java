@@ -94,7 +94,7 @@ final class AppendBatch {
     for (Draft draft : drafts) {
       MessageKey key = MessageKey.of(draft);
       AppendOutcome outcome = outcomesByKey.get(key);
-      if (outcome instanceof AppendOutcome.Stored(Message message, _)) {
+      if (outcome instanceof AppendOutcome.Stored(Message message, _, _)) {
         outcomesByKey.put(key, new AppendOutcome.Duplicate(message));
       }
       outcomes.add(outcome == null ? new AppendOutcome.NotMember(draft) : outcome);
@@ -147,7 +147,7 @@ final class AppendBatch {
       details.write(connection);
     }
     for (Message message : duplicates.isEmpty() ? List.<Message>of() : readAt(duplicates)) {
-      outcomesByKey.put(MessageKey.of(message), new AppendOutcome.Duplicate(message));
+      outcomesByKey.put(MessageKey.of(message), new AppendOutcome.Duplicate(message, details.threadFollowers(message)));
     }
   }
 

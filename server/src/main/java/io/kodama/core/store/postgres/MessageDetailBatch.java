@@ -76,6 +76,7 @@ final class MessageDetailBatch {
   private final Map<RoomId, RoomTail> ends = new HashMap<>();
   private final Map<MessageRowKey, UserId> rootAuthors = new HashMap<>();
   private final Map<MessageRowKey, ThreadSummary> replies = new HashMap<>();
+  private final Map<MessageRowKey, Set<UserId>> followersByThread = new HashMap<>();
 
   private final List<Row> rows = new ArrayList<>();
   private final Map<MessageRowKey, Long> threadRevs = new LinkedHashMap<>();
@@ -138,6 +139,9 @@ final class MessageDetailBatch {
             replies.put(thread, before);
           }
           rootAuthors.put(thread, new UserId(row.getLong(5)));
+          for (Long follower : (Long[]) row.getArray(7).getArray()) {
+            addFollower(thread, new UserId(follower));
+          }
           return replyTargets.put(
               new MessageRowKey(room, row.getLong(2)), new ReplyTarget(row.getBoolean(3), thread));
         });
@@ -196,7 +200,24 @@ final class MessageDetailBatch {
             placement.countsAsUnread() || end == null ? null : end.skipped() + 1,
             placement.isShownInRoom() || end == null ? null : end.shownSeq()));
     Long thread = placement.threadSeq();
-    return new Stored(completed, thread == null ? 0 : addReply(completed, thread));
+    long rev = thread == null ? 0 : addReply(completed, thread);
+    return new Stored(completed, rev, threadFollowers(completed));
+  }
+
+  /**
+   * Returns the room members who follow the thread of a reply that is part of this batch. Returns
+   * an empty set for any other message.
+   */
+  Set<UserId> threadFollowers(Message message) {
+    Long thread = message.placement().threadSeq();
+    return thread == null
+        ? Set.of()
+        : Set.copyOf(
+            followersByThread.getOrDefault(new MessageRowKey(message.roomId(), thread), Set.of()));
+  }
+
+  private void addFollower(MessageRowKey thread, UserId user) {
+    followersByThread.computeIfAbsent(thread, _ -> new HashSet<>()).add(user);
   }
 
   /**
@@ -212,6 +233,7 @@ final class MessageDetailBatch {
               false, thread == null ? position : new MessageRowKey(message.roomId(), thread)));
       if (thread == null) {
         rootAuthors.put(position, message.userId());
+        addFollower(position, message.userId());
       }
     }
   }
@@ -248,6 +270,7 @@ final class MessageDetailBatch {
     }
     replies.put(thread, ThreadSummary.withReply(before, reply));
     followers.put(new ThreadFollower(thread, reply.userId()), reply.seq());
+    addFollower(thread, reply.userId());
     return threadRevs.computeIfAbsent(thread, _ -> revs.merge(reply.roomId(), 1L, Long::sum));
   }
 

@@ -1,7 +1,15 @@
 -- name: find_reply_targets
 -- For each referenced message: whether it is deleted, and the thread that a reply to it belongs to (its thread if it is
--- a reply, otherwise its own), with that thread's author and reply summary.
-SELECT d.room_id, d.seq, a.message_type = 'deleted', t.seq, t.user_id, c.replies
+-- a reply, otherwise its own), with that thread's author, reply summary and followers. The followers are current members
+-- of the room, and include the thread's author unless that user has chosen otherwise (see follow_threads).
+SELECT d.room_id, d.seq, a.message_type = 'deleted', t.seq, t.user_id, c.replies, ARRAY(
+  SELECT f.user_id
+  FROM (
+    SELECT user_id FROM thread_followers WHERE room_id = d.room_id AND thread_seq = t.seq AND follows
+    UNION ALL
+    SELECT t.user_id
+    WHERE NOT EXISTS (SELECT FROM thread_followers WHERE room_id = d.room_id AND thread_seq = t.seq AND user_id = t.user_id)) f
+  CROSS JOIN LATERAL (SELECT FROM room_members WHERE room_id = d.room_id AND user_id = f.user_id AND left_at IS NULL LIMIT 1) m)
 FROM unnest(:answered_rooms::bigint[], :answered_seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT message_type FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) a
 LEFT JOIN LATERAL (SELECT thread_seq FROM message_changes WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) p ON true

@@ -124,7 +124,7 @@ final class RemoteAppendBatch {
               });
         });
     WriteNumber number = numbers.getFirst();
-    findDuplicates(states);
+    findDuplicates(states, details);
     List<Draft> newDrafts =
         states.stream()
             .filter(
@@ -174,7 +174,7 @@ final class RemoteAppendBatch {
   }
 
   /** Finds the drafts that are already stored. */
-  private void findDuplicates(List<DraftState> states) throws SQLException {
+  private void findDuplicates(List<DraftState> states, MessageDetailBatch details) throws SQLException {
     List<MessagePosition> local = new ArrayList<>(0);
     Set<MessageKey> others = new HashSet<>();
     for (DraftState state : states) {
@@ -186,13 +186,13 @@ final class RemoteAppendBatch {
       }
     }
     if (!local.isEmpty()) {
-      remote.reader().readAt(connection, local).forEach(this::recordDuplicate);
+      remote.reader().readAt(connection, local).forEach(message -> recordDuplicate(message, details));
     }
-    remote.reader().find(connection, others, lastSeqs).forEach(this::recordDuplicate);
+    remote.reader().find(connection, others, lastSeqs).forEach(message -> recordDuplicate(message, details));
   }
 
-  private void recordDuplicate(Message message) {
-    outcomesByKey.put(MessageKey.of(message), new AppendOutcome.Duplicate(message));
+  private void recordDuplicate(Message message, MessageDetailBatch details) {
+    outcomesByKey.put(MessageKey.of(message), new AppendOutcome.Duplicate(message, details.threadFollowers(message)));
   }
 
   private void store(List<Draft> drafts, MessageDetailBatch details, WriteNumber number)

@@ -228,8 +228,8 @@ final class ImportMessageWriter {
     for (Map.Entry<Draft, SourceMessage> draft : drafts.entrySet()) {
       Message message =
           switch (outcomes.next()) {
-            case AppendOutcome.Stored(var one, _) -> one;
-            case AppendOutcome.Duplicate(var one) -> one;
+            case AppendOutcome.Stored(var one, _, _) -> one;
+            case AppendOutcome.Duplicate(var one, _) -> one;
             case AppendOutcome.NotMember _ ->
                 throw new IOException("room " + target + " was deleted during the import");
           };

@@ -147,8 +147,8 @@ public class EmbeddedPostgresCrashIT {
     for (AppendOutcome outcome : outcomes) {
       result.add(
           switch (outcome) {
-            case AppendOutcome.Stored(Message message, _) -> message;
-            case AppendOutcome.Duplicate(Message message) -> message;
+            case AppendOutcome.Stored(Message message, _, _) -> message;
+            case AppendOutcome.Duplicate(Message message, _) -> message;
             case AppendOutcome.NotMember rejected -> throw new AssertionError(rejected);
           });
     }

@@ -97,8 +97,8 @@ class MessageOrderIT {
       for (AppendOutcome outcome : store.messages.append(batch)) {
         Message message =
             switch (outcome) {
-              case AppendOutcome.Stored(Message stored, _) -> stored;
-              case AppendOutcome.Duplicate(Message existing) -> existing;
+              case AppendOutcome.Stored(Message stored, _, _) -> stored;
+              case AppendOutcome.Duplicate(Message existing, _) -> existing;
               case AppendOutcome.NotMember rejected -> throw new AssertionError(rejected);
             };
         Message before = seen.putIfAbsent(message.clientId(), message);

@@ -179,7 +179,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
 
   public static Message stored(AppendOutcome outcome) {
     return switch (outcome) {
-      case AppendOutcome.Stored(Message message, _) -> message;
+      case AppendOutcome.Stored(Message message, _, _) -> message;
       case AppendOutcome.Duplicate duplicate -> throw new AssertionError(duplicate);
       case AppendOutcome.NotMember rejected -> throw new AssertionError(rejected);
     };
