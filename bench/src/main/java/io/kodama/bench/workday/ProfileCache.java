@@ -11,7 +11,8 @@ import java.util.stream.IntStream;
 
 /**
  * The user profiles that one web app has cached. The member lists provide everyone who shares a
- * small room with the user. Other authors are fetched when they are shown: in one request, or one by one from an older server without {@code focus}.
+ * small room with the user. Other authors are fetched when they are shown: in one request, or one
+ * by one from an older server without {@code focus}.
  */
 final class ProfileCache {
 

@@ -129,7 +129,8 @@ final class BatchCommitter {
     return results;
   }
 
-  private static void addThreadChanges(Set<StateChange> changes, RoomId room, Set<UserId> followers) {
+  private static void addThreadChanges(
+      Set<StateChange> changes, RoomId room, Set<UserId> followers) {
     for (UserId follower : followers) {
       changes.add(new StateChange(follower, StateChange.Topic.THREADS, room));
     }
@@ -142,7 +143,10 @@ final class BatchCommitter {
    * @param threadChanges one per follower and room with new replies; they are not awaited either
    */
   private CompletionStage<Void> publish(
-      List<Message> messages, Map<RoomId, Long> revs, Set<StateChange> threadChanges, Instant committedAt) {
+      List<Message> messages,
+      Map<RoomId, Long> revs,
+      Set<StateChange> threadChanges,
+      Instant committedAt) {
     if (messages.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }

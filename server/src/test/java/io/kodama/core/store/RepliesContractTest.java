@@ -181,7 +181,8 @@ public abstract class RepliesContractTest {
                     draft(ann, "plain", Placement.PLAIN),
                     draft(cem, "2", inThreadAndRoom(1))));
 
-    assertThat(outcomes.getFirst()).isEqualTo(new AppendOutcome.Stored(read(2), 1, Set.of(ann, bob)));
+    assertThat(outcomes.getFirst())
+        .isEqualTo(new AppendOutcome.Stored(read(2), 1, Set.of(ann, bob)));
     assertThat(read(1).revision().replies())
         .isEqualTo(new ThreadSummary(2, 4, NOW, List.of(cem, bob)));
     Message replyToReply = send(ann, "3", inThread(2));

@@ -147,7 +147,9 @@ final class AppendBatch {
       details.write(connection);
     }
     for (Message message : duplicates.isEmpty() ? List.<Message>of() : readAt(duplicates)) {
-      outcomesByKey.put(MessageKey.of(message), new AppendOutcome.Duplicate(message, details.threadFollowers(message)));
+      outcomesByKey.put(
+          MessageKey.of(message),
+          new AppendOutcome.Duplicate(message, details.threadFollowers(message)));
     }
   }
 

@@ -174,7 +174,8 @@ final class RemoteAppendBatch {
   }
 
   /** Finds the drafts that are already stored. */
-  private void findDuplicates(List<DraftState> states, MessageDetailBatch details) throws SQLException {
+  private void findDuplicates(List<DraftState> states, MessageDetailBatch details)
+      throws SQLException {
     List<MessagePosition> local = new ArrayList<>(0);
     Set<MessageKey> others = new HashSet<>();
     for (DraftState state : states) {
@@ -186,13 +187,21 @@ final class RemoteAppendBatch {
       }
     }
     if (!local.isEmpty()) {
-      remote.reader().readAt(connection, local).forEach(message -> recordDuplicate(message, details));
+      remote
+          .reader()
+          .readAt(connection, local)
+          .forEach(message -> recordDuplicate(message, details));
     }
-    remote.reader().find(connection, others, lastSeqs).forEach(message -> recordDuplicate(message, details));
+    remote
+        .reader()
+        .find(connection, others, lastSeqs)
+        .forEach(message -> recordDuplicate(message, details));
   }
 
   private void recordDuplicate(Message message, MessageDetailBatch details) {
-    outcomesByKey.put(MessageKey.of(message), new AppendOutcome.Duplicate(message, details.threadFollowers(message)));
+    outcomesByKey.put(
+        MessageKey.of(message),
+        new AppendOutcome.Duplicate(message, details.threadFollowers(message)));
   }
 
   private void store(List<Draft> drafts, MessageDetailBatch details, WriteNumber number)
