@@ -26,7 +26,7 @@ public sealed interface AppendOutcome {
    * The draft was stored earlier. Holds that message with its original {@code seq}.
    *
    * @param threadFollowers as in {@link Stored}, but may be empty if the original is in the same
-   *     batch or the thread has been moved to an external store
+   *     batch
    */
   record Duplicate(Message message, Set<UserId> threadFollowers) implements AppendOutcome {
 

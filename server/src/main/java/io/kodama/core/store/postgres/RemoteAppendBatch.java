@@ -124,7 +124,9 @@ final class RemoteAppendBatch {
               });
         });
     WriteNumber number = numbers.getFirst();
-    findDuplicates(states, details);
+    // A duplicate reply also needs its thread, to find the followers.
+    MessageDetailBatch resolved = withReferencedMessages(details, drafts);
+    findDuplicates(states, resolved);
     List<Draft> newDrafts =
         states.stream()
             .filter(
@@ -133,7 +135,7 @@ final class RemoteAppendBatch {
             .map(DraftState::draft)
             .toList();
     if (!newDrafts.isEmpty()) {
-      store(newDrafts, withReferencedMessages(details, drafts), number);
+      store(newDrafts, resolved, number);
     }
     return AppendBatch.toOutcomes(all, outcomesByKey);
   }
