@@ -15,6 +15,7 @@ import io.kodama.core.store.RoomStore.Member;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.EventPublishers;
@@ -109,6 +110,10 @@ public final class RoomViews {
 
     public static UserView of(User user) {
       return of(user, Profile.EMPTY);
+    }
+
+    public static UserView of(UserProfile found) {
+      return of(found.user(), found.profile());
     }
 
     static UserView of(User user, Profile profile) {

@@ -122,7 +122,7 @@ public final class UserRoutes implements Routes {
       throw ApiException.invalid("ids must contain at most " + MAX_IDS + " user IDs");
     }
     List<UserProfile> found = profiles.findUserProfiles(RequestFields.users(requested, "ids"));
-    return ApiResponse.ok(new UserList(found.stream().map(UserRoutes::toView).toList()));
+    return ApiResponse.ok(new UserList(found.stream().map(UserView::of).toList()));
   }
 
   private ApiResponse search(ApiRequest request) {
@@ -133,21 +133,12 @@ public final class UserRoutes implements Routes {
 
   private ApiResponse get(ApiRequest request) {
     return ApiResponse.ok(
-        toView(findProfile(request.userInPath()).orElseThrow(() -> ApiException.notFound("user"))));
+        UserView.of(
+            findProfile(request.userInPath()).orElseThrow(() -> ApiException.notFound("user"))));
   }
 
   private Optional<UserProfile> findProfile(UserId user) {
     return profiles.findUserProfiles(List.of(user)).stream().findFirst();
-  }
-
-  private static UserView toView(UserProfile found) {
-    User user = found.user();
-    return new UserView(
-        user.userId(),
-        user.username(),
-        user.displayName(),
-        user.isDeleted() ? true : null,
-        found.profile());
   }
 
   private ApiResponse getPresence(ApiRequest request) {
