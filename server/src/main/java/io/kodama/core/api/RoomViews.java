@@ -35,14 +35,12 @@ import org.jspecify.annotations.Nullable;
 /** Builds the API representations of rooms and users. */
 public final class RoomViews {
 
-  private final UserStore users;
   private final ProfileStore profiles;
   private final RoomStore rooms;
   private final MessageStore messages;
   private final MemberStateStore states;
 
   public RoomViews(CoreStores stores) {
-    this.users = stores.users();
     this.profiles = stores.profiles();
     this.rooms = stores.rooms();
     this.messages = stores.messages();
@@ -148,7 +146,9 @@ public final class RoomViews {
             .toList();
     Map<UserId, UserView> peers = new HashMap<>();
     if (!peerIds.isEmpty()) {
-      users(users.findAll(peerIds)).forEach(peer -> peers.put(peer.userId(), peer));
+      for (UserProfile peer : profiles.findUserProfiles(peerIds)) {
+        peers.put(peer.user().userId(), UserView.of(peer));
+      }
     }
     List<RoomId> roomIds = summaries.stream().map(summary -> summary.room().roomId()).toList();
     Map<RoomId, EventPublishers> publishers = rooms.findPublishers(roomIds);
@@ -218,7 +218,7 @@ public final class RoomViews {
   private @Nullable UserView peer(RoomId room, UserId self) {
     for (Member member : rooms.listMembers(room, null, 2).items()) {
       if (!member.userId().equals(self)) {
-        return users(users.findAll(List.of(member.userId()))).getFirst();
+        return UserView.of(profiles.findUserProfiles(List.of(member.userId())).getFirst());
       }
     }
     return null;

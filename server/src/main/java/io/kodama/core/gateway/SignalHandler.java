@@ -38,6 +38,10 @@ final class SignalHandler {
   private static final int MAX_PENDING = 50_000;
 
   private static final int BATCH_SIZE = 1_000;
+
+  /** The time for the next batch to fill. A commit costs about as much for one marker as for ten. */
+  private static final Duration BATCH_PAUSE = Duration.ofMillis(15);
+
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   private record Marker(RoomId roomId, UserId userId) {}
@@ -117,6 +121,9 @@ final class SignalHandler {
                       publish(RoomSignal.read(m.roomId(), m.userId(), m.seq(), m.shouldPublish())));
           backoff.reset();
           logThrottle.reset();
+          if (marks.size() < BATCH_SIZE) {
+            Thread.sleep(BATCH_PAUSE);
+          }
         } catch (StoreUnavailableException e) {
           marks.forEach(m -> pending.merge(new Marker(m.roomId(), m.userId()), m.seq(), Math::max));
           if (logThrottle.isDue()) {

@@ -9,8 +9,8 @@ FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: count_unread
-SELECT greatest(0, last_seq - :read_seq - CASE WHEN has_details THEN skipped_messages(room_id, :read_seq) ELSE 0 END)
-FROM rooms WHERE room_id = :room_id
+SELECT greatest(0, r.last_seq - m.read_seq - {skipped})
+FROM rooms r, (SELECT :read_seq::bigint AS read_seq) m WHERE r.room_id = :room_id
 
 -- name: list_channels
 -- Excludes archived channels, which are found only by name.
@@ -33,7 +33,7 @@ ORDER BY archived_at IS NOT NULL,
 SELECT u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
   s.status_emoji, s.status_text, s.status_until, u.is_bot, u.deactivated AND NOT u.former,
   u.username, u.display_name, m.role, m.joined_at, greatest(m.read_seq, m.furthest_seq)
-FROM room_members m JOIN users u ON u.user_id = m.user_id
+FROM room_members m CROSS JOIN LATERAL (SELECT * FROM users WHERE user_id = m.user_id LIMIT 1) u
 LEFT JOIN LATERAL (SELECT * FROM profiles WHERE user_id = m.user_id LIMIT 1) p ON true
 LEFT JOIN LATERAL (SELECT p.status_emoji, p.status_text, p.status_until WHERE p.status_until IS NULL OR p.status_until > now()) s
   ON true

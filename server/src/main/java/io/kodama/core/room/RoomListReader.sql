@@ -2,16 +2,16 @@
 -- A page of a user's rooms, most recently active first, with the newest message of the main timeline and the peer of a
 -- direct room. :before_activity and :before_room come from the last row of the previous page, or are infinity and the
 -- maximum ID. :part is a folded text to find in the room's name or in a name of the direct peer; null for all rooms.
+-- LIMIT 1 forces index lookups. With a parameter as the page size, the planner may otherwise scan a whole table.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
        m.role, m.read_seq, m.activity, l.seq, l.message_id, l.user_id, l.client_id, l.message_type, l.content, l.accepted_at,
        {details},
        CASE WHEN r.room_type = 'direct' THEN CASE WHEN r.direct_low = m.user_id THEN r.direct_high ELSE r.direct_low END END
          AS peer,
-       CASE WHEN r.has_details AND m.read_seq < r.last_seq THEN skipped_messages(r.room_id, m.read_seq) ELSE 0 END AS skipped,
-       coalesce(t.shown_seq, r.last_seq)
+       {skipped}, coalesce(t.shown_seq, r.last_seq)
 FROM (
   SELECT m.room_id, m.user_id, m.role, m.read_seq, coalesce(r.last_message_at, r.created_at) AS activity
-  FROM room_members m JOIN rooms r ON r.room_id = m.room_id
+  FROM room_members m CROSS JOIN LATERAL (SELECT * FROM rooms WHERE room_id = m.room_id LIMIT 1) r
   WHERE m.user_id = :user_id AND m.left_at IS NULL
     AND (:part::text IS NULL OR strpos(coalesce(r.search_key, r.name_key), :part) > 0 OR r.room_type = 'direct' AND EXISTS (
       SELECT FROM users u WHERE u.user_id = r.direct_low + r.direct_high - m.user_id
@@ -19,8 +19,9 @@ FROM (
     AND (coalesce(r.last_message_at, r.created_at), m.room_id) < (:before_activity::timestamptz, :before_room)
   ORDER BY activity DESC, m.room_id DESC LIMIT :limit
 ) m
-JOIN rooms r ON r.room_id = m.room_id
-LEFT JOIN message_changes t ON r.has_details AND t.room_id = r.room_id AND t.seq = r.last_seq
-LEFT JOIN messages l ON l.room_id = r.room_id AND l.seq = coalesce(t.shown_seq, r.last_seq)
-LEFT JOIN message_changes c ON r.has_details AND c.room_id = l.room_id AND c.seq = l.seq
+CROSS JOIN LATERAL (SELECT * FROM rooms WHERE room_id = m.room_id LIMIT 1) r
+LEFT JOIN LATERAL (SELECT shown_seq FROM message_changes WHERE r.has_details AND room_id = r.room_id AND seq = r.last_seq LIMIT 1) t
+  ON true
+LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq = coalesce(t.shown_seq, r.last_seq) LIMIT 1) l ON true
+LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE r.has_details AND room_id = r.room_id AND seq = l.seq LIMIT 1) c ON true
 ORDER BY m.activity DESC, m.room_id DESC

@@ -1,5 +1,7 @@
 package io.kodama.platform.db;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,6 +17,8 @@ import java.util.Optional;
  * method that runs it prepares, binds, executes and closes a JDBC statement.
  */
 public final class Query extends SqlParameters<Query> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Query.class);
 
   private final Connection connection;
 
@@ -43,6 +47,7 @@ public final class Query extends SqlParameters<Query> {
   }
 
   private <T> T execute(Execution<T> execution) throws SQLException {
+    LOG.trace("Executing {}", sql.name());
     try (PreparedStatement statement = sql.prepare(connection)) {
       bindTo(statement);
       return execution.run(statement);

@@ -1,0 +1,104 @@
+package io.kodama.core.api;
+
+import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.ValidatingApiClient;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Query;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the SQL statements of the requests that the web app makes all day. Each statement is a
+ * database round trip, so raise a number only after measuring with {@code ./kodama bench workday}.
+ */
+class StatementBudgetIT {
+
+  private static final String THREAD_NAME = "counted-request";
+  private static final Logger QUERY_LOG = (Logger) LoggerFactory.getLogger(Query.class);
+  private static final List<String> STATEMENTS = new CopyOnWriteArrayList<>();
+
+  private static final AppenderBase<ILoggingEvent> RECORDER =
+      new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+          if (event.getThreadName().equals(THREAD_NAME)) {
+            STATEMENTS.add(event.getFormattedMessage());
+          }
+        }
+      };
+
+  private static List<ApiUser> users;
+  private static ApiUser reader;
+  private static RoomId room;
+
+  @BeforeAll
+  static void createTeam() {
+    ApiFixture api = ApiFixture.shared();
+    users = api.createUsers(4);
+    ApiUser owner = users.getFirst();
+    room = api.createGroup(owner, users.get(1), users.get(2), users.get(3));
+    ApiFixture.sendMessages(owner, room, 5);
+    for (ApiUser peer : users.subList(0, 3)) {
+      ApiFixture.sendMessages(peer, api.createDirectRoom(peer, users.getLast()), 1);
+    }
+    await().until(() -> api.rooms.find(room).orElseThrow().lastSeq() == 5);
+    ValidatingApiClient counted =
+        api.serveWith(
+            options -> options.handlerThreads = Thread.ofVirtual().name(THREAD_NAME)::start);
+    reader = users.getLast().withClient(counted);
+
+    RECORDER.start();
+    QUERY_LOG.setAdditive(false);
+    QUERY_LOG.addAppender(RECORDER);
+    QUERY_LOG.setLevel(Level.TRACE);
+  }
+
+  @AfterAll
+  static void stopRecording() {
+    QUERY_LOG.setLevel(null);
+    QUERY_LOG.detachAppender(RECORDER);
+    QUERY_LOG.setAdditive(true);
+  }
+
+  @ParameterizedTest(name = "GET {0}")
+  @CsvSource({
+    "/rooms/ROOM/messages, 2",
+    "/rooms/ROOM/messages?after_seq=2, 2",
+    "/rooms/ROOM/messages?before_seq=4, 2",
+    "/rooms/ROOM/messages?thread_seq=1, 2",
+    "/rooms/ROOM/messages/1, 2",
+    "/rooms/ROOM/members, 2",
+    "/rooms/ROOM/pins, 2",
+    "/rooms/ROOM/events, 2",
+    "/rooms/ROOM, 5",
+    "/rooms, 4",
+    "/threads, 1",
+    "/mentions, 1",
+    "/saved, 1",
+    "/users/me, 1",
+    "/users?ids=USERS, 1",
+  })
+  void shouldRunTheBudgetedNumberOfStatements(String path, int budget) {
+    String ids = users.stream().map(ApiUser::id).collect(Collectors.joining(","));
+    STATEMENTS.clear();
+
+    int status = reader.get(path.replace("ROOM", room.toString()).replace("USERS", ids)).status();
+
+    assertThat(status).isEqualTo(200);
+    assertThat(STATEMENTS).hasSize(budget);
+  }
+}
