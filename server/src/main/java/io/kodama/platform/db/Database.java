@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
@@ -113,12 +114,13 @@ public class Database implements AutoCloseable {
             .load();
     try {
       dataSource.requireSessionPooling();
-      rejectNewerSchema(flyway);
-      if (flyway.info().pending().length > 0) {
+      MigrationInfoService migrations = flyway.info();
+      rejectNewerSchema(migrations);
+      if (migrations.pending().length > 0) {
         if (!mayChangeSchema()) {
           throw new OutdatedSchemaException(config.user());
         }
-        MigrationInfo current = flyway.info().current();
+        MigrationInfo current = migrations.current();
         if (current != null) {
           before.accept(String.valueOf(current.getVersion()));
         }
@@ -133,8 +135,8 @@ public class Database implements AutoCloseable {
     return query(Sql.of("may_change_schema")).single(row -> row.getBoolean(1));
   }
 
-  private static void rejectNewerSchema(Flyway flyway) {
-    for (MigrationInfo applied : flyway.info().applied()) {
+  private static void rejectNewerSchema(MigrationInfoService migrations) {
+    for (MigrationInfo applied : migrations.applied()) {
       MigrationState state = applied.getState();
       if (state == MigrationState.FUTURE_SUCCESS || state == MigrationState.FUTURE_FAILED) {
         throw new NewerSchemaException(String.valueOf(applied.getVersion()));

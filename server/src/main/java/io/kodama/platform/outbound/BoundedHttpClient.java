@@ -45,9 +45,11 @@ public final class BoundedHttpClient implements AutoCloseable {
    */
   private static final String TOO_MANY_STREAMS = "too many concurrent streams";
 
-  private final HttpClient client;
+  private final HttpClient.Builder builder;
   private final Duration timeout;
   private final Waiter waiter;
+  private @Nullable HttpClient client;
+  private boolean closed;
 
   private final Cache<String, HostConcurrencyLimiter> hosts =
       Caffeine.newBuilder().maximumSize(MAX_HOSTS).executor(Runnable::run).build();
@@ -78,7 +80,7 @@ public final class BoundedHttpClient implements AutoCloseable {
   public BoundedHttpClient(@Nullable SSLContext tls, Duration timeout, Waiter waiter) {
     this.waiter = waiter;
     this.timeout = timeout;
-    HttpClient.Builder builder =
+    builder =
         HttpClient.newBuilder()
             .connectTimeout(Duration.ofSeconds(5))
             .followRedirects(HttpClient.Redirect.NEVER)
@@ -88,7 +90,17 @@ public final class BoundedHttpClient implements AutoCloseable {
     if (tls != null) {
       builder.sslContext(tls);
     }
-    client = builder.build();
+  }
+
+  /** Builds the client on first use, because loading the trust store would delay startup. */
+  private synchronized HttpClient client() throws IOException {
+    if (closed) {
+      throw new IOException("the HTTP client is closed");
+    }
+    if (client == null) {
+      client = builder.build();
+    }
+    return client;
   }
 
   /**
@@ -166,12 +178,13 @@ public final class BoundedHttpClient implements AutoCloseable {
       throws IOException, InterruptedException, TimeoutException {
     BodyHandler<String> text = BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES);
     CompletableFuture<HttpResponse<String>> answer =
-        client.sendAsync(
-            request,
-            head -> {
-              begun.set(true);
-              return text.apply(head);
-            });
+        client()
+            .sendAsync(
+                request,
+                head -> {
+                  begun.set(true);
+                  return text.apply(head);
+                });
     try {
       return waiter.await(answer, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
@@ -236,7 +249,10 @@ public final class BoundedHttpClient implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    client.shutdownNow();
+  public synchronized void close() {
+    closed = true;
+    if (client != null) {
+      client.shutdownNow();
+    }
   }
 }

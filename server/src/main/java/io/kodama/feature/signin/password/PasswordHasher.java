@@ -64,7 +64,8 @@ public final class PasswordHasher {
     this.memoryKib = memoryKib;
     this.slots = new Semaphore(maxConcurrent, true);
     this.maxWait = maxWait;
-    this.dummyHash = encode("nobody");
+    // Verifying costs the same for any salt and hash, so startup does not need to compute one.
+    this.dummyHash = format(new byte[SALT_BYTES], new byte[HASH_BYTES]);
   }
 
   /** Returns the hash to store, or empty if no slot became free in time. */
@@ -108,7 +109,10 @@ public final class PasswordHasher {
   private String encode(String password) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
-    byte[] hash = argon2(password, salt, memoryKib, PASSES, LANES, HASH_BYTES);
+    return format(salt, argon2(password, salt, memoryKib, PASSES, LANES, HASH_BYTES));
+  }
+
+  private String format(byte[] salt, byte[] hash) {
     Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
     return "$argon2id$v=19$m=%d,t=%d,p=%d$%s$%s"
         .formatted(
