@@ -16,7 +16,6 @@ import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.UserProfile;
-import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.Message;

@@ -39,7 +39,9 @@ final class SignalHandler {
 
   private static final int BATCH_SIZE = 1_000;
 
-  /** The time for the next batch to fill. A commit costs about as much for one marker as for ten. */
+  /**
+   * The time for the next batch to fill. A commit costs about as much for one marker as for ten.
+   */
   private static final Duration BATCH_PAUSE = Duration.ofMillis(15);
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);

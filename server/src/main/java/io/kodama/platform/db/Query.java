@@ -1,7 +1,5 @@
 package io.kodama.platform.db;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -11,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A statement on a connection, such as {@code FIND.on(connection).set("id", id).one(mapper)}. Each

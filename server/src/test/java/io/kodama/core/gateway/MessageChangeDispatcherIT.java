@@ -124,6 +124,34 @@ class MessageChangeDispatcherIT {
   }
 
   @Test
+  void shouldSendChangesToEveryConnectionOfAVeryLargeRoomThatDoesNotFocusIt() throws IOException {
+    int size = LoopShard.MIN_SUBSCRIBERS_FOR_PACING;
+    List<RawConnection> connections = new ArrayList<>();
+    try (GatewayFixture large = FIXTURE.another(GatewayFixture.withMaxConnections(size))) {
+      List<UserId> users = large.users(size);
+      bob = users.getFirst();
+      room = large.group(users);
+      append("one");
+      for (UserId user : users) {
+        RawConnection connection = large.open();
+        connections.add(connection);
+        connection.sendText(
+            """
+            {"type":"hello","token":"%s","device_id":"d","changes":true,"features":["focus"]}"""
+                .formatted(large.token(user)));
+        connection.await(ServerFrame.Welcome.class, TIMEOUT);
+      }
+
+      long rev = change(1, bob, new Change.React("👍", true));
+      large.delivery.publishSignal(new RoomSignal.MessagesChanged(room, rev));
+
+      await().until(() -> connections.stream().allMatch(c -> frames(c, "changes").size() == 1));
+    } finally {
+      connections.forEach(RawConnection::close);
+    }
+  }
+
+  @Test
   void shouldSendChangesToOptedInClientsAndMarkOwnReactions() throws IOException {
     try (RawConnection first = connectWithChanges(ann);
         RawConnection second = connectWithChanges(bob);

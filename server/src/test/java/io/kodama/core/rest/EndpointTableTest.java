@@ -56,7 +56,8 @@ class EndpointTableTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "/", "/api", "/api/users", "/api/users/", "/api/users/7/x", "/users/7"})
+  @ValueSource(
+      strings = {"", "/", "/api", "/api/users", "/api/users/", "/api/users/7/x", "/users/7"})
   void shouldNotFindOtherPaths(String path) {
     assertThat(table.find("GET", path)).isEqualTo(new Match.NotFound());
   }

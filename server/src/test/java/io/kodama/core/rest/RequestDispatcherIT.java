@@ -11,6 +11,7 @@ import io.vertx.ext.web.Router;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
@@ -61,7 +62,7 @@ class RequestDispatcherIT {
             ApiFixture.TIMEOUT);
     Router router = Router.router(vertx);
     for (Endpoint endpoint : endpoints) {
-      router.get(endpoint.path()).handler(routing -> front.dispatch(routing, endpoint));
+      router.get(endpoint.path()).handler(routing -> front.dispatch(routing, endpoint, Map.of()));
     }
     int port =
         vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();

@@ -396,7 +396,7 @@ class PostgresRoomStoreIT {
     assertThat(store.rooms.markUnread(mark(room, bob, 2))).as("again").isFalse();
 
     assertThat(store.rooms.findMembership(room, bob).orElseThrow())
-        .extracting(Membership::readSeq, Membership::unread)
+        .extracting(Membership::readSeq, store.rooms::countUnread)
         .containsExactly(1L, 4L);
     assertThat(store.rooms.listMembers(room, null, 9).items())
         .extracting(Member::userId, Member::readSeq)
