@@ -71,7 +71,8 @@ info:
     room's next revision number, `rev`. Of two versions of a message, the one with the higher `rev` is current.
 
     If `hello` set `"changes": true`, the connection receives `changes` frames. A change never arrives before the message that it
-    applies to. Other connections see changes the next time they read the history.
+    applies to. Other connections see changes the next time they read the history. In a room with 500 or more members online, a
+    connection with the `focus` feature that does not focus the room may receive a change about three seconds later.
 
     - If the client's revision is lower than the frame's `after_rev`, fetch the missing changes with `sync_changes`.
     - If the client's revision is at or above the frame's `rev`, ignore the frame.
