@@ -30,7 +30,7 @@ final class EndpointTable {
     record NotFound() implements Match {}
   }
 
-  private record Route(Endpoint endpoint, String[] segments) {}
+  private record Route(Endpoint endpoint, List<String> segments) {}
 
   private static final class Node {
     final Map<String, Node> literals = new HashMap<>();
@@ -55,7 +55,7 @@ final class EndpointTable {
    */
   EndpointTable(String base, List<Endpoint> endpoints) {
     for (Endpoint endpoint : endpoints) {
-      Route route = new Route(endpoint, split(base + endpoint.path()));
+      Route route = new Route(endpoint, List.of(split(base + endpoint.path())));
       Node node = root;
       for (String segment : route.segments()) {
         node = node.child(segment);
@@ -107,7 +107,7 @@ final class EndpointTable {
   private static Map<String, String> parameters(Route route, String[] segments) {
     Map<String, String> parameters = new HashMap<>();
     for (int i = 0; i < segments.length; i++) {
-      String pattern = route.segments()[i];
+      String pattern = route.segments().get(i);
       if (pattern.startsWith(":")) {
         // In a path, a plus sign is not a space.
         String value = URLDecoder.decode(segments[i].replace("+", "%2B"), StandardCharsets.UTF_8);
