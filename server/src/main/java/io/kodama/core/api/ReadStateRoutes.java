@@ -13,8 +13,8 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.AdvancedMarker;
-import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.ReadMarker;
+import io.kodama.core.store.RoomStore.UnreadCount;
 import io.kodama.model.RoomId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,10 +63,10 @@ public final class ReadStateRoutes implements Routes {
     access.requireMember(mark.roomId(), mark.userId());
     states.markMentionsUnread(mark.roomId(), mark.userId(), mark.seq());
     if (rooms.markUnread(mark)) {
-      Membership membership = access.requireMember(mark.roomId(), mark.userId());
+      UnreadCount count = rooms.countUnread(access.requireMember(mark.roomId(), mark.userId()));
       publisher.publishSignal(
           new RoomSignal.MarkedUnread(
-              mark.roomId(), mark.userId(), membership.readSeq(), rooms.countUnread(membership)));
+              mark.roomId(), mark.userId(), count.membership().readSeq(), count.unread()));
     }
     publisher.publishStateChange(mark.userId(), Topic.MENTIONS, mark.roomId());
     return ApiResponse.noContent();

@@ -14,6 +14,7 @@ import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.RoomSummary;
+import io.kodama.core.store.RoomStore.UnreadCount;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
@@ -178,7 +179,9 @@ public final class RoomViews {
   }
 
   /** Returns a room as seen by a member. */
-  public RoomView of(Membership membership) {
+  public RoomView of(Membership known) {
+    UnreadCount count = rooms.countUnread(known);
+    Membership membership = count.membership();
     Room room = membership.room();
     Message last = room.lastSeq() == 0 ? null : lastVisibleMessage(room);
     UserView peer =
@@ -190,7 +193,7 @@ public final class RoomViews {
         rooms.findPublishers(room),
         membership.role(),
         membership.readSeq(),
-        rooms.countUnread(membership),
+        count.unread(),
         last,
         peer,
         state);

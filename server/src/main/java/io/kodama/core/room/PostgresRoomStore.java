@@ -21,6 +21,7 @@ import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,22 +108,25 @@ public final class PostgresRoomStore implements RoomStore {
         .query(FIND_MEMBERSHIP)
         .set("room_id", room)
         .set("user_id", user)
-        .one(
-            row ->
-                new Membership(Rows.room(row), user, Rows.role(row.getString(9)), row.getLong(10)));
+        .one(row -> readMembership(row, user));
+  }
+
+  private static Membership readMembership(ResultSet row, UserId user) throws SQLException {
+    return new Membership(Rows.room(row), user, Rows.role(row.getString(9)), row.getLong(10));
   }
 
   @Override
-  public long countUnread(Membership membership) {
+  public UnreadCount countUnread(Membership membership) {
+    UnreadCount none = new UnreadCount(membership, 0);
     if (membership.readSeq() >= membership.room().lastSeq()) {
-      return 0;
+      return none;
     }
     return database
         .query(COUNT_UNREAD)
         .set("room_id", membership.room().roomId())
-        .set("read_seq", membership.readSeq())
-        .one(row -> row.getLong(1))
-        .orElse(0L);
+        .set("user_id", membership.userId())
+        .one(row -> new UnreadCount(readMembership(row, membership.userId()), row.getLong(11)))
+        .orElse(none);
   }
 
   @Override

@@ -9,8 +9,11 @@ FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: count_unread
-SELECT greatest(0, r.last_seq - m.read_seq - {skipped})
-FROM rooms r, (SELECT :read_seq::bigint AS read_seq) m WHERE r.room_id = :room_id
+-- The columns of find_membership, followed by the number of unread messages.
+SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
+       m.role, m.read_seq, greatest(0, r.last_seq - m.read_seq - {skipped})
+FROM room_members m JOIN rooms r ON r.room_id = m.room_id
+WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: list_channels
 -- Excludes archived channels, which are found only by name.

@@ -51,8 +51,8 @@ public interface RoomStore {
    */
   Optional<Membership> findMembership(RoomId room, UserId user);
 
-  /** Returns the number of unread messages after a member's read position. */
-  long countUnread(Membership membership);
+  /** Counts a member's unread messages. Use the returned membership, which may be newer. */
+  UnreadCount countUnread(Membership membership);
 
   /**
    * Lists a user's rooms for the room list, most recently active first. Matches rooms whose
@@ -249,6 +249,12 @@ public interface RoomStore {
       return new RoomHead(room.lastSeq(), room.lastRev());
     }
   }
+
+  /**
+   * A membership and its number of unread messages, from one snapshot. Clients add the messages
+   * after the room's {@code lastSeq} to this number.
+   */
+  record UnreadCount(Membership membership, long unread) {}
 
   /**
    * A member as other members see it.

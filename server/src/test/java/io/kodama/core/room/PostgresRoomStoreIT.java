@@ -385,6 +385,18 @@ class PostgresRoomStoreIT {
   }
 
   @Test
+  void shouldCountUnreadMessagesUpToTheLastSeqThatItReturns() {
+    RoomId room = store.group(List.of(ann, bob));
+    store.send(room, ann, "first");
+    Membership earlier = store.rooms.findMembership(room, bob).orElseThrow();
+    store.send(room, ann, "second");
+
+    assertThat(store.rooms.countUnread(earlier))
+        .extracting(count -> count.membership().room().lastSeq(), count -> count.unread())
+        .containsExactly(2L, 2L);
+  }
+
+  @Test
   void shouldMoveReadMarkerBackOnlyForReader() {
     RoomId room = store.group(List.of(ann, bob));
     IntStream.range(0, 5).forEach(i -> store.send(room, ann, "m"));
@@ -396,7 +408,7 @@ class PostgresRoomStoreIT {
     assertThat(store.rooms.markUnread(mark(room, bob, 2))).as("again").isFalse();
 
     assertThat(store.rooms.findMembership(room, bob).orElseThrow())
-        .extracting(Membership::readSeq, store.rooms::countUnread)
+        .extracting(Membership::readSeq, found -> store.rooms.countUnread(found).unread())
         .containsExactly(1L, 4L);
     assertThat(store.rooms.listMembers(room, null, 9).items())
         .extracting(Member::userId, Member::readSeq)

@@ -260,7 +260,10 @@ public abstract class RepliesContractTest {
     assertThat(summary(bob)).returns(2L, RoomSummary::unread);
     assertThat(summary(bob).lastMessage()).isEqualTo(read(4));
     assertThat(
-            stores().rooms().countUnread(stores().rooms().findMembership(room, bob).orElseThrow()))
+            stores()
+                .rooms()
+                .countUnread(stores().rooms().findMembership(room, bob).orElseThrow())
+                .unread())
         .isEqualTo(2);
 
     change(5, ann, new Change.Delete());

@@ -183,7 +183,10 @@ class PostgresRetentionStoreIT {
               .filter(m -> m.seq() > mark && !m.isDeleted() && !m.placement().quiet())
               .count());
       unread.add(
-          store.rooms.countUnread(store.rooms.findMembership(room, users.get(i)).orElseThrow()));
+          store
+              .rooms
+              .countUnread(store.rooms.findMembership(room, users.get(i)).orElseThrow())
+              .unread());
     }
     assertThat(unread).isEqualTo(expected);
     assertThat(store.rooms.findMembership(room, ben).orElseThrow().readSeq()).isEqualTo(7);
