@@ -73,7 +73,7 @@ public final class Server implements AutoCloseable {
   /** All dependencies have just responded, so this only needs to cover one round of checks. */
   private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Twice the size of the database pool. Further requests run on virtual threads. */
+  /** The maximum number of pooled request threads. Further requests run on virtual threads. */
   private static final int REQUEST_THREADS = 32;
 
   private final Config config;

@@ -464,7 +464,7 @@ final class WebApp implements UserConnection.Listener {
 
   /**
    * A server without {@code focus} sends no {@code state} frame to a thread's followers. Its web
-   * app cannot tell whether the user follows a new thread, so it refetches the list.
+   * app has no follower data for a new thread, so it refetches the list.
    */
   private void onReplyFromOlderServer(RoomState state, long thread) {
     boolean isNew = state.seenThread != thread;
