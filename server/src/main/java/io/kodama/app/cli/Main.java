@@ -26,29 +26,30 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "kodama",
     description = "Kodama is a self-hosted real-time chat server.",
-    subcommands = {
-      RunCommand.class,
-      MigrateCommand.class,
-      CheckConfigCommand.class,
-      ApiKeyCommand.class,
-      KeysCommand.class,
-      UserCommand.class,
-      SearchCommand.class,
-      TeamCommand.class,
-      InviteCommand.class,
-      FilesCommand.class,
-      HistoryCommand.class,
-      MoveCommand.class,
-      ImportCommand.class,
-      ExportCommand.class,
-      BackupCommand.class,
-      RestoreCommand.class
-    },
     mixinStandardHelpOptions = true,
     versionProvider = Main.ProductVersion.class)
 public final class Main implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
+
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          RunCommand.class,
+          MigrateCommand.class,
+          CheckConfigCommand.class,
+          ApiKeyCommand.class,
+          KeysCommand.class,
+          UserCommand.class,
+          SearchCommand.class,
+          TeamCommand.class,
+          InviteCommand.class,
+          FilesCommand.class,
+          HistoryCommand.class,
+          MoveCommand.class,
+          ImportCommand.class,
+          ExportCommand.class,
+          BackupCommand.class,
+          RestoreCommand.class);
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -67,12 +68,30 @@ public final class Main implements Runnable {
     CarrierThreads.configure(System.getProperties());
     HostResolver.shortenNegativeCacheTtl();
     Logging.configure(LogFormat.TEXT); // until the configuration is loaded
-    System.exit(commandLine().execute(args));
+    System.exit(commandLine(commandsFor(args)).execute(args));
+  }
+
+  /**
+   * Returns the command that the arguments name, or else all commands. Each command has a flag for
+   * every setting, so building all of them delays the startup.
+   */
+  static List<Class<?>> commandsFor(String... args) {
+    List<Class<?>> named =
+        COMMANDS.stream()
+            .filter(
+                type -> args.length > 0 && type.getAnnotation(Command.class).name().equals(args[0]))
+            .toList();
+    return named.isEmpty() ? COMMANDS : named;
   }
 
   /** Builds the command line. Public so that tests can capture its output. */
   public static CommandLine commandLine() {
+    return commandLine(COMMANDS);
+  }
+
+  static CommandLine commandLine(List<Class<?>> commands) {
     CommandLine line = new CommandLine(new Main());
+    commands.forEach(line::addSubcommand);
     for (CommandLine command : line.getSubcommands().values()) {
       HelpOption.addTo(command.getCommandSpec());
       if (command.getCommand() instanceof RunCommand) {

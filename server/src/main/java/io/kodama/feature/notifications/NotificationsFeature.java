@@ -83,7 +83,10 @@ public record NotificationsFeature(CoreServices core) implements Feature {
    */
   private VapidKey vapidKey() {
     return VapidKey.parse(
-        core.database().getOrSetInstallationValue(VAPID_KEY, VapidKey.generate()));
+        core.database()
+            .findInstallationValue(VAPID_KEY)
+            .orElseGet(
+                () -> core.database().getOrSetInstallationValue(VAPID_KEY, VapidKey.generate())));
   }
 
   private NotificationQueue openQueue() throws StartupException {

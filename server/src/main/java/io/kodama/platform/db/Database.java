@@ -144,6 +144,11 @@ public class Database implements AutoCloseable {
     }
   }
 
+  /** Returns the value that is stored for a key, if any. */
+  public Optional<String> findInstallationValue(String key) {
+    return query(Sql.of("find_installation_value")).set("key", key).one(row -> row.getString(1));
+  }
+
   /** Stores a value for a key unless one exists, and returns the stored value. */
   public String getOrSetInstallationValue(String key, String value) {
     return query(Sql.of("get_or_set_installation_value"))

@@ -2,6 +2,9 @@
 -- Whether the database user may create tables.
 SELECT has_schema_privilege(current_schema(), 'CREATE')
 
+-- name: find_installation_value
+SELECT value FROM installation WHERE key = :key
+
 -- name: get_or_set_installation_value
 -- Stores a value for a key unless one exists, and returns the stored value.
 INSERT INTO installation (key, value) VALUES (:key, :value)

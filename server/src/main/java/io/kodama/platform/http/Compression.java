@@ -44,22 +44,15 @@ public enum Compression {
     return acceptEncoding != null && acceptPattern.matcher(acceptEncoding).find();
   }
 
-  /** Compresses text with {@link #GZIP}. */
-  public static byte[] gzip(byte[] text) {
-    return gzip(text, Deflater.DEFAULT_COMPRESSION);
-  }
-
-  /** Compresses a response with {@link #GZIP} at the fastest level, which takes half the time. */
+  /**
+   * Compresses text with {@link #GZIP} at the fastest level, which takes half the default's time.
+   */
   public static byte[] gzipFast(byte[] text) {
-    return gzip(text, Deflater.BEST_SPEED);
-  }
-
-  private static byte[] gzip(byte[] text, int level) {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream(text.length / 3);
     try (GZIPOutputStream gzip =
         new GZIPOutputStream(compressed, BUFFER_BYTES) {
           {
-            def.setLevel(level);
+            def.setLevel(Deflater.BEST_SPEED);
           }
         }) {
       gzip.write(text);

@@ -41,6 +41,22 @@ class MainTest {
   }
 
   @Test
+  void shouldBuildOnlyTheNamedCommand() {
+    var all = Main.commandLine().getSubcommands();
+
+    all.forEach(
+        (name, command) -> {
+          var only = Main.commandLine(Main.commandsFor(name, "--help")).getSubcommands();
+          assertThat(only).containsOnlyKeys(name);
+          assertThat(only.values())
+              .extracting(CommandLine::getUsageMessage)
+              .containsExactly(command.getUsageMessage());
+        });
+    assertThat(Main.commandsFor()).hasSize(all.size());
+    assertThat(Main.commandsFor("--help", "run")).hasSize(all.size());
+  }
+
+  @Test
   void shouldReportEachInvalidSettingOnOneLine() {
     assertThat(execute("run", "--port=99999999", "--gateway.drain=soon")).isEqualTo(1);
 

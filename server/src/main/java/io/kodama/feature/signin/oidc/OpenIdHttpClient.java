@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP client for identity providers. It limits each response to a few seconds and 512 KiB, and
@@ -34,15 +35,24 @@ final class OpenIdHttpClient implements HTTPRequestSender, ResourceRetriever {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
   private static final int MAX_RESPONSE_BYTES = 512 * 1024;
 
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          // Without TLS, HTTP/2 adds "Upgrade: h2c", and some servers then ignore the body.
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(4))
-          .followRedirects(HttpClient.Redirect.NEVER)
-          .executor(
-              Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("openid-", 0).factory()))
-          .build();
+  private @Nullable HttpClient client;
+
+  /** Builds the client on first use, because initializing TLS would delay startup. */
+  private synchronized HttpClient client() {
+    if (client == null) {
+      client =
+          HttpClient.newBuilder()
+              // Without TLS, HTTP/2 adds "Upgrade: h2c", and some servers then ignore the body.
+              .version(HttpClient.Version.HTTP_1_1)
+              .connectTimeout(Duration.ofSeconds(4))
+              .followRedirects(HttpClient.Redirect.NEVER)
+              .executor(
+                  Executors.newThreadPerTaskExecutor(
+                      Thread.ofVirtual().name("openid-", 0).factory()))
+              .build();
+    }
+    return client;
+  }
 
   @Override
   public Resource retrieveResource(URL url) throws IOException {
@@ -80,8 +90,8 @@ final class OpenIdHttpClient implements HTTPRequestSender, ResourceRetriever {
 
   private HttpResponse<String> exchange(HttpRequest request) throws IOException {
     CompletableFuture<HttpResponse<String>> response =
-        client.sendAsync(
-            request, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
+        client()
+            .sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
     try {
       return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
