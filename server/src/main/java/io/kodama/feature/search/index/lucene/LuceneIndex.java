@@ -37,6 +37,7 @@ import org.apache.lucene.search.TopScoreDocCollectorManager;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
+import org.apache.lucene.store.NRTCachingDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,13 @@ final class LuceneIndex implements SearchIndex {
   private static final Duration MAX_STALENESS = Duration.ofMillis(300);
 
   private static final double BUFFER_MB = 16;
+
+  /**
+   * Segments up to this size stay in memory until the next commit, so a search creates no files.
+   */
+  private static final double CACHED_SEGMENT_MB = 2;
+
+  private static final double SEGMENT_CACHE_MB = 8;
   private static final String CHECKPOINTS_KEY = "places";
 
   /** The number of newest candidates that are ranked by relevance. */
@@ -78,7 +86,8 @@ final class LuceneIndex implements SearchIndex {
    */
   static LuceneIndex open(Path folder) throws IOException {
     Files.createDirectories(folder);
-    Directory directory = FSDirectory.open(folder);
+    Directory directory =
+        new NRTCachingDirectory(FSDirectory.open(folder), CACHED_SEGMENT_MB, SEGMENT_CACHE_MB);
     IndexWriterConfig config = new IndexWriterConfig();
     config.setIndexSort(NEWEST_FIRST);
     config.setRAMBufferSizeMB(BUFFER_MB);
