@@ -8,6 +8,7 @@ import io.kodama.platform.runtime.HostResolver;
 import io.kodama.platform.telemetry.Metrics;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -37,6 +38,13 @@ public class Database implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
   private static final Sql GET_WAL_POSITION = Sql.of("get_wal_position");
   private static final int MAX_ATTEMPTS = 5;
+
+  /**
+   * After a busy period, each connection holds about 10 MB of plans and catalog caches in
+   * PostgreSQL.
+   */
+  private static final Duration IDLE_CONNECTION_TIMEOUT = Duration.ofMinutes(1);
+
   private static final Set<String> RETRYABLE_SQL_STATES = Set.of("40001", "40P01");
   private static final Set<String> RETRYABLE_CONSTRAINTS =
       Set.of("messages_message_id_key", "messages_client_key", "push_devices_address");
@@ -64,6 +72,7 @@ public class Database implements AutoCloseable {
     hikari.setDataSource(dataSource);
     hikari.setMaximumPoolSize(config.poolSize());
     hikari.setMinimumIdle(Math.min(2, config.poolSize()));
+    hikari.setIdleTimeout(IDLE_CONNECTION_TIMEOUT.toMillis());
     hikari.setConnectionTimeout(config.timeout().toMillis());
     hikari.setInitializationFailTimeout(-1);
     hikari.setAutoCommit(false);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,11 +35,15 @@ public final class EmbeddedPostgres implements AutoCloseable {
   private static final Duration INITIAL_RETRY_DELAY = Duration.ofMillis(200);
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(10);
 
+  /** Turns off four helper processes. The older version that an upgrade starts has no io_method. */
+  private static final List<String> FEWER_PROCESSES =
+      List.of("io_method=sync", "max_logical_replication_workers=0");
+
   private final BackgroundJob job = new BackgroundJob("postgres-supervisor");
   private final PostgresDirectory folder;
   private final Path bin;
   private final List<String> commandPrefix;
-  private final List<String> overrides;
+  private final List<String> settings;
   private final FileChannel lockFile;
   private final String password;
   private final int port;
@@ -55,7 +60,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     this.folder = folder;
     this.bin = bin;
     this.commandPrefix = commandPrefix;
-    this.overrides = overrides;
+    this.settings = Stream.concat(FEWER_PROCESSES.stream(), overrides.stream()).toList();
     this.lockFile = lockFile;
     password = folder.password();
     DataDirectoryCopyDetector copyDetector = new DataDirectoryCopyDetector(folder);
@@ -69,8 +74,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     PostgresProcess started = null;
     for (int attempt = 1; started == null; attempt++) {
       try {
-        started =
-            PostgresProcess.start(folder.path(), bin, commandPrefix, candidatePort, overrides);
+        started = PostgresProcess.start(folder.path(), bin, commandPrefix, candidatePort, settings);
       } catch (PortInUseException e) {
         if (attempt == MAX_PORT_ATTEMPTS) {
           throw e;
@@ -183,7 +187,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     try {
       process.stop();
       OrphanedPostgres.terminate(folder.data());
-      process = PostgresProcess.start(folder.path(), bin, commandPrefix, port, overrides);
+      process = PostgresProcess.start(folder.path(), bin, commandPrefix, port, settings);
       folder.restoreLogOwnership();
       return true;
     } catch (IOException | RuntimeException | Error e) {
