@@ -36,6 +36,7 @@
           <include>cassandra/java.options</include>
           <include>cassandra/logback.xml</include>
           <include>cassandra/schedule.sh</include>
+          <include>image/jvm-options</include>
           <include>nginx/nginx.conf</include>
           <include>postgres/backup</include>
           <include>postgres/postgresql.conf</include>

@@ -43,13 +43,18 @@ class LauncherTest {
     for (String source : List.of("pom.xml", "server/pom.xml", "docs/openapi.yaml")) {
       file(source, "", BUILT.minusSeconds(60));
     }
+    Path options =
+        file(
+            "deploy/image/jvm-options",
+            RepositoryFiles.read(RepositoryFiles.DEPLOY.resolve("image/jvm-options")),
+            BUILT.minusSeconds(60));
     Files.createDirectories(folder.resolve("server/src/main"));
     file("server/target/kodama.jar", "", BUILT);
     file("web/app/dist/index.html", "", BUILT);
     file("java/release", "JAVA_VERSION=\"25.0.1\"\n", BUILT);
     Path java = file("java/bin/java", "#!/bin/sh\necho \"HOME=$HOME LC_ALL=$LC_ALL $*\"\n", BUILT);
     Path javac = file("java/bin/javac", "", BUILT);
-    for (Path program : List.of(java, javac, folder.resolve("kodama"))) {
+    for (Path program : List.of(java, javac, options, folder.resolve("kodama"))) {
       Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
   }
@@ -131,6 +136,28 @@ class LauncherTest {
     assertThat(run.out()).endsWith("kodama.jar " + line + "\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2, run, KODAMA_JAVA_OPTS=, true",
+    "3, run, KODAMA_JAVA_OPTS=, false",
+    "2, import, KODAMA_JAVA_OPTS=, false",
+    "2, run, KODAMA_JAVA_OPTS=-Xmx1g -XX:+UseZGC, false",
+    "2, run, JAVA_TOOL_OPTIONS=-XX:+UseG1GC, false",
+    "2, run, JDK_JAVA_OPTIONS=-XX:+UseParallelGC, false",
+    "2, run, KODAMA_JAVA_OPTS=-XX:+UseStringDeduplication -XX:+DisableExplicitGC, true",
+    "8, run, KODAMA_JAVA_OPTS=-XX:+UseSerialGC, true"
+  })
+  void shouldSelectTheSerialCollectorOnTwoCoresUnlessAnotherIsSelected(
+      int cores, String command, String variable, boolean isSerial) throws Exception {
+    createScript("path/nproc", "#!/bin/sh\necho " + cores + "\n");
+
+    ScriptResult run =
+        run(List.of("env", "PATH=" + folder + "/path:/usr/bin:/bin", variable), command);
+
+    assertThat(run.status()).as(run.err()).isZero();
+    assertThat(run.out().contains("-XX:+UseSerialGC -Xms")).as(run.out()).isEqualTo(isSerial);
+  }
+
   @Test
   void shouldNotDeclareEmptyArraysForBash3() {
     assertThat(RepositoryFiles.read(RepositoryFiles.ROOT.resolve("kodama"))).doesNotContain("=()");
@@ -209,7 +236,7 @@ class LauncherTest {
   private ScriptResult run(List<String> as, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(as);
     command.addAll(List.of("env", "-i", "JAVA_HOME=" + folder.resolve("java")));
-    as.stream().filter(word -> word.matches("[A-Z]+=.*")).forEach(command::add);
+    as.stream().filter(word -> word.matches("[A-Z_]+=.*")).forEach(command::add);
     Optional.ofNullable(System.getProperty("bash")).ifPresent(command::add);
     command.add(launcher.toString());
     command.addAll(List.of(arguments));

@@ -1,5 +1,8 @@
 package io.kodama.local;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,15 +17,6 @@ import java.util.stream.Collectors;
  * KODAMA_JAVA_OPTS} are appended to the defaults, as with {@code ./kodama run}.
  */
 public final class KodamaProcess extends ClusterComponent {
-
-  private static final List<String> JVM_FLAGS =
-      List.of(
-          "-XX:+UseCompactObjectHeaders",
-          "-XX:+UseSerialGC", // no GC threads that compete with other processes for a few cores
-          "-XX:MetaspaceSize=128m", // avoids full collections while classes load
-          "-XX:+ExitOnOutOfMemoryError",
-          "--enable-native-access=ALL-UNNAMED",
-          "--sun-misc-unsafe-memory-access=allow");
 
   private final ServerProgram program;
   private final int port;
@@ -83,13 +77,14 @@ public final class KodamaProcess extends ClusterComponent {
   }
 
   /**
-   * Returns the heap flags. An embedded server gets a larger young generation, because short-lived
-   * message data would otherwise be promoted and grow the heap.
+   * Returns the heap flags. An embedded server gets the collector that the packages would select.
+   * The processes of a cluster compete for cores, so they use the serial collector, which has no
+   * background threads.
    */
   private static List<String> heapFlags(String kind, String max) {
     return kind.equals("embedded")
-        ? List.of("-Xmx" + max, "-Xms128m", "-Xmn64m")
-        : List.of("-Xmx" + max, "-Xms64m");
+        ? List.of("-Xmx" + max)
+        : List.of("-Xmx" + max, "-XX:+UseSerialGC");
   }
 
   /**
@@ -106,32 +101,48 @@ public final class KodamaProcess extends ClusterComponent {
 
   /** Runs another server command to completion. */
   static void run(ServerProgram program, Duration timeout, String... arguments) {
-    List<String> command = javaCommand(program, List.of());
+    List<String> command = javaCommand(program, arguments[0], List.of());
     command.addAll(List.of(arguments));
     SystemPrograms.output(timeout, Map.of(), command.toArray(String[]::new));
   }
 
-  private static List<String> javaCommand(ServerProgram program, List<String> flags) {
+  private static List<String> javaCommand(
+      ServerProgram program, String serverCommand, List<String> flags) {
+    List<String> overrides = new ArrayList<>(flags);
+    overrides.addAll(words(System.getenv().getOrDefault("KODAMA_JAVA_OPTS", "")));
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(flags);
-    command.addAll(JVM_FLAGS);
-    command.addAll(userJvmFlags());
+    command.addAll(launcherFlags(serverCommand, overrides));
+    command.addAll(overrides);
     command.addAll(program.javaArguments());
     return command;
   }
 
+  /** Returns the JVM flags that the launchers would use on this machine. */
+  private static List<String> launcherFlags(String serverCommand, List<String> overrides) {
+    String script;
+    try {
+      script = new String(SystemPrograms.readResource("image/jvm-options"), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", script, "jvm-options", serverCommand));
+    command.addAll(overrides);
+    return words(
+        SystemPrograms.output(Duration.ofMinutes(1), Map.of(), command.toArray(String[]::new)));
+  }
+
   @Override
   List<String> command() {
-    List<String> command = javaCommand(program, heap);
+    List<String> command = javaCommand(program, "run", heap);
     command.addAll(List.of("run", "--http.host=127.0.0.1", "--http.port=" + port));
     command.addAll(arguments);
     return command;
   }
 
-  private static List<String> userJvmFlags() {
-    String flags = System.getenv().getOrDefault("KODAMA_JAVA_OPTS", "").strip();
-    return flags.isEmpty() ? List.of() : List.of(flags.split("\\s+"));
+  private static List<String> words(String text) {
+    return text.isBlank() ? List.of() : List.of(text.strip().split("\\s+"));
   }
 
   @Override
@@ -153,7 +164,7 @@ public final class KodamaProcess extends ClusterComponent {
   @Override
   public boolean isReady() {
     String request = "GET /health/ready HTTP/1.0\r\nHost: localhost\r\n\r\n";
-    return exchange(port, request.getBytes(java.nio.charset.StandardCharsets.US_ASCII), 15)
+    return exchange(port, request.getBytes(StandardCharsets.US_ASCII), 15)
         .matches("(?s)HTTP/1\\.[01] 200.*");
   }
 

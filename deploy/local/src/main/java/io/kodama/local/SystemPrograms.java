@@ -174,13 +174,16 @@ final class SystemPrograms {
 
   /** Extracts a {@code deploy/} file from the jar into a directory and returns its path. */
   static Path extractResource(String name, Path folder) throws IOException {
+    return Files.write(folder.resolve(Path.of(name).getFileName()), readResource(name));
+  }
+
+  /** Returns the content of a {@code deploy/} file in the jar. */
+  static byte[] readResource(String name) throws IOException {
     try (InputStream in = SystemPrograms.class.getResourceAsStream("/" + name)) {
       if (in == null) {
         throw new IOException(name + " is missing from the JAR");
       }
-      Path file = folder.resolve(Path.of(name).getFileName());
-      Files.write(file, in.readAllBytes());
-      return file;
+      return in.readAllBytes();
     }
   }
 

@@ -9,6 +9,7 @@ import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.runtime.CarrierThreads;
 import io.kodama.platform.runtime.DiskSpace;
+import io.kodama.platform.runtime.SerialHeapSizer;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.SystemdService;
 import io.kodama.platform.runtime.Version;
@@ -74,6 +75,7 @@ final class RunCommand implements Callable<Integer> {
     sighup.onReload(server::reload);
     logStartupInfo(config);
     announce(config, server, demoUsers);
+    SerialHeapSizer.start();
     CarrierThreads.reduceAfterStartup();
     new CountDownLatch(1).await();
     return 0;

@@ -1,0 +1,64 @@
+package io.kodama.platform.runtime;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.util.Optional;
+
+/**
+ * The heap of this JVM under the serial collector. A full collection sizes the old generation by
+ * its share of free space, and the young generation as half of the old one. Free space in the old
+ * generation uses no memory until objects are promoted into it.
+ */
+record SerialHeap(MemoryPoolMXBean eden, MemoryPoolMXBean old) implements SerialHeapSizer.Heap {
+
+  private static final String MIN_FREE = "MinHeapFreeRatio";
+  private static final String MAX_FREE = "MaxHeapFreeRatio";
+
+  /** Returns empty if the JVM uses another collector. */
+  static Optional<SerialHeap> find() {
+    return pool("Eden Space")
+        .flatMap(eden -> pool("Tenured Gen").map(old -> new SerialHeap(eden, old)));
+  }
+
+  private static Optional<MemoryPoolMXBean> pool(String name) {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getName().equals(name))
+        .findFirst();
+  }
+
+  @Override
+  public long allocatedBytes() {
+    return ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes();
+  }
+
+  @Override
+  public long youngCapacityBytes() {
+    return eden.getUsage().getCommitted();
+  }
+
+  @Override
+  public long oldUsedBytes() {
+    return old.getUsage().getUsed();
+  }
+
+  @Override
+  public void collectAndExpand() {
+    collect(85, 90);
+  }
+
+  @Override
+  public void collectAndShrink() {
+    collect(0, 10);
+  }
+
+  private static void collect(int minFreePercent, int maxFreePercent) {
+    HotSpotDiagnosticMXBean options =
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    options.setVMOption(MIN_FREE, "0"); // the minimum must never exceed the maximum
+    options.setVMOption(MAX_FREE, String.valueOf(maxFreePercent));
+    options.setVMOption(MIN_FREE, String.valueOf(minFreePercent));
+    System.gc();
+  }
+}

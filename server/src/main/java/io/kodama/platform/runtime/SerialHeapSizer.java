@@ -1,0 +1,101 @@
+package io.kodama.platform.runtime;
+
+import java.time.Duration;
+
+/**
+ * Sizes the heap of the serial collector for the current load, by requesting full collections.
+ *
+ * <p>That collector resizes its generations only in a full collection, and starts none until the
+ * heap has reached its maximum size. Without this class, a server would keep the young generation
+ * that it started with, and promoted garbage would fill most of the machine's memory. Not
+ * thread-safe.
+ */
+public final class SerialHeapSizer {
+
+  private static final Duration PERIOD = Duration.ofSeconds(2);
+
+  /** The number of consecutive idle periods after which the heap shrinks. */
+  static final int IDLE_PERIODS = 15;
+
+  private static final long MIB = 1 << 20;
+
+  /** A period is busy if it allocates at least this much. */
+  private static final long BUSY_BYTES = 32 * MIB;
+
+  /** A period is idle if it allocates less than this. */
+  private static final long IDLE_BYTES = 4 * MIB;
+
+  /** Enlarging a young generation of this size is not worth a pause. */
+  private static final long SUFFICIENT_YOUNG_BYTES = 48 * MIB;
+
+  /** The old generation may grow by its live size plus this much between full collections. */
+  private static final long GARBAGE_BYTES = 128 * MIB;
+
+  /** The heap of the serial collector. */
+  interface Heap {
+    /** Returns the bytes allocated since the JVM started. */
+    long allocatedBytes();
+
+    long youngCapacityBytes();
+
+    long oldUsedBytes();
+
+    /** Runs a full collection and enlarges the young generation. */
+    void collectAndExpand();
+
+    /** Runs a full collection and returns free memory to the operating system. */
+    void collectAndShrink();
+  }
+
+  private enum Size {
+    INITIAL,
+    EXPANDED,
+    SHRUNK
+  }
+
+  private final Heap heap;
+  private Size size = Size.INITIAL;
+  private long allocatedBytes;
+  private long liveBytes;
+  private int idlePeriods;
+
+  SerialHeapSizer(Heap heap) {
+    this.heap = heap;
+    allocatedBytes = heap.allocatedBytes();
+    liveBytes = heap.oldUsedBytes();
+  }
+
+  /** Sizes the heap until the process exits. Does nothing if the JVM uses another collector. */
+  public static void start() {
+    SerialHeap.find()
+        .map(SerialHeapSizer::new)
+        .ifPresent(sizer -> new PeriodicTask("heap sizing", PERIOD, sizer::adjust).startDelayed());
+  }
+
+  /** Call once per {@link #PERIOD}. */
+  void adjust() {
+    long allocated = heap.allocatedBytes() - allocatedBytes;
+    allocatedBytes += allocated;
+    idlePeriods = allocated < IDLE_BYTES ? Math.min(IDLE_PERIODS, idlePeriods + 1) : 0;
+    if (allocated >= BUSY_BYTES && size != Size.EXPANDED) {
+      size = Size.EXPANDED;
+      if (heap.youngCapacityBytes() < SUFFICIENT_YOUNG_BYTES) {
+        collect();
+      }
+    } else if (idlePeriods == IDLE_PERIODS && size != Size.SHRUNK) {
+      size = Size.SHRUNK;
+      collect();
+    } else if (heap.oldUsedBytes() > 2 * liveBytes + GARBAGE_BYTES) {
+      collect();
+    }
+  }
+
+  private void collect() {
+    if (size == Size.EXPANDED) {
+      heap.collectAndExpand();
+    } else {
+      heap.collectAndShrink();
+    }
+    liveBytes = heap.oldUsedBytes();
+  }
+}
