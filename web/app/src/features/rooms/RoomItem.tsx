@@ -3,7 +3,7 @@ import { Archive, BellOff, Hash, Lock, Pencil } from "lucide-react";
 import { memo, useEffect, useRef } from "react";
 import type { Route } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
-import { isMuted, useName, useOnline, useRoomName } from "../../chat/store/names";
+import { isMuted, nameOf, useName, useOnline, useRoomName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { AvatarStack } from "../../ui/AvatarStack";
@@ -14,6 +14,9 @@ import { userColor } from "../../ui/userColor";
 import { draftsOf } from "../drafts/plugin";
 import { usePreview } from "../messages/preview";
 import { StatusBadge } from "../users/UserBadges";
+
+/** In larger rooms, previews do not load their author: every member's app would ask at once. */
+const MAX_MEMBERS_FOR_AUTHOR_LOOKUP = 500;
 
 /** The row style of the list: compact on desktops, with a larger touch target on phones. */
 export const ROW_CLASSES =
@@ -254,6 +257,8 @@ function Preview({ room }: { readonly room: Room }) {
     <span className="block truncate pb-1 text-fine leading-snug font-normal text-ink-soft md:hidden">
       {room.roomType === "direct" ? (
         <span dir="auto">{text}</span>
+      ) : room.membersCount > MAX_MEMBERS_FOR_AUTHOR_LOOKUP ? (
+        <PreviewOfKnownAuthor userId={message.userId} text={text} />
       ) : (
         <PreviewOf userId={message.userId} text={text} />
       )}
@@ -265,6 +270,22 @@ function PreviewOf({ userId, text }: { readonly userId: string; readonly text: s
   const t = useT();
   const name = useName(userId);
   return <span>{t("sidebar.said", { name, text })}</span>;
+}
+
+function PreviewOfKnownAuthor({
+  userId,
+  text,
+}: {
+  readonly userId: string;
+  readonly text: string;
+}) {
+  const t = useT();
+  const name = useChatState((state) => nameOf(state, userId));
+  return name === undefined ? (
+    <span dir="auto">{text}</span>
+  ) : (
+    <span>{t("sidebar.said", { name, text })}</span>
+  );
 }
 
 function firstOf(name: string): string {

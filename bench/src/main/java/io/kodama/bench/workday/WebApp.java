@@ -454,8 +454,8 @@ final class WebApp implements UserConnection.Listener {
     if (state == shown || post.author == user) {
       connection.markRead(state, null);
     }
-    if (state == everyone() && post.author != user) {
-      // The sidebar shows the author's name.
+    if (state == everyone() && state == shown && post.author != user) {
+      // The timeline shows the author's name. The sidebar does not load it in a large room.
       Operation operation = simulation.begin(Action.BACKGROUND, System.nanoTime());
       profiles.show(operation, IntStream.of(post.author));
       operation.endStep();

@@ -1,0 +1,36 @@
+import { render, screen } from "@testing-library/react";
+import { expect, test, vi } from "vitest";
+import { member, message, room, SELF } from "../../../test/values";
+import type { Chat } from "../../chat/chat";
+import { ChatProvider } from "../../chat/context";
+import { createChatStore } from "../../chat/store/store";
+import { RoomItem } from "./RoomItem";
+
+vi.mock("../drafts/plugin", () => ({ draftsOf: () => ({ get: () => "" }) }));
+
+function showUnreadRoom(membersCount: number, userId: string) {
+  const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
+  store.setState({ users: new Map([["ben", member("ben")]]) });
+  const request = vi.fn();
+  const lastMessage = message(1, { userId, content: "Hello" });
+  render(
+    <ChatProvider value={{ store, users: { request } } as unknown as Chat}>
+      <RoomItem room={room({ membersCount, unread: 1, lastMessage })} open={false} />
+    </ChatProvider>,
+  );
+  return request;
+}
+
+test("the preview of a small room loads its author", () => {
+  expect(showUnreadRoom(500, "stranger")).toHaveBeenCalledWith("stranger");
+});
+
+test("the preview of a large room omits an unknown author instead of loading them", () => {
+  expect(showUnreadRoom(501, "stranger")).not.toHaveBeenCalled();
+  expect(screen.getByText("Hello")).toBeVisible();
+});
+
+test("the preview of a large room names a known author", () => {
+  expect(showUnreadRoom(501, "ben")).not.toHaveBeenCalled();
+  expect(screen.getByText(/ben.*Hello/)).toBeVisible();
+});
