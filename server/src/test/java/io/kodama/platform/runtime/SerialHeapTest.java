@@ -16,18 +16,21 @@ class SerialHeapTest {
   static final class Probe {
     private Probe() {}
 
-    @SuppressWarnings("SystemOut")
     static void main() {
       byte[] liveData = new byte[20 << 20];
-      SerialHeap.find()
-          .ifPresent(
-              heap -> {
-                heap.collectAndExpand();
-                System.out.println(heap.youngCapacityBytes() >> 20);
-                heap.collectAndShrink();
-                System.out.println(heap.youngCapacityBytes() >> 20);
-              });
-      Reference.reachabilityFence(liveData);
+      try {
+        SerialHeap.find().ifPresent(Probe::resize);
+      } finally {
+        Reference.reachabilityFence(liveData);
+      }
+    }
+
+    @SuppressWarnings("SystemOut")
+    private static void resize(SerialHeap heap) {
+      heap.collectAndExpand();
+      System.out.println(heap.youngCapacityBytes() >> 20);
+      heap.collectAndShrink();
+      System.out.println(heap.youngCapacityBytes() >> 20);
     }
   }
 
