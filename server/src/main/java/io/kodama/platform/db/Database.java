@@ -72,7 +72,9 @@ public class Database implements AutoCloseable {
     hikari.setDataSource(dataSource);
     hikari.setMaximumPoolSize(config.poolSize());
     hikari.setMinimumIdle(Math.min(2, config.poolSize()));
-    hikari.setIdleTimeout(IDLE_CONNECTION_TIMEOUT.toMillis());
+    if (hikari.getMinimumIdle() < config.poolSize()) { // HikariCP warns for a pool of fixed size
+      hikari.setIdleTimeout(IDLE_CONNECTION_TIMEOUT.toMillis());
+    }
     hikari.setConnectionTimeout(config.timeout().toMillis());
     hikari.setInitializationFailTimeout(-1);
     hikari.setAutoCommit(false);
