@@ -52,7 +52,7 @@ public record EncodedResponse(ApiResponse answer, @Nullable Buffer body, boolean
         json.length >= MIN_COMPRESSION_BYTES
             && Compression.GZIP.isAccepted(request.getHeader("Accept-Encoding"));
     return new EncodedResponse(
-        apiResponse, Buffer.buffer(gzipped ? Compression.gzipFast(json) : json), gzipped);
+        apiResponse, Buffer.buffer(gzipped ? Compression.gzip(json) : json), gzipped);
   }
 
   /** Encodes and writes a short response. Call on the event loop. */

@@ -47,7 +47,7 @@ public enum Compression {
   /**
    * Compresses text with {@link #GZIP} at the fastest level, which takes half the default's time.
    */
-  public static byte[] gzipFast(byte[] text) {
+  public static byte[] gzip(byte[] text) {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream(text.length / 3);
     try (GZIPOutputStream gzip =
         new GZIPOutputStream(compressed, BUFFER_BYTES) {

@@ -60,7 +60,7 @@ record StaticFile(
 
   /** Returns null if compression saves less than 10%. */
   private static byte @Nullable [] compress(byte[] bytes) {
-    byte[] compressed = Compression.gzipFast(bytes);
+    byte[] compressed = Compression.gzip(bytes);
     return compressed.length < bytes.length * 0.9 ? compressed : null;
   }
 
