@@ -41,8 +41,8 @@ export class UnauthenticatedError extends KodamaError {
 }
 
 /**
- * A message was rejected, and resending it unchanged would fail too. As the `cause` of an `error`
- * event, it means that the server rejected another frame, such as a read marker.
+ * A message was rejected, and the client does not resend it. As the `cause` of an `error` event,
+ * it means that the server rejected another frame, such as a read marker.
  */
 export class RefusedError extends KodamaError {
   override readonly name = "RefusedError";
@@ -50,6 +50,8 @@ export class RefusedError extends KodamaError {
   constructor(
     readonly code: ErrorCode,
     message: string,
+    /** In slow mode: the wait until the room accepts the next message. */
+    readonly retryAfterMs?: number | undefined,
   ) {
     super(`${code}: ${message}`);
   }

@@ -213,6 +213,22 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   changeKeptRoom: (api, body) => api.admin.rooms.change("5", body),
   findSuccessors: (api) => api.admin.rooms.successors("5", "a"),
   nameAdmins: (api, { usernames }: { usernames: string[] }) => api.admin.nameAdmins(usernames),
+  listGroups: (api) => api.groups.list(),
+  listGroupMembers: (api) => api.groups.members("8"),
+  listOwnGroups: (api) => api.groups.mine(),
+  listGroupsAsAdmin: (api) => api.admin.groups.list(),
+  listGroupMembersAsAdmin: (api) => api.admin.groups.members("8"),
+  createGroup: (api, body) => api.admin.groups.create(body),
+  updateGroup: (api, body) => api.admin.groups.update("8", body),
+  listBlockedUsers: (api) => api.moderation.blockedUsers(),
+  reportMessage: (api, { reason }: { reason: string }) => api.moderation.report("5", 12, reason),
+  listBans: (api) => api.moderation.bans("5"),
+  banUser: (api, { until }: { until?: string }) => api.moderation.ban("5", "1", until),
+  listReports: (api) => api.admin.reports.list(),
+  updateReport: (api, { state }: { state: "closed" }) => api.admin.reports.setState("9", state),
+  getLdapStatus: (api) => api.admin.ldap.status(),
+  testLdapConnection: (api) => api.admin.ldap.test(),
+  startLdapSync: (api, body) => api.admin.ldap.sync(body),
 };
 
 const exchanges = examples<Exchange>("http.json");

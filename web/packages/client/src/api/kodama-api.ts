@@ -7,6 +7,7 @@ import { ApiBase, applyMixins } from "./api-base.js";
 import { FilesApi } from "./attachments/files-api.js";
 import { ComplianceMethods } from "./compliance/methods.js";
 import { EmojiApi } from "./emoji/emoji-api.js";
+import { GroupsApi } from "./groups/groups-api.js";
 import { ImportExportMethods } from "./importexport/methods.js";
 import { BotsApi } from "./integrations/bots-api.js";
 import { WebhookMethods } from "./integrations/methods.js";
@@ -15,6 +16,7 @@ import { McpMethods } from "./mcp/methods.js";
 import { MessageChangesApi } from "./messages/message-changes-api.js";
 import { MessageMethods } from "./messages/methods.js";
 import { ThreadsApi } from "./messages/threads-api.js";
+import { ModerationApi } from "./moderation/moderation-api.js";
 import { NotificationMethods } from "./notifications/methods.js";
 import { RoomMethods } from "./rooms/methods.js";
 import { SavedMessageMethods } from "./saved/methods.js";
@@ -75,6 +77,10 @@ export class KodamaApi extends ApiBase {
   readonly emoji: EmojiApi;
   /** Bot commands and message buttons. */
   readonly bots: BotsApi;
+  /** User groups. */
+  readonly groups: GroupsApi;
+  /** Blocks, reports and bans. */
+  readonly moderation: ModerationApi;
 
   constructor(options: ApiOptions = {}) {
     const baseUrl = options.baseUrl ?? globalThis.location?.origin ?? "";
@@ -94,6 +100,8 @@ export class KodamaApi extends ApiBase {
     this.files = new FilesApi(http);
     this.emoji = new EmojiApi(http);
     this.bots = new BotsApi(http);
+    this.groups = new GroupsApi(http);
+    this.moderation = new ModerationApi(http);
   }
 
   /** Returns server statistics. For administrators. */

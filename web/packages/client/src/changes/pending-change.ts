@@ -34,7 +34,7 @@ function withChange(message: Message, change: PendingChange, selfId: string): Me
   switch (deed.kind) {
     case "edit": {
       // The mention ranges refer to the old text.
-      const { mentions: _, ...rest } = message;
+      const { mentions: _, groupMentions: __, ...rest } = message;
       return { ...rest, ...editedContent(message, deed.content), editedAt: now };
     }
     case "delete":

@@ -36,6 +36,8 @@ export type StopReason =
 export interface Refusal {
   readonly code: ErrorCode;
   readonly message: string;
+  /** In slow mode: the wait, from the rejection, until the room accepts the next message. */
+  readonly retryAfterMs?: number | undefined;
 }
 
 /** The `code` of an error frame. Later servers may add codes. */
@@ -81,6 +83,8 @@ export interface RoomChange {
   readonly lastSeq?: number;
   /** Present if the room is archived and therefore read-only. */
   readonly archived?: true;
+  /** The minimum seconds between a member's messages; absent if slow mode is off. */
+  readonly slowModeS?: number;
   /** The user whose role changed; present together with `role`. */
   readonly userId?: string;
   readonly role?: Role;
@@ -136,6 +140,7 @@ export interface StateChange {
     | "saved"
     | "room_settings"
     | "settings"
+    | "blocks"
     | "all"
     | (string & {});
   /** Present with `mentions`, `threads` and `room_settings`. */

@@ -123,7 +123,9 @@ export class Outbox {
       return Promise.resolve();
     }
     if (entry.refusal) {
-      return Promise.reject(new RefusedError(entry.refusal.code, entry.refusal.message));
+      return Promise.reject(
+        new RefusedError(entry.refusal.code, entry.refusal.message, entry.refusal.retryAfterMs),
+      );
     }
     return new Promise((resolve, reject) => {
       const waiters = this.#waiters.get(clientId) ?? [];
@@ -235,7 +237,7 @@ export class Outbox {
     const isTransient = isRetryable(frame, item.backoff.failures);
     // After the ack, `internal` means that the server could not store the message and parked it.
     if (!isTransient || (item.entry.state === "acked" && code === "internal")) {
-      this.#reject(item, { code, message: message ?? "" });
+      this.#reject(item, { code, message: message ?? "", ...(retryAfterMs && { retryAfterMs }) });
     } else if (item.entry.state === "sent") {
       // `retryAfterMs` is a minimum. Jitter spreads out clients that were rejected together.
       const backoffMs = item.backoff.next();
@@ -331,7 +333,7 @@ export class Outbox {
     }
     this.#items.set(clientId, item);
     this.#update(item, { state: "refused", refusal });
-    this.#settle(clientId, new RefusedError(refusal.code, refusal.message));
+    this.#settle(clientId, new RefusedError(refusal.code, refusal.message, refusal.retryAfterMs));
     this.#persist(item);
     this.#lanes.pump();
   }
@@ -394,6 +396,9 @@ function isRetryable({ code, retryAfterMs }: ErrorFrame, internalFailures: numbe
     case "busy":
     case "rate_limited":
       return true;
+    case "not_allowed":
+      // Slow mode can last hours, so the application decides whether to resend.
+      return false;
     case "internal":
       return internalFailures < MAX_INTERNAL_ERRORS;
     default:

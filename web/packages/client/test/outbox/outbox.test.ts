@@ -143,6 +143,24 @@ describe("rejections", () => {
     expect(Math.min(second - first, third - second)).toBeGreaterThanOrEqual(59);
   });
 
+  it("should report the wait of slow mode and keep sending to other rooms", async () => {
+    const ann = await new TestClient(server, "ann").online();
+    const refusal = { code: "not_allowed", retryAfterMs: 3_600_000 };
+    server.faults.incoming = (frame) =>
+      frame.type === "send" && frame["room_id"] === "r1"
+        ? { error: refusal.code, retryAfterMs: refusal.retryAfterMs }
+        : "take";
+
+    const { clientId } = ann.client.send("r1", "too soon");
+    await expect(ann.client.acked(clientId)).rejects.toMatchObject(refusal);
+    expect(ann.client.outbox.get()).toMatchObject([{ state: "refused", refusal }]);
+    await ann.client.acked(ann.client.send("r2", "elsewhere").clientId);
+
+    server.faults.incoming = () => "take";
+    ann.client.retry(clientId);
+    await until(() => expect(contents("r1")).toEqual(["too soon"]));
+  });
+
   it("should pause all rooms when rate limited", async () => {
     const ann = await new TestClient(server, "ann").online();
     let isFirst = true;

@@ -5,9 +5,12 @@ import type { NewEvent } from "../../live-events/types.js";
 import { ApiBase, applyMixins } from "../api-base.js";
 import type { StoredFiles } from "../attachments/types.js";
 import { AdminComplianceMethods } from "../compliance/admin-methods.js";
+import { AdminGroupsApi } from "../groups/admin-groups-api.js";
 import { AdminImportExportMethods } from "../importexport/admin-methods.js";
 import { AdminBotsApi } from "../integrations/admin-bots-api.js";
 import { AdminInvitationMethods } from "../invitations/admin-methods.js";
+import { AdminLdapApi } from "../ldap/admin-ldap-api.js";
+import { AdminReportsApi } from "../moderation/admin-reports-api.js";
 import { AdminRoomsApi } from "../rooms/admin-rooms-api.js";
 import type { NewRoom } from "../rooms/types.js";
 import { AdminSignInMethods } from "../signin/admin-methods.js";
@@ -27,12 +30,21 @@ export class AdminApi extends ApiBase {
   readonly rooms: AdminRoomsApi;
   /** Manages bot accounts. */
   readonly bots: AdminBotsApi;
+  /** Manages user groups. */
+  readonly groups: AdminGroupsApi;
+  /** The moderation queue. */
+  readonly reports: AdminReportsApi;
+  /** LDAP and Active Directory sync. */
+  readonly ldap: AdminLdapApi;
 
   /** @internal */
   constructor(http: HttpClient) {
     super(http);
     this.rooms = new AdminRoomsApi(http);
     this.bots = new AdminBotsApi(http);
+    this.groups = new AdminGroupsApi(http);
+    this.reports = new AdminReportsApi(http);
+    this.ldap = new AdminLdapApi(http);
   }
 
   /** Returns the storage used by all files on the server. */

@@ -25,6 +25,8 @@ export interface EditableSettings {
   readonly fileQuota: number;
   /** The storage quota of each user, in bytes. */
   readonly fileQuotaPerPerson: number;
+  /** Up to 1,000 words that messages must not contain. Older servers omit the field. */
+  readonly blockedWords?: readonly string[];
 }
 
 export interface ServerSettings extends EditableSettings {

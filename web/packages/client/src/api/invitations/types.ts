@@ -1,5 +1,13 @@
+/** The fields of an invitation for guests. They do not affect an existing account. */
+export interface GuestInviteOptions {
+  /** Whether new accounts are guests. Requires `roomIds`. */
+  readonly guest?: boolean | undefined;
+  /** The seconds from registration until the guest is deactivated. Default: unlimited. */
+  readonly guestExpiresIn?: number | undefined;
+}
+
 /** The options of a new invitation. */
-export interface InviteRequest {
+export interface InviteRequest extends GuestInviteOptions {
   /** The rooms that the invitee joins. The caller must be allowed to add members to them. */
   readonly roomIds?: readonly string[] | undefined;
   /** The lifetime in seconds. At most 30 days; default 7 days. */
@@ -9,7 +17,7 @@ export interface InviteRequest {
 }
 
 /** An invitation, as its creator sees it. */
-export interface Invite {
+export interface Invite extends GuestInviteOptions {
   readonly inviteId: string;
   /** The user who created the invitation. */
   readonly userId: string;
@@ -25,7 +33,7 @@ export interface Invite {
 }
 
 /** A request to send one invitation to each email address. */
-export interface EmailInviteRequest {
+export interface EmailInviteRequest extends GuestInviteOptions {
   /** Up to 200 addresses. */
   readonly emails: readonly string[];
   readonly language?: "en" | "ja" | undefined;
@@ -42,7 +50,7 @@ export interface NewInvite extends Invite {
 }
 
 /** An invitation, as the invitee sees it. */
-export interface Invitation {
+export interface Invitation extends GuestInviteOptions {
   /** The server name. */
   readonly name: string;
   /** The inviter's name, or the server name if the user requested the account. */

@@ -37,6 +37,8 @@ export interface Message extends Placement {
   readonly reactions?: readonly Reaction[];
   /** The mentions in the text. */
   readonly mentions?: readonly Mention[];
+  /** The `@handle` and `@here` mentions in the text. */
+  readonly groupMentions?: readonly GroupMention[];
   /** The thread summary; only on the root message of a thread. */
   readonly replies?: Replies;
   /** The attachments. */
@@ -68,6 +70,15 @@ export interface Mention {
   readonly to: number;
   /** Absent for `@all`. */
   readonly userId?: string;
+}
+
+/** The range of a user group's `@handle` or of `@here`, measured as in `Mention`. */
+export interface GroupMention {
+  readonly from: number;
+  readonly to: number;
+  /** Absent for `@here`. */
+  readonly groupId?: string;
+  readonly here?: true;
 }
 
 export interface Reaction {

@@ -41,6 +41,8 @@ export abstract class RoomMethods extends ApiBase {
       readonly name?: string | undefined;
       readonly archived?: boolean | undefined;
       readonly eventsFrom?: EventsFrom | undefined;
+      /** The minimum seconds between a member's messages, up to 21,600; 0 turns slow mode off. */
+      readonly slowModeS?: number | undefined;
     },
     options?: CallOptions,
   ): Promise<Room> {

@@ -39,6 +39,8 @@ export interface Room {
   readonly eventsFrom?: EventsFrom;
   /** The other member of a direct room. */
   readonly peer?: User;
+  /** The minimum seconds between a member's messages; absent if slow mode is off. */
+  readonly slowModeS?: number;
 }
 
 /** A message that mentions the caller and that no client has reported as seen. */
@@ -79,6 +81,8 @@ export interface RoomPage {
 export interface MemberPage {
   readonly members: readonly Member[];
   readonly nextCursor?: string;
+  /** Present if the room has an active guest, on this page or any other. */
+  readonly hasGuests?: true;
 }
 
 /** A join, leave or rename in a room. Later servers may add kinds. */

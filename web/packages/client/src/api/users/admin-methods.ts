@@ -3,7 +3,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { adminUserPath } from "../paths.js";
-import type { UserAccount, UserAccountChange, UserAccountPage } from "./types.js";
+import type { CreatedUser, UserAccount, UserAccountChange, UserAccountPage } from "./types.js";
 
 /** The `AdminApi` methods for user management. */
 export abstract class AdminUserMethods extends ApiBase {
@@ -18,15 +18,14 @@ export abstract class AdminUserMethods extends ApiBase {
       readonly username: string;
       readonly displayName?: string | undefined;
       readonly externalId?: string | undefined;
+      readonly guest?: boolean | undefined;
+      /** When to deactivate the account. */
+      readonly expiresAt?: string | undefined;
     }[],
     options?: CallOptions & { readonly rejectExisting?: boolean | undefined },
-  ): Promise<readonly { readonly userId: string; readonly username: string }[]> {
+  ): Promise<readonly CreatedUser[]> {
     const body = { users: users.map(toWire), reject_existing: options?.rejectExisting };
-    const response = await this.http.post<{ users: { userId: string; username: string }[] }>(
-      "/admin/users",
-      body,
-      options,
-    );
+    const response = await this.http.post<{ users: CreatedUser[] }>("/admin/users", body, options);
     return response.users;
   }
 

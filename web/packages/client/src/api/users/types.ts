@@ -9,6 +9,8 @@ export interface User {
   readonly deactivated?: boolean;
   /** Present if the account is a bot. */
   readonly bot?: true;
+  /** Present for a guest, who sees only their own rooms and the members of those rooms. */
+  readonly guest?: true;
   /** The phonetic name in kana or Latin letters, used for sorting and search. */
   readonly reading?: string;
   /** The path of the square avatar on the server. Append `?size=small` for lists. */
@@ -69,7 +71,11 @@ export interface UserAccount extends User {
   /** Absent if unknown. */
   readonly lastSeen?: string;
   readonly createdAt: string;
+  /** When the server deactivates the account; absent if it has no end date. */
+  readonly expiresAt?: string;
 }
+
+export type CreatedUser = Pick<UserAccount, "userId" | "username" | "guest" | "expiresAt">;
 
 /** Newest first. `nextCursor` is absent on the last page. */
 export interface UserAccountPage {
@@ -84,4 +90,8 @@ export interface UserAccountChange {
   readonly email?: string | undefined;
   readonly admin?: boolean | undefined;
   readonly deactivated?: boolean | undefined;
+  /** A guest cannot be an administrator. */
+  readonly guest?: boolean | undefined;
+  /** When to deactivate the account. An empty string removes the end date. */
+  readonly expiresAt?: string | undefined;
 }

@@ -196,7 +196,12 @@ public final class Change {
     Instant madeAt = Instant.ofEpochMilli(madeAtMs);
     return switch (kind) {
       case EDIT ->
-          post.toBuilder().message(applyEdit(post)).editedAt(madeAt).mentions(List.of()).build();
+          post.toBuilder()
+              .message(applyEdit(post))
+              .editedAt(madeAt)
+              .mentions(List.of())
+              .groupMentions(List.of())
+              .build();
       case DELETE ->
           Post.of(withContent(post.message(), Post.DELETED_CONTENT, Post.DELETED_TYPE))
               .rev(post.rev())

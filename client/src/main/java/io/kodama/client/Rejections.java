@@ -23,6 +23,8 @@ final class Rejections {
     if (rejection.name() != null) {
       message = "event " + rejection.name() + " in room " + rejection.roomId() + ": " + message;
     }
-    return new RefusedException(rejection.code(), message);
+    Long millis = rejection.retryAfterMs();
+    return new RefusedException(
+        rejection.code(), message, millis == null ? null : Duration.ofMillis(millis));
   }
 }

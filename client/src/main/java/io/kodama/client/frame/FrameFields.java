@@ -31,7 +31,7 @@ final class FrameFields {
 
   /** The message fields that hold arrays of objects. */
   private static final Set<String> OBJECT_ARRAY_FIELDS =
-      Set.of("reactions", "mentions", "files", "buttons");
+      Set.of("reactions", "mentions", "group_mentions", "files", "buttons");
 
   private final ParseMode mode;
   private final Map<String, Object> values = new HashMap<>();

@@ -165,6 +165,8 @@ final class FrameReader {
         .quiet(in.flag("quiet"))
         .replies(replies == null ? null : replies(replies))
         .mentions(in.objects("mentions").stream().map(FrameReader::mention).toList())
+        .groupMentions(
+            in.objects("group_mentions").stream().map(FrameReader::groupMention).toList())
         .files(in.objects("files").stream().map(FrameReader::file).toList())
         .buttons(in.objects("buttons").stream().map(FrameReader::button).toList())
         .build();
@@ -202,6 +204,11 @@ final class FrameReader {
   private static @Nullable Integer intOrNull(FrameFields in, String name) {
     Long number = in.numberOrNull(name);
     return number == null ? null : number.intValue();
+  }
+
+  private static GroupMention groupMention(FrameFields in) {
+    return new GroupMention(
+        (int) in.number("from"), (int) in.number("to"), in.textOrNull("group_id"), in.flag("here"));
   }
 
   private static Mention mention(FrameFields in) {

@@ -39,6 +39,7 @@ public final class Post {
       boolean quiet,
       @Nullable Replies replies,
       List<Mention> mentions,
+      List<GroupMention> groupMentions,
       List<Attachment> files,
       List<Button> buttons) {}
 
@@ -66,6 +67,7 @@ public final class Post {
     builder.quiet = state.quiet;
     builder.replies = state.replies;
     builder.mentions = state.mentions;
+    builder.groupMentions = state.groupMentions;
     builder.files = state.files;
     builder.buttons = state.buttons;
     return builder;
@@ -138,6 +140,11 @@ public final class Post {
     return state.mentions;
   }
 
+  /** Returns the {@code @handle} and {@code @here} mentions and their positions. */
+  public List<GroupMention> groupMentions() {
+    return state.groupMentions;
+  }
+
   /** Returns the attachments. */
   public List<Attachment> files() {
     return state.files;
@@ -197,6 +204,7 @@ public final class Post {
     private boolean quiet;
     private @Nullable Replies replies;
     private List<Mention> mentions = List.of();
+    private List<GroupMention> groupMentions = List.of();
     private List<Attachment> files = List.of();
     private List<Button> buttons = List.of();
 
@@ -260,6 +268,11 @@ public final class Post {
       return this;
     }
 
+    public Builder groupMentions(List<GroupMention> all) {
+      this.groupMentions = List.copyOf(all);
+      return this;
+    }
+
     public Builder files(List<Attachment> all) {
       this.files = List.copyOf(all);
       return this;
@@ -273,8 +286,20 @@ public final class Post {
     public Post build() {
       return new Post(
           new State(
-              message, rev, editedAt, pinnedAt, reactions, quoteSeq, threadSeq, inRoom, quiet,
-              replies, mentions, files, buttons));
+              message,
+              rev,
+              editedAt,
+              pinnedAt,
+              reactions,
+              quoteSeq,
+              threadSeq,
+              inRoom,
+              quiet,
+              replies,
+              mentions,
+              groupMentions,
+              files,
+              buttons));
     }
   }
 }

@@ -72,6 +72,7 @@ final class PostJson {
       }
       write(post.replies(), out);
       writeMentions(post.mentions(), out);
+      writeGroupMentions(post.groupMentions(), out);
       writeFiles(post.files(), out);
       writeButtons(post.buttons(), out);
       out.writeEndObject();
@@ -130,6 +131,27 @@ final class PostJson {
         out.writeNumberField("to", mention.to());
         if (mention.userId() != null) {
           out.writeStringField("user_id", mention.userId());
+        }
+        out.writeEndObject();
+      }
+      out.writeEndArray();
+    }
+
+    private static void writeGroupMentions(List<GroupMention> mentions, JsonGenerator out)
+        throws IOException {
+      if (mentions.isEmpty()) {
+        return;
+      }
+      out.writeArrayFieldStart("group_mentions");
+      for (GroupMention mention : mentions) {
+        out.writeStartObject();
+        out.writeNumberField("from", mention.from());
+        out.writeNumberField("to", mention.to());
+        if (mention.groupId() != null) {
+          out.writeStringField("group_id", mention.groupId());
+        }
+        if (mention.here()) {
+          out.writeBooleanField("here", true);
         }
         out.writeEndObject();
       }

@@ -17,6 +17,26 @@ public final class AdminApi {
     this.transport = transport;
   }
 
+  /** Returns the API for guest accounts and end dates. */
+  public AdminGuestApi guests() {
+    return new AdminGuestApi(transport);
+  }
+
+  /** Returns the API for managing user groups. */
+  public AdminGroupApi groups() {
+    return new AdminGroupApi(transport);
+  }
+
+  /** Returns the API for the moderation queue. */
+  public AdminReportApi reports() {
+    return new AdminReportApi(transport);
+  }
+
+  /** Returns the API for LDAP sync. */
+  public AdminLdapApi ldap() {
+    return new AdminLdapApi(transport);
+  }
+
   /**
    * Creates up to 10,000 users and returns them in the same order. Existing users are returned as
    * they are.
@@ -145,6 +165,18 @@ public final class AdminApi {
   public void sendEvents(List<NewEvent> events) {
     transport.call("POST", "/admin/events", Map.of("events", events));
   }
+
+  /** Returns the words that messages must not contain. */
+  public List<String> blockedWords() {
+    return transport.call("GET", "/admin/settings", null, WordList.class).blockedWords();
+  }
+
+  /** Replaces the blocked words, of which there can be 1,000. */
+  public void setBlockedWords(List<String> words) {
+    transport.call("PATCH", "/admin/settings", new WordList(words));
+  }
+
+  private record WordList(List<String> blockedWords) {}
 
   private record UsersResponse(List<User> users) {}
 

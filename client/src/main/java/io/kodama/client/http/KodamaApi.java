@@ -89,6 +89,21 @@ public final class KodamaApi {
     return new EmojiApi(transport);
   }
 
+  /** Returns the API that identifies guests. */
+  public GuestApi guests() {
+    return new GuestApi(transport);
+  }
+
+  /** Returns the API for user groups. */
+  public GroupApi groups() {
+    return new GroupApi(transport);
+  }
+
+  /** Returns the API for blocks, reports, bans and slow mode. */
+  public ModerationApi moderation() {
+    return new ModerationApi(transport);
+  }
+
   public URI base() {
     return transport.base();
   }
@@ -212,12 +227,12 @@ public final class KodamaApi {
    * @param uses the maximum number of uses, up to 10,000, or null for unlimited
    */
   public Invite invite(List<String> roomIds, @Nullable Duration expiresIn, @Nullable Integer uses) {
-    Object seconds = expiresIn == null ? null : expiresIn.toSeconds();
-    return transport.call(
-        "POST",
-        "/invites",
-        body("room_ids", roomIds, "expires_in", seconds, "uses", uses),
-        Invite.class);
+    return invite(NewInvite.to(roomIds).expiringIn(expiresIn).limitedTo(uses));
+  }
+
+  /** Creates an invitation with options, such as one for guests. */
+  public Invite invite(NewInvite invite) {
+    return transport.call("POST", "/invites", invite, Invite.class);
   }
 
   /**
@@ -453,7 +468,7 @@ public final class KodamaApi {
     }
   }
 
-  private static String roomPath(String roomId) {
+  static String roomPath(String roomId) {
     return "/rooms/" + QueryBuilder.encode(roomId);
   }
 

@@ -208,6 +208,11 @@ public final class WireJson {
     return JSON.createObjectNode().put("type", type).setAll(write(frame));
   }
 
+  /** Parses any record from its wire field names. */
+  public static <T> T read(JsonNode json, Class<T> type) {
+    return JSON.convertValue(json, type);
+  }
+
   /** Encodes any record with its wire field names. */
   public static ObjectNode write(Object value) {
     return JSON.valueToTree(value);

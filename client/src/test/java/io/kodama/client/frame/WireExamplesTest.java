@@ -27,7 +27,15 @@ class WireExamplesTest {
 
   /** Room frame fields that are not compared. Applications read the room's details over HTTP. */
   private static final Set<String> IGNORED_ROOM_FIELDS =
-      Set.of("room_type", "name", "members_count", "last_rev", "user_id", "role", "archived");
+      Set.of(
+          "room_type",
+          "name",
+          "members_count",
+          "last_rev",
+          "user_id",
+          "role",
+          "archived",
+          "slow_mode_s");
 
   /** Message fields that release 1 frames do not expose. */
   private static final Set<String> POST_FIELDS =
@@ -46,6 +54,7 @@ class WireExamplesTest {
           "features",
           "replies",
           "mentions",
+          "group_mentions",
           "files");
 
   /** Client frame fields that release 1 frames do not send. */

@@ -1,0 +1,17 @@
+package io.kodama.client.http;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The restrictions on an account.
+ *
+ * @param guest whether the user sees only their own rooms and the members of those rooms
+ * @param expiresAt when the server deactivates the account, or null for no end date
+ */
+public record AccountAccess(
+    String userId, String username, boolean guest, @Nullable Instant expiresAt) {
+  /** A page of accounts. {@code nextCursor} is null on the last page. */
+  public record Page(List<AccountAccess> users, @Nullable String nextCursor) {}
+}

@@ -1,0 +1,41 @@
+package io.kodama.client.http;
+
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The moderation queue of reported messages. Threading and exceptions are as in {@link KodamaApi}.
+ */
+public final class AdminReportApi {
+
+  private final HttpTransport transport;
+
+  AdminReportApi(HttpTransport transport) {
+    this.transport = transport;
+  }
+
+  /** Lists the reports in one state. {@code cursor} comes from the previous page. */
+  public ReportPage list(ReportState state, @Nullable String cursor) {
+    QueryBuilder path =
+        new QueryBuilder("/admin/reports")
+            .with("state", state.name().toLowerCase(Locale.ROOT))
+            .with("cursor", cursor);
+    return transport.call("GET", path, null, ReportPage.class);
+  }
+
+  /** Closes or reopens a report. */
+  public MessageReport setState(String reportId, ReportState state) {
+    return transport.call(
+        "PATCH", reportPath(reportId), Map.of("state", state), MessageReport.class);
+  }
+
+  /** Deletes the reported message, even if the caller is not in its room. */
+  public void deleteMessage(String reportId) {
+    transport.call("DELETE", reportPath(reportId) + "/message", null);
+  }
+
+  private static String reportPath(String reportId) {
+    return "/admin/reports/" + QueryBuilder.encode(reportId);
+  }
+}

@@ -1,0 +1,36 @@
+package io.kodama.client.http;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads user groups. Guests can call only {@link #mine}. Threading and exceptions are as in {@link
+ * KodamaApi}.
+ */
+public final class GroupApi {
+
+  private final HttpTransport transport;
+
+  GroupApi(HttpTransport transport) {
+    this.transport = transport;
+  }
+
+  /** Searches groups by handle or name. {@code cursor} comes from the previous page. */
+  public GroupPage list(@Nullable String query, @Nullable String cursor) {
+    QueryBuilder path = new QueryBuilder("/groups").with("query", query).with("cursor", cursor);
+    return transport.call("GET", path, null, GroupPage.class);
+  }
+
+  /** Lists a group's members. {@code cursor} comes from the previous page. */
+  public UserPage members(String groupId, @Nullable String cursor) {
+    QueryBuilder path =
+        new QueryBuilder("/groups/" + QueryBuilder.encode(groupId) + "/members")
+            .with("cursor", cursor);
+    return transport.call("GET", path, null, UserPage.class);
+  }
+
+  /** Returns the caller's groups, for example to highlight their mentions. Empty for a guest. */
+  public List<Group> mine() {
+    return transport.call("GET", "/users/me/groups", null, GroupPage.class).groups();
+  }
+}

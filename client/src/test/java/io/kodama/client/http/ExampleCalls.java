@@ -1,0 +1,351 @@
+package io.kodama.client.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Map.entry;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.client.fake.WireJson;
+import io.kodama.client.frame.Button;
+import io.kodama.client.frame.PostPage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Maps the operations in {@code docs/wire/http.json} to this client's methods. */
+final class ExampleCalls {
+
+  /**
+   * Invokes an API call with an example's request fields. Returns null if the call has no response
+   * body.
+   */
+  @FunctionalInterface
+  interface ApiCall {
+    @Nullable Object invoke(KodamaApi api, JsonNode body);
+  }
+
+  /** The calls that this client implements, by {@code operationId}. */
+  static final Map<String, ApiCall> CALLS =
+      Map.ofEntries(
+          entry(
+              "register",
+              (api, b) ->
+                  api.register(
+                      text(b, "username"),
+                      text(b, "password"),
+                      orNull(b, "display_name"),
+                      orNull(b, "device_id"),
+                      orNull(b, "invite"))),
+          entry(
+              "login",
+              (api, b) ->
+                  api.login(text(b, "username"), text(b, "password"), orNull(b, "device_id"))),
+          entry(
+              "resetPassword",
+              (api, b) ->
+                  api.resetPassword(text(b, "code"), text(b, "password"), text(b, "device_id"))),
+          entry("makeReset", (api, b) -> api.admin().resetPassword("1")),
+          entry("refresh", (api, b) -> api.refresh(text(b, "refresh_token"))),
+          entry("logout", (api, b) -> withoutResult(() -> api.logout(text(b, "refresh_token")))),
+          entry("listSignIns", (api, b) -> api.account().signIns()),
+          entry("getPush", (api, b) -> api.account().pushOffer()),
+          entry("listDevices", (api, b) -> api.account().devices()),
+          entry("getNotificationSettings", (api, b) -> api.account().notifications()),
+          entry(
+              "putNotificationSettings",
+              (api, b) -> withoutResult(() -> api.account().setNotifications(notifications(b)))),
+          entry("getUser", (api, b) -> api.user("1")),
+          entry("getSelf", (api, b) -> api.me()),
+          entry("changeSelf", (api, b) -> api.rename(text(b, "display_name"))),
+          entry("findUsers", (api, b) -> api.findUsers("a", null)),
+          entry("getPresence", (api, b) -> api.presence("1")),
+          entry("createRoom", (api, b) -> api.createRoom(room(b))),
+          entry("listRooms", (api, b) -> api.rooms(null, null)),
+          entry("getRoom", (api, b) -> api.room("5")),
+          entry(
+              "changeRoom",
+              (api, b) ->
+                  switch (b.fieldNames().next()) {
+                    case "name" -> api.renameRoom("5", text(b, "name"));
+                    case "events_from" -> api.allowEvents("5", EventsFrom.BACKEND);
+                    case "slow_mode_s" ->
+                        api.moderation()
+                            .setSlowMode("5", Duration.ofSeconds(b.get("slow_mode_s").asLong()));
+                    default -> api.archiveRoom("5", b.get("archived").booleanValue());
+                  }),
+          entry("findChannels", (api, b) -> api.channels(null)),
+          entry("listMembers", (api, b) -> api.members("5", null, null)),
+          entry("listEvents", (api, b) -> api.events("5", null, null, null)),
+          entry("putMember", (api, b) -> withoutResult(() -> api.putMember("5", "1", Role.MEMBER))),
+          entry(
+              "sendMessage",
+              (api, b) ->
+                  b.has("buttons")
+                      ? api.bots().send(WireJson.readPost("5", b), buttons(b))
+                      : b.path("message_type").isTextual()
+                          ? api.send(WireJson.readPost("5", b))
+                          : api.send(
+                              "5",
+                              UUID.fromString(text(b, "client_id")),
+                              text(b, "content"),
+                              null)),
+          entry("listCommands", (api, b) -> api.bots().commands("5")),
+          entry(
+              "runCommand",
+              (api, b) -> botResponse(api.bots().run("5", text(b, "name"), text(b, "text")))),
+          entry("pressButton", (api, b) -> botResponse(api.bots().press("5", 12, "take"))),
+          entry(
+              "listMessages",
+              (api, b) -> {
+                PostPage page = api.posts().read("5", PostRange.around(12).limit(3));
+                return WireJson.writePage("5", page)
+                    .put("has_before", page.hasBefore())
+                    .put("has_after", page.hasAfter());
+              }),
+          entry("getMessage", (api, b) -> api.posts().get("5", 12)),
+          entry(
+              "editMessage",
+              (api, b) -> api.posts().edit("5", 12, text(b, "content"), b.get("rev").longValue())),
+          entry("listReactions", (api, b) -> api.posts().reactors("5", 12, "👍", 2, "3")),
+          entry("listPins", (api, b) -> api.posts().pins("5")),
+          entry(
+              "listChanges",
+              (api, b) -> WireJson.writeChanges(api.posts().changes("5", 3, 1L, null))),
+          entry("sendFile", (api, b) -> api.files().send("5", "花見.jpg", "{}".getBytes(UTF_8))),
+          entry("listFiles", (api, b) -> files(api.files().list("5", null, null))),
+          entry("linkFiles", (api, b) -> api.files().links(texts(b.get("file_ids")))),
+          entry("countFiles", (api, b) -> api.admin().files()),
+          entry("countOwnFiles", (api, b) -> api.files().stored()),
+          entry("listEmoji", (api, b) -> api.emoji().list()),
+          entry("putEmoji", (api, b) -> api.emoji().put("shipit", "{}".getBytes(UTF_8))),
+          entry("deleteEmoji", (api, b) -> withoutResult(() -> api.emoji().remove("shipit"))),
+          entry(
+              "markRead",
+              (api, b) -> withoutResult(() -> api.markRead("5", b.get("seq").longValue()))),
+          entry(
+              "markUnread",
+              (api, b) -> withoutResult(() -> api.markUnread("5", b.get("seq").longValue()))),
+          entry("listMentions", (api, b) -> api.mentions(null, null)),
+          entry("listSaved", (api, b) -> api.saved(null, null)),
+          entry(
+              "searchMessages", (api, b) -> searchResults(api.posts().search(PostSearch.of("満開")))),
+          entry("listThreads", (api, b) -> api.posts().threads(null, null)),
+          entry(
+              "markThreadRead",
+              (api, b) ->
+                  withoutResult(
+                      () -> api.posts().markThreadRead("1", 1, b.get("seq").longValue()))),
+          entry("getCursors", (api, b) -> api.cursors("phone-1")),
+          entry(
+              "putCursors",
+              (api, b) -> {
+                Map<String, Long> cursors = new TreeMap<>();
+                b.get("cursors")
+                    .properties()
+                    .forEach(c -> cursors.put(c.getKey(), c.getValue().longValue()));
+                return withoutResult(() -> api.putCursors(text(b, "device_id"), cursors));
+              }),
+          entry(
+              "invite",
+              (api, b) ->
+                  b.has("guest")
+                      ? api.invite(WireJson.read(b, NewInvite.class))
+                      : api.invite(
+                          texts(b.path("room_ids")),
+                          b.has("expires_in")
+                              ? Duration.ofSeconds(b.get("expires_in").asLong())
+                              : null,
+                          b.has("uses") ? b.get("uses").asInt() : null)),
+          entry("listInvites", (api, b) -> api.invites()),
+          entry("getInvitation", (api, b) -> api.invitation("4bxl0k3w8qk1t9z5")),
+          entry("listPeople", (api, b) -> api.admin().people("a", null, null)),
+          entry(
+              "changePerson",
+              (api, b) ->
+                  b.has("guest")
+                      ? withoutResult(
+                          () ->
+                              api.admin()
+                                  .guests()
+                                  .setAccess("1", true, Instant.parse(text(b, "expires_at"))))
+                      : api.admin().changePerson("1", WireJson.read(b, PersonChange.class))),
+          entry("getSettings", (api, b) -> api.admin().settings()),
+          entry(
+              "changeSettings",
+              (api, b) ->
+                  b.has("blocked_words")
+                      ? withoutResult(
+                          () -> api.admin().setBlockedWords(texts(b.get("blocked_words"))))
+                      : api.admin().changeSettings(WireJson.read(b, SettingsChange.class))),
+          entry("listGroups", (api, b) -> api.groups().list(null, null)),
+          entry("listGroupMembers", (api, b) -> api.groups().members("8", null)),
+          entry("listOwnGroups", (api, b) -> api.groups().mine()),
+          entry("listGroupsAsAdmin", (api, b) -> api.admin().groups().list(null, null)),
+          entry("listGroupMembersAsAdmin", (api, b) -> api.admin().groups().members("8", null)),
+          entry(
+              "createGroup",
+              (api, b) ->
+                  api.admin()
+                      .groups()
+                      .create(text(b, "handle"), text(b, "name"), texts(b.get("room_ids")))),
+          entry(
+              "updateGroup",
+              (api, b) -> api.admin().groups().update("8", WireJson.read(b, GroupChange.class))),
+          entry("listBlockedUsers", (api, b) -> api.moderation().blockedUsers()),
+          entry(
+              "reportMessage",
+              (api, b) -> Map.of("report_id", api.moderation().report("5", 12, text(b, "reason")))),
+          entry("listBans", (api, b) -> api.moderation().bans("5")),
+          entry(
+              "banUser",
+              (api, b) -> {
+                Instant until = b.has("until") ? Instant.parse(text(b, "until")) : null;
+                return withoutResult(() -> api.moderation().ban("5", "1", until));
+              }),
+          entry("listReports", (api, b) -> api.admin().reports().list(ReportState.OPEN, null)),
+          entry(
+              "updateReport", (api, b) -> api.admin().reports().setState("9", ReportState.CLOSED)),
+          entry("getLdapStatus", (api, b) -> api.admin().ldap().status()),
+          entry("testLdapConnection", (api, b) -> api.admin().ldap().test()),
+          entry(
+              "startLdapSync",
+              (api, b) -> {
+                AdminLdapApi ldap = api.admin().ldap();
+                return withoutResult(b.has("force") ? ldap::forceSync : ldap::dryRun);
+              }),
+          entry("listAudit", (api, b) -> api.admin().audit(null, null)),
+          entry("getStats", (api, b) -> api.stats()),
+          entry(
+              "createUsers",
+              (api, b) ->
+                  b.at("/users/0/guest").asBoolean()
+                      ? api.admin()
+                          .guests()
+                          .create(
+                              users(b.get("users")),
+                              Instant.parse(b.at("/users/0/expires_at").asText()))
+                      : b.has("reject_existing")
+                          ? api.admin().createNewUsers(users(b.get("users")))
+                          : api.admin().createUsers(users(b.get("users")))),
+          entry(
+              "issueTokens",
+              (api, b) ->
+                  api.admin()
+                      .createTokens(
+                          texts(b.get("user_ids")),
+                          Duration.ofSeconds(b.get("expires_in").longValue()))),
+          entry(
+              "createRooms",
+              (api, b) -> {
+                List<NewRoom> rooms = new ArrayList<>();
+                b.get("rooms").forEach(wanted -> rooms.add(room(wanted)));
+                return api.admin().createRooms(rooms);
+              }),
+          entry(
+              "sendEvents",
+              (api, b) -> {
+                List<NewEvent> events = new ArrayList<>();
+                for (JsonNode one : b.get("events")) {
+                  String data = one.get("data").toString();
+                  NewEvent event = NewEvent.of(text(one, "room_id"), text(one, "name"), data);
+                  events.add(one.has("keep") ? event.kept() : event);
+                }
+                return withoutResult(() -> api.admin().sendEvents(events));
+              }));
+
+  private ExampleCalls() {}
+
+  /** Converts to the wire format, in which the file's fields are flattened. */
+  private static ObjectNode files(FilePage page) {
+    ObjectNode response = WireJson.write(page);
+    response
+        .get("files")
+        .forEach(
+            file -> ((ObjectNode) file).setAll((ObjectNode) ((ObjectNode) file).remove("file")));
+    return response;
+  }
+
+  /** Converts to the wire format, in which the matches are pairs in a field of the message. */
+  private static ObjectNode searchResults(FoundPage page) {
+    ObjectNode response = WireJson.write(page);
+    ArrayNode messages = response.putArray("messages");
+    for (FoundPost found : page.messages()) {
+      ObjectNode message = messages.addObject().setAll(WireJson.write(found.message()));
+      if (!found.matches().isEmpty()) {
+        ArrayNode matches = message.putArray("matches");
+        found.matches().forEach(match -> matches.addArray().add(match.from()).add(match.to()));
+      }
+    }
+    return response;
+  }
+
+  private static List<Button> buttons(JsonNode body) {
+    List<Button> buttons = new ArrayList<>();
+    body.get("buttons")
+        .forEach(
+            one ->
+                buttons.add(new Button(text(one, "id"), text(one, "label"), orNull(one, "style"))));
+    return buttons;
+  }
+
+  /** Converts a bot response to the wire format. */
+  private static Map<String, String> botResponse(@Nullable String text) {
+    return text == null ? Map.of() : Map.of("text", text);
+  }
+
+  private static @Nullable Object withoutResult(Runnable call) {
+    call.run();
+    return null;
+  }
+
+  static String text(JsonNode body, String name) {
+    return body.required(name).textValue();
+  }
+
+  private static @Nullable String orNull(JsonNode body, String name) {
+    return body.path(name).textValue();
+  }
+
+  private static List<String> texts(JsonNode list) {
+    List<String> texts = new ArrayList<>();
+    list.forEach(text -> texts.add(text.textValue()));
+    return texts;
+  }
+
+  private static NewRoom room(JsonNode wanted) {
+    RoomType type = RoomType.valueOf(text(wanted, "room_type").toUpperCase(Locale.ROOT));
+    return new NewRoom(
+        type,
+        orNull(wanted, "name"),
+        texts(wanted.path("member_ids")),
+        orNull(wanted, "external_id"));
+  }
+
+  private static NotificationSettings notifications(JsonNode body) {
+    JsonNode quiet = body.required("quiet_hours");
+    List<Integer> days = new ArrayList<>();
+    quiet.path("days").forEach(day -> days.add(day.intValue()));
+    return new NotificationSettings(
+        text(body, "level"),
+        new NotificationSettings.QuietHours(
+            text(quiet, "from"), text(quiet, "to"), text(quiet, "time_zone"), days));
+  }
+
+  private static List<NewUser> users(JsonNode list) {
+    return list.valueStream()
+        .map(
+            user ->
+                new NewUser(
+                    text(user, "username"),
+                    orNull(user, "display_name"),
+                    orNull(user, "external_id")))
+        .toList();
+  }
+}
