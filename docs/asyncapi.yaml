@@ -64,6 +64,21 @@ info:
 
     `@username` mentions a member, and `@all` mentions all members. In a room with more than 500 other members, only room admins can use
     `@all`, and other users receive `bad_request`.
+    The same limit applies to `@here` and to the `@handle` of a user group, which appear in `group_mentions`.
+
+    ## Moderation and guests
+
+    Moderation rules apply within a second and are checked before the `ack`. An accepted `client_id` stays accepted.
+
+    | Rule | Error |
+    |---|---|
+    | Slow mode | `not_allowed` with `retry_after_ms`. The wait applies to this room only, so keep sending to other rooms. |
+    | Either user of a direct room has blocked the other | `not_allowed` |
+    | The content contains a blocked word | `bad_request` |
+    | A banned user watches the channel | `not_allowed` |
+
+    A guest sees only their own rooms and the current members of those rooms. In `watch`, presence and `people` frames, other users and
+    channels behave as if they did not exist.
 
     ## Message changes
 
@@ -645,7 +660,7 @@ components:
           client_id: {$ref: "#/components/schemas/ClientId"}
           room_id: {type: string, description: "The room of the rejected frame, if it specified one."}
           name: {type: string, description: "The name of the rejected `event`, if it specified one."}
-          retry_after_ms: {type: integer, minimum: 1, description: "How long to wait before retrying, in milliseconds. Present for `rate_limited` and `busy`."}
+          retry_after_ms: {type: integer, minimum: 1, description: "How long to wait before retrying, in milliseconds. Present for `rate_limited`, `busy` and slow mode (`not_allowed`)."}
       examples:
         - payload: {type: error, code: bad_request, message: Unknown frame type.}
         - payload: {type: error, code: not_member, message: You are not a member of this room., room_id: "18236051738700"}
@@ -682,6 +697,7 @@ components:
           in_room: {$ref: "#/components/schemas/InRoom"}
           quiet: {$ref: "#/components/schemas/Quiet"}
           mentions: {$ref: "#/components/schemas/Mentions"}
+          group_mentions: {$ref: "#/components/schemas/GroupMentions"}
           files: {$ref: "#/components/schemas/Files"}
           buttons: {$ref: "#/components/schemas/Buttons"}
           rev: {$ref: "#/components/schemas/Rev"}
@@ -783,6 +799,7 @@ components:
               | `threads` | `GET /rooms/{room_id}` and `GET /threads` |
               | `saved` | `GET /saved` |
               | `settings` | `GET /users/me/notifications` |
+              | `blocks` | `GET /blocks` |
               | `all` | All of the above, because the server may have lost frames |
           room_id: {$ref: "#/components/schemas/Id"}
       examples:
@@ -840,6 +857,7 @@ components:
                 former: {const: true, description: True for a deleted user. Otherwise absent.}
                 deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
                 bot: {const: true, description: True for a bot. Otherwise absent.}
+                guest: {const: true, description: True for a guest. Otherwise absent.}
                 reading: {type: string, minLength: 1, maxLength: 64}
                 picture_url: {type: string, pattern: "^/"}
                 status:
@@ -920,6 +938,7 @@ components:
               last_seq: {$ref: "#/components/schemas/Seq"}
               last_rev: {$ref: "#/components/schemas/Seq"}
               archived: {const: true, description: Present if the room is archived (read-only).}
+              slow_mode_s: {type: integer, minimum: 1, maximum: 21600, description: The minimum seconds between a member's messages. Absent if slow mode is off.}
           - type: object
             required: [type, room_id, change, user_id, role]
             properties:
@@ -1036,6 +1055,7 @@ components:
         in_room: {$ref: "#/components/schemas/InRoom"}
         quiet: {$ref: "#/components/schemas/Quiet"}
         mentions: {$ref: "#/components/schemas/Mentions"}
+        group_mentions: {$ref: "#/components/schemas/GroupMentions"}
         files: {$ref: "#/components/schemas/Files"}
         buttons: {$ref: "#/components/schemas/Buttons"}
         rev: {$ref: "#/components/schemas/Rev"}
@@ -1071,6 +1091,22 @@ components:
           user_id:
             $ref: "#/components/schemas/Id"
             description: The mentioned user. Absent for `@all`, which mentions all members except the sender.
+    GroupMentions:
+      type: array
+      description: |
+        The `@handle` and `@here` mentions in the text. `@handle` mentions the user group's members in the room, and `@here` the online
+        members, both as of sending and under the size limit of `@all`. A member named `here` takes precedence. A guest's `@handle` is
+        plain text.
+      items:
+        type: object
+        required: [from, to]
+        properties:
+          from: {type: integer, minimum: 0, description: "The offset of the `@`, in Unicode code points."}
+          to: {type: integer, minimum: 2, description: "The offset just past the end of the handle, in Unicode code points."}
+          group_id:
+            $ref: "#/components/schemas/Id"
+            description: The mentioned user group. Absent for `@here`.
+          here: {const: true, description: Present for `@here`.}
     Files:
       type: array
       maxItems: 10

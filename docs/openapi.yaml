@@ -50,6 +50,7 @@ info:
     | 403 | `identity_invalid` | The sign-in was not confirmed or has expired. Sign in at the identity provider again. |
     | 403 | `identity_refused` | The external account does not belong to the organization. Use one that does. |
     | 403 | `deactivated` | The account is deactivated. Contact an administrator. |
+    | 403 | `banned` | The user is banned from the room. A room admin can lift the ban. |
     | 404 | `not_found` | The resource does not exist or is not visible to the caller. The two cases are indistinguishable. |
     | 405 | `method_not_allowed` | The path does not support this method. `Allow` lists the supported methods. |
     | 408 | `request_timeout` | The request body did not arrive within 30 seconds. |
@@ -62,6 +63,9 @@ info:
     | 409 | `other_offset` | The upload offset is wrong. Get the current offset with `HEAD` and resume from there. |
     | 409 | `changed` | The message was changed concurrently. `message` contains its current state. |
     | 409 | `deleted` | The message has been deleted. |
+    | 409 | `managed` | A directory or identity provider manages the password or the group's members. Make the change there. |
+    | 409 | `not_configured` | LDAP is not configured. Add the `ldap.*` settings and restart the server. |
+    | 409 | `sync_running` | A directory sync is in progress. Wait until it finishes. |
     | 412 | `other_version` | The tus version is not supported. Send `Tus-Resumable: 1.0.0`. |
     | 413 | `too_large` | The request body or message content exceeds the size limit. |
     | 413 | `over_quota` | The file exceeds the storage quota described in `quota`. Upload a smaller file or delete files. |
@@ -70,6 +74,7 @@ info:
     | 422 | `invalid` | The request failed validation. `detail` explains why. |
     | 422 | `unknown_rev` | The revision is unknown because a backup was restored. Reload the room. |
     | 422 | `common_password` | The password is too common. Choose another. |
+    | 422 | `blocked_word` | The message contains a word that an administrator has blocked. Change the text. |
     | 429 | `rate_limited` | A rate limit was exceeded. Retry after `Retry-After` seconds. |
     | 500 | `internal` | An internal error occurred. The server log has details. |
     | 502 | `bot_failed` | The request to the bot or integration failed. `detail` explains why. |
@@ -112,7 +117,7 @@ info:
     | Edit own messages | Yes | Yes | Yes |
     | Delete a message | Own messages only | Yes | Yes |
     | Pin a message | Yes, except in channels (403) | Yes | Yes |
-    | Rename the room, add and remove members | 403 | Yes | Yes |
+    | Rename the room, set slow mode, add, remove and ban members | 403 | Yes | Yes |
     | Promote, demote and remove room admins | 403 | 403 | Yes |
     | Delete the room | 403 | 403 | Yes |
 
@@ -122,6 +127,15 @@ info:
     A direct room has no owner. Renaming, deleting or leaving it, or changing its members, returns 403.
 
     A server administrator can delete any group or channel, but otherwise has the same rights in a room as any other user.
+
+    ## Guests
+
+    A guest sees only their own rooms, including direct rooms, and the current members of those rooms. Other users and channels behave as if
+    they did not exist: lists omit them, and their IDs return 404 in a path and 422 in a body. Changes apply within a second. The rule also
+    applies to an API key that acts for a guest with `Kodama-User`.
+
+    A guest cannot create a group room, channel, invitation, webhook or custom emoji, add members or list user groups (403), even as a room
+    admin.
 
     ## Rate and size limits
 
@@ -170,6 +184,12 @@ tags:
   - name: members
     x-displayName: Room members
     description: List, add and remove the members of a room, and change their roles.
+  - name: groups
+    x-displayName: User groups
+    description: Named sets of users that can be mentioned with `@handle` and added to rooms automatically.
+  - name: moderation
+    x-displayName: Moderation
+    description: Block users, report messages, review reports and ban users from rooms.
   - name: messages
     x-displayName: Messages
     description: Send, read, edit and search messages. Includes threads, reactions, pins, mentions and the MCP endpoint.
@@ -303,6 +323,9 @@ paths:
 
         An unknown username and a wrong password produce the same response and take the same time. A device that reuses its `device_id`
         can still sign in during a password-guessing attack, while other clients receive 429.
+
+        With LDAP, `username` can also be the directory login name, the email address or `DOMAIN\name`. If the directory is unreachable,
+        its users receive 503 `busy`.
       security: [{}, {api_key: []}]
       requestBody:
         required: true
@@ -357,6 +380,7 @@ paths:
         "401": {$ref: "#/components/responses/WrongCredentials"}
         "403": {$ref: "#/components/responses/ResetInvalid"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/Managed"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -1304,6 +1328,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/WrongPassword"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/Managed"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -1554,6 +1579,9 @@ paths:
       x-permission: read
       tags: [users]
       summary: Get a user
+      description: |
+        For a guest, a user outside the guest's rooms returns 404. If that user wrote in one of the guest's rooms, the response has only
+        `user_id`, `username` and `display_name`.
       responses:
         "200":
           description: The user.
@@ -1786,6 +1814,8 @@ paths:
         who sends the request. Returning an existing direct room does not count toward the rate limit.
 
         A group's name is optional. A channel's name defaults to "channel". Names are trimmed and do not have to be unique.
+
+        A guest can create only direct rooms. Creating a direct room returns 403 if either user has blocked the other.
       requestBody:
         required: true
         content:
@@ -2017,7 +2047,7 @@ paths:
       responses:
         "204": {description: The caller is a member.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
+        "403": {$ref: "#/components/responses/NotAllowedOrBanned"}
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
@@ -2169,7 +2199,7 @@ paths:
       responses:
         "204": {description: The user is a member with the requested role.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
+        "403": {$ref: "#/components/responses/NotAllowedOrBanned"}
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
@@ -2223,6 +2253,10 @@ paths:
         must not follow an ASCII letter or digit, and the name must not end in the middle of a run of ASCII letters, digits and `_`.
         `@all` mentions all members. In a room with more than 500 other members, only room admins can use `@all`, and other users
         receive 403.
+
+        In slow mode, a message within `slow_mode_s` of the member's last accepted one returns 429 with `Retry-After`. A blocked word
+        returns 422 `blocked_word`. A direct room returns 403 if either user has blocked the other. These rules do not apply to a retry of
+        an accepted `client_id`.
       requestBody:
         required: true
         content:
@@ -4262,7 +4296,7 @@ paths:
           content:
             text/plain:
               schema: {type: string, const: ok}
-        "403": {$ref: "#/components/responses/NotAllowed"}
+        "403": {$ref: "#/components/responses/NotAllowedOrBanned"}
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
@@ -4413,6 +4447,8 @@ paths:
         Otherwise, an existing username (ignoring case) returns that account and assigns it the `external_id`. **Set `reject_existing`
         if your users choose their own names**, or one of them can take over another user's account. Even without it, a new
         `external_id` is never assigned to an administrator or a bot (409), or to an account that has a different one (422).
+
+        `guest` and `expires_at` apply only to new users. Change an existing user with `PATCH /admin/users/{user_id}`.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -4573,7 +4609,7 @@ paths:
                 rooms:
                   value: {rooms: [{room_id: "18236051738700"}, {room_id: "18236051738701"}]}
         "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
+        "403": {$ref: "#/components/responses/NotAllowedOrBanned"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -4611,7 +4647,7 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/KeptRoom"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
+        "403": {$ref: "#/components/responses/NotAllowedOrBanned"}
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
@@ -5589,6 +5625,584 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /groups:
+    get:
+      operationId: listGroups
+      x-permission: user_read
+      tags: [groups]
+      summary: List user groups
+      description: |
+        Returns the groups whose handle or name contains the query. Guests receive 403.
+      parameters:
+        - $ref: "#/components/parameters/Query"
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of groups.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/GroupPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /groups/{group_id}/members:
+    parameters:
+      - $ref: "#/components/parameters/GroupId"
+    get:
+      operationId: listGroupMembers
+      x-permission: user_read
+      tags: [groups]
+      summary: List the members of a user group
+      description: |
+        Guests receive 403.
+      parameters:
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of members.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UserPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /users/me/groups:
+    get:
+      operationId: listOwnGroups
+      x-permission: user_read
+      tags: [groups]
+      summary: List the caller's user groups
+      description: |
+        Use this list to highlight group mentions. It has no `room_ids` and is empty for guests.
+      responses:
+        "200":
+          description: The caller's groups.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/GroupPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/groups:
+    get:
+      operationId: listGroupsAsAdmin
+      x-permission: admin_read
+      tags: [groups]
+      summary: List user groups as an administrator
+      description: |
+        The same as `GET /groups`, but also available to API keys.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - $ref: "#/components/parameters/Query"
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of groups.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/GroupPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    post:
+      operationId: createGroup
+      x-permission: admin_manage
+      tags: [groups]
+      summary: Create a user group
+      description: |
+        Handles share the rules and the namespace of usernames. The handles `all` and `here` return 422, as do direct rooms in `room_ids`.
+
+        Within 5 seconds, the server adds the group's members to its rooms, except where they are banned. A member who then leaves a room is
+        not added again. When the membership, the group or its link to the room ends, the server removes the user from the room, unless they
+        also joined it, were added manually, own it or are in it through another group.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/GroupRequest"}
+            examples:
+              short:
+                value: {handle: design, name: Design team}
+              rooms:
+                value: {handle: support, name: Support, room_ids: ["18236051738700"]}
+      responses:
+        "201":
+          description: The new group.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Group"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/UsernameTaken"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/groups/{group_id}:
+    parameters:
+      - $ref: "#/components/parameters/GroupId"
+    patch:
+      operationId: updateGroup
+      x-permission: admin_manage
+      tags: [groups]
+      summary: Update a user group
+      description: |
+        Omitted fields are unchanged.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/GroupUpdate"}
+            examples:
+              name:
+                value: {name: Product design}
+      responses:
+        "200":
+          description: The updated group.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Group"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/UsernameTaken"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: deleteGroup
+      x-permission: admin_manage
+      tags: [groups]
+      summary: Delete a user group
+      description: |
+        Members are removed from the rooms that they were in only through this group.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "204": {description: The group is deleted.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/groups/{group_id}/members:
+    parameters:
+      - $ref: "#/components/parameters/GroupId"
+    get:
+      operationId: listGroupMembersAsAdmin
+      x-permission: admin_read
+      tags: [groups]
+      summary: List the members of a user group as an administrator
+      description: |
+        The same as `GET /groups/{group_id}/members`, but also available to API keys.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of members.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UserPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/groups/{group_id}/members/{user_id}:
+    parameters:
+      - $ref: "#/components/parameters/GroupId"
+      - $ref: "#/components/parameters/UserId"
+    put:
+      operationId: addGroupMember
+      x-permission: admin_manage
+      tags: [groups]
+      summary: Add a user to a user group
+      description: |
+        The group's `source` must be `local`. Adding a member again has no effect.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "204": {description: The user is a member.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/Managed"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: removeGroupMember
+      x-permission: admin_manage
+      tags: [groups]
+      summary: Remove a user from a user group
+      description: |
+        The group's `source` must be `local`.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "204": {description: The user is not a member.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Managed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /blocks:
+    get:
+      operationId: listBlockedUsers
+      x-permission: user_read
+      tags: [moderation]
+      summary: List blocked users
+      description: |
+        Returns the users that the caller has blocked.
+      responses:
+        "200":
+          description: The blocked users.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UserPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /blocks/{user_id}:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    put:
+      operationId: blockUser
+      x-permission: user_write
+      tags: [moderation]
+      summary: Block a user
+      description: |
+        Neither user can create their direct room or send to it (403 `not_allowed`), but it stays readable. In other rooms, the blocked
+        user's messages are still delivered, but they do not notify the caller or appear in `GET /mentions`. Clients should collapse them.
+        Blocking oneself returns 422.
+
+        Edits, new reactions and pins in the direct room also return 403.
+      responses:
+        "204": {description: The user is blocked.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: unblockUser
+      x-permission: user_write
+      tags: [moderation]
+      summary: Unblock a user
+      description: |
+        Removes the caller's block. A block by the other user stays in effect.
+      responses:
+        "204": {description: The user is not blocked.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/report:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    post:
+      operationId: reportMessage
+      x-permission: user_write
+      tags: [moderation]
+      summary: Report a message
+      description: |
+        Adds the message and a copy of its text to the moderation queue. Only server administrators see reports.
+        A deleted message returns 409 `deleted`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ReportRequest"}
+            examples:
+              spam:
+                value: {reason: Spam}
+      responses:
+        "200":
+          description: The caller has already reported this message.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ReportReceipt"}
+        "201":
+          description: The report is created.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ReportReceipt"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/Changed"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/bans:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: listBans
+      x-permission: user_read
+      tags: [moderation]
+      summary: List a room's bans
+      description: |
+        Requires the room owner or a room admin.
+      responses:
+        "200":
+          description: The bans in effect.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BanList"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/bans/{user_id}:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/UserId"
+    put:
+      operationId: banUser
+      x-permission: user_write
+      tags: [moderation]
+      summary: Ban a user from a room
+      description: |
+        Removes the member and requires the same rights as removing one. While the ban lasts, adding the user or joining the channel returns
+        403 `banned`, and the user cannot watch the channel. A private room returns 404 to the user. Invitations and user groups skip the
+        room.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/BanRequest"}
+            examples:
+              permanent:
+                value: {}
+              temporary:
+                value: {until: "2036-05-01T00:00:00.000Z"}
+      responses:
+        "204": {description: The user is banned.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: unbanUser
+      x-permission: user_write
+      tags: [moderation]
+      summary: Lift a ban
+      description: |
+        The user can join or be added again.
+      responses:
+        "204": {description: The user is not banned.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/reports:
+    get:
+      operationId: listReports
+      x-permission: admin_read
+      tags: [moderation]
+      summary: List reported messages
+      description: |
+        Returns the moderation queue of all rooms.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - {name: state, in: query, schema: {type: string, enum: [open, closed], default: open}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of reports.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ReportPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/reports/{report_id}:
+    parameters:
+      - $ref: "#/components/parameters/ReportId"
+    patch:
+      operationId: updateReport
+      x-permission: admin_manage
+      tags: [moderation]
+      summary: Close or reopen a report
+      description: |
+        The message is unchanged.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ReportUpdate"}
+            examples:
+              close:
+                value: {state: closed}
+      responses:
+        "200":
+          description: The updated report.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Report"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/reports/{report_id}/message:
+    parameters:
+      - $ref: "#/components/parameters/ReportId"
+    delete:
+      operationId: deleteReportedMessage
+      x-permission: admin_manage
+      tags: [moderation]
+      summary: Delete a reported message
+      description: |
+        The administrator does not need to be a member of the room. The report keeps its copy of the text.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "204": {description: The message is deleted.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/ldap:
+    get:
+      operationId: getLdapStatus
+      x-permission: admin_read
+      tags: [administration]
+      summary: Get the LDAP sync status
+      description: |
+        Returns whether LDAP is configured, and the reports of the latest sync and dry run.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/LdapStatus"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/ldap/test:
+    post:
+      operationId: testLdapConnection
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Test the LDAP connection
+      description: |
+        Connects, binds and searches with the configured settings, and changes nothing. A failed test also returns 200.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: The result of each step.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/LdapTestResult"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/LdapConflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/ldap/sync:
+    post:
+      operationId: startLdapSync
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Start an LDAP sync
+      description: |
+        The sync runs in the background. `running` in `GET /admin/ldap` is true until the report is available.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/LdapSyncRequest"}
+            examples:
+              dry_run:
+                value: {dry_run: true}
+      responses:
+        "202": {description: The sync has started.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/LdapConflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /admin/audit:
     get:
       operationId: listAudit
@@ -5758,6 +6372,18 @@ components:
       required: true
       description: The message ID. A malformed ID is treated like a message that does not exist.
       schema: {type: string, example: "18236051738799"}
+    GroupId:
+      name: group_id
+      in: path
+      required: true
+      description: The group ID. A malformed ID is treated like a group that does not exist.
+      schema: {type: string, example: "18236051738800"}
+    ReportId:
+      name: report_id
+      in: path
+      required: true
+      description: The report ID. A malformed ID is treated like a report that does not exist.
+      schema: {type: string, example: "18236051738900"}
     HoldId:
       name: hold_id
       in: path
@@ -5850,6 +6476,15 @@ components:
             properties:
               status: {const: 403}
               code: {const: not_allowed}
+    NotAllowedOrBanned:
+      description: The caller lacks permission (`not_allowed`), or the user is banned from the room (`banned`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 403}
+              code: {enum: [not_allowed, banned]}
     WrongPassword:
       description: The current password is incorrect, the caller has no password, or the request used an API key.
       content:
@@ -6050,6 +6685,24 @@ components:
             properties:
               status: {const: 409}
               code: {enum: [already_set_up, username_taken]}
+    Managed:
+      description: LDAP, SCIM or OpenID Connect manages this password or these group members.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 409}
+              code: {const: managed}
+    LdapConflict:
+      description: LDAP is not configured (`not_configured`), or a sync is in progress (`sync_running`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 409}
+              code: {enum: [not_configured, sync_running]}
     LastAdmin:
       description: The change would leave the server without an administrator.
       content:
@@ -6096,7 +6749,7 @@ components:
             $ref: "#/components/schemas/Problem"
             properties:
               status: {const: 422}
-              code: {enum: [invalid, common_password, unknown_rev]}
+              code: {enum: [invalid, common_password, unknown_rev, blocked_word]}
           examples:
             limit:
               value:
@@ -6185,6 +6838,7 @@ components:
             - identity_invalid
             - identity_refused
             - deactivated
+            - banned
             - not_found
             - method_not_allowed
             - request_timeout
@@ -6200,11 +6854,15 @@ components:
             - range_not_satisfiable
             - changed
             - deleted
+            - managed
+            - not_configured
+            - sync_running
             - too_large
             - over_quota
             - invalid
             - unknown_rev
             - common_password
+            - blocked_word
             - rate_limited
             - internal
             - bot_failed
@@ -6554,6 +7212,7 @@ components:
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
+        guest: {const: true, description: True for a guest. Otherwise absent.}
     User:
       type: object
       required: [user_id, username, display_name]
@@ -6567,6 +7226,7 @@ components:
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
         bot: {const: true, description: True for a bot. Otherwise absent.}
         deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
+        guest: {const: true, description: True for a guest. Otherwise absent.}
     KnownUser:
       type: object
       required: [user_id, username, display_name]
@@ -6584,6 +7244,7 @@ components:
         bot: {const: true, description: True for a bot. Otherwise absent.}
         former: {const: true, description: True for a deleted user. Otherwise absent.}
         deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
+        guest: {const: true, description: True for a guest. Otherwise absent.}
     Self:
       type: object
       required: [user_id, username, display_name, admin, created_at]
@@ -6598,6 +7259,7 @@ components:
         bot: {const: true, description: True for a bot. Otherwise absent.}
         admin: {type: boolean, description: Whether the user is a server administrator.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
+        guest: {const: true, description: True for a guest. Otherwise absent.}
     SelfChange:
       type: object
       properties:
@@ -6724,6 +7386,7 @@ components:
           minimum: 0
           description: The number of the room's threads that the caller follows and that have unread replies.
         notification_settings: {$ref: "#/components/schemas/RoomNotificationSettings"}
+        slow_mode_s: {type: integer, minimum: 1, maximum: 21600, description: The minimum seconds between a member's messages. Absent if slow mode is off.}
     ReadMentions:
       type: object
       properties:
@@ -6750,6 +7413,11 @@ components:
         archived: {type: [boolean, "null"]}
         events_from:
           oneOf: [{$ref: "#/components/schemas/EventsFrom"}, {type: "null"}]
+        slow_mode_s:
+          type: [integer, "null"]
+          minimum: 0
+          maximum: 21600
+          description: The minimum seconds between a member's messages. 0 turns slow mode off. Room admins and incoming webhooks are exempt.
     EventsFrom:
       enum: [members, admins, backend]
       description: Who can publish live events to a room. `backend` allows only `POST /admin/events`.
@@ -6795,6 +7463,7 @@ components:
             user_id: {$ref: "#/components/schemas/Id"}
             username: {$ref: "#/components/schemas/Username"}
             display_name: {type: string}
+            guest: {const: true, description: True for a guest. Otherwise absent.}
             deactivated: {const: true, description: "Present if the owner is deactivated, which leaves the room without an active owner."}
         last_message_at:
           $ref: "#/components/schemas/Timestamp"
@@ -6839,6 +7508,7 @@ components:
         role: {$ref: "#/components/schemas/Role"}
         joined_at: {$ref: "#/components/schemas/Timestamp"}
         read_seq: {$ref: "#/components/schemas/Seq"}
+        guest: {const: true, description: True for a guest. Otherwise absent.}
     MemberPage:
       type: object
       required: [members]
@@ -6848,6 +7518,7 @@ components:
           maxItems: 500
           items: {$ref: "#/components/schemas/Member"}
         next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+        has_guests: {const: true, description: "Present if the room has an active guest, on this page or any other."}
     Event:
       type: object
       required: [number, after_seq, kind, user_id, timestamp]
@@ -6999,6 +7670,7 @@ components:
               user_id:
                 $ref: "#/components/schemas/Id"
                 description: The mentioned user. Absent for `@all`, which mentions all members except the sender.
+        group_mentions: {$ref: "#/components/schemas/GroupMentions"}
         files: {type: array, maxItems: 10, items: {$ref: "#/components/schemas/File"}}
         buttons: {type: array, maxItems: 5, description: The interactive buttons shown below the message., items: {$ref: "#/components/schemas/Button"}}
         rev:
@@ -7039,6 +7711,22 @@ components:
               maxItems: 3
               description: The last three users who replied, most recent first.
               items: {$ref: "#/components/schemas/Id"}
+    GroupMentions:
+      type: array
+      description: |
+        The `@handle` and `@here` mentions in the text. `@handle` mentions the user group's members in the room, and `@here` the online
+        members, both as of sending and under the size limit of `@all`. A member named `here` takes precedence. A guest's `@handle` is
+        plain text.
+      items:
+        type: object
+        required: [from, to]
+        properties:
+          from: {type: integer, minimum: 0, description: "The offset of the `@`, in Unicode code points."}
+          to: {type: integer, minimum: 2, description: "The offset just past the end of the handle, in Unicode code points."}
+          group_id:
+            $ref: "#/components/schemas/Id"
+            description: The mentioned user group. Absent for `@here`.
+          here: {const: true, description: Present for `@here`.}
     MessagePage:
       type: object
       required: [messages, has_more, rev]
@@ -7398,6 +8086,8 @@ components:
               display_name:
                 oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
               external_id: {$ref: "#/components/schemas/ExternalId"}
+              guest: {type: [boolean, "null"], description: Whether a new user is a guest. An existing account is unchanged.}
+              expires_at: {$ref: "#/components/schemas/AccountExpiry"}
         reject_existing:
           type: [boolean, "null"]
           description: If true, an existing username returns 409 unless the `external_id` is already known. Defaults to false.
@@ -7421,6 +8111,10 @@ components:
             properties:
               user_id: {$ref: "#/components/schemas/Id"}
               username: {$ref: "#/components/schemas/Username"}
+              guest: {const: true, description: True for a guest. Otherwise absent.}
+              expires_at:
+                $ref: "#/components/schemas/Timestamp"
+                description: When the server deactivates the account. Absent if it has no end date.
     WantedTokens:
       type: object
       required: [user_ids]
@@ -7504,6 +8198,14 @@ components:
           minimum: 1
           maximum: 10000
           description: The maximum number of uses. Unlimited by default.
+        guest:
+          type: [boolean, "null"]
+          description: If true, new accounts are guests. Requires `room_ids`. An existing account that accepts the invitation is unchanged.
+        guest_expires_in:
+          type: [integer, "null"]
+          minimum: 1
+          maximum: 315360000
+          description: The seconds from registration until the guest is deactivated. Requires `guest`. Unlimited by default.
     Import:
       type: object
       required: [import_id, state, told, report]
@@ -7519,12 +8221,12 @@ components:
               type: object
               description: |
                 Counts for `people`, `rooms`, `messages`, `files`, `emoji`, `replies`, `reactions`, `edited`, `pinned` and `other`. In
-                each, `read` is the sum of the other counts.
+                each, `read` is the sum of the other counts. `guests` counts the guests among `people`.
               additionalProperties: {$ref: "#/components/schemas/Counted"}
             named:
               type: array
               description: |
-                Notes to review (guests, administrators, settings), followed by the first 200 skipped or failed records for each reason.
+                Notes to review (administrators, settings), followed by the first 200 skipped or failed records for each reason.
               items: {type: string}
     Export:
       type: object
@@ -7836,6 +8538,8 @@ components:
           items: {$ref: "#/components/schemas/Id"}
         sent_to: {type: string, description: The address that the invitation was emailed to. Absent for a shareable link.}
         undeliverable: {type: string, description: "The SMTP server's response, if it rejected the email."}
+        guest: {const: true, description: Present if the invitation creates guest accounts.}
+        guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
     InviteRequest:
       type: object
       required: [invite_id, code, url, user_id, created_at, expires_at, room_ids]
@@ -7854,6 +8558,8 @@ components:
         room_ids:
           type: array
           items: {$ref: "#/components/schemas/Id"}
+        guest: {const: true, description: Present if the invitation creates guest accounts.}
+        guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
     WantedLetters:
       type: object
       required: [emails]
@@ -7873,6 +8579,14 @@ components:
           minimum: 1
           maximum: 2592000
           description: The invitation's lifetime in seconds. Defaults to 7 days.
+        guest:
+          type: [boolean, "null"]
+          description: If true, new accounts are guests. Requires `room_ids`. An existing account that accepts the invitation is unchanged.
+        guest_expires_in:
+          type: [integer, "null"]
+          minimum: 1
+          maximum: 315360000
+          description: The seconds from registration until the guest is deactivated. Requires `guest`. Unlimited by default.
     Forgotten:
       type: object
       required: [name]
@@ -7912,6 +8626,8 @@ components:
               room_id: {$ref: "#/components/schemas/Id"}
               name: {type: [string, "null"]}
         expires_at: {$ref: "#/components/schemas/Timestamp"}
+        guest: {const: true, description: Present if the invitation creates guest accounts.}
+        guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
 
     Registration:
       enum: [open, invite, closed]
@@ -7965,6 +8681,7 @@ components:
         file_quota: {type: integer, format: int64, minimum: 0, description: "The storage quota for all files, in bytes. The default, 0, means unlimited."}
         file_quota_per_person:
           {type: integer, format: int64, minimum: 0, description: "The storage quota per user, in bytes. The default, 0, means unlimited."}
+        blocked_words: {type: array, maxItems: 1000, items: {type: string}, description: The words and phrases that messages must not contain.}
         fixed:
           description: |
             The settings that are fixed by the configuration file or environment and cannot be changed through the API. Absent if there
@@ -7993,6 +8710,13 @@ components:
           items: {type: string, maxLength: 256}
         file_quota: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
         file_quota_per_person: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
+        blocked_words:
+          description: |
+            Replaces the blocked words. Sending or editing a message that contains one returns 422 `blocked_word`. Text is normalized as in
+            search. In scripts that use spaces, only whole words match. Each word has 1 to 100 characters.
+          type: [array, "null"]
+          maxItems: 1000
+          items: {type: string}
     Retention:
       type: object
       required: [retention_days, server_retention_days, own, may_change]
@@ -8048,6 +8772,10 @@ components:
           description: When the user was last online, if known.
         created_at: {$ref: "#/components/schemas/Timestamp"}
         bot: {const: true, description: True for a bot. Otherwise absent.}
+        guest: {const: true, description: True for a guest. Otherwise absent.}
+        expires_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the server deactivates the account. Absent if it has no end date.
     People:
       type: object
       required: [users]
@@ -8065,6 +8793,8 @@ components:
         email: {type: [string, "null"], description: The user's email address. An empty string removes it.}
         admin: {type: [boolean, "null"]}
         deactivated: {type: [boolean, "null"]}
+        guest: {type: [boolean, "null"], description: Whether the user is a guest. A guest cannot be an administrator (422).}
+        expires_at: {$ref: "#/components/schemas/AccountExpiry"}
     SignInsOfUser:
       type: object
       required: [sign_ins]
@@ -8158,6 +8888,10 @@ components:
             - Incoming webhooks: `webhook_made`, `webhook_ended`
             - Outgoing webhooks: `listener_added`, `listener_confirmed`, `listener_removed`
             - Bots: `bot_added`, `bot_changed`, `bot_renewed`, `bot_removed`
+            - User groups: `group_created`, `group_changed`, `group_deleted`, `group_member_added`, `group_member_removed`
+            - LDAP: `directory_synced`, `directory_sync_stopped`
+            - Moderation: `user_blocked`, `user_unblocked`, `message_reported`, `report_closed`, `report_reopened`, `user_banned`,
+              `user_unbanned`, `slow_mode_changed`, `reported_message_deleted`
         target: {type: string, description: "The ID of the action's target, or its name if there is no ID. Empty if the target is the server."}
         address: {type: string, description: The client's address. Empty for actions on the server's own machine.}
         detail: {type: string, description: Human-readable details.}
@@ -8170,6 +8904,165 @@ components:
           maxItems: 200
           items: {$ref: "#/components/schemas/AuditEntry"}
         next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    AccountExpiry:
+      type: [string, "null"]
+      description: An RFC 3339 time. The server deactivates the account within 5 seconds of it. An empty string removes the end date.
+    Group:
+      type: object
+      required: [group_id, handle, name, members_count, source]
+      properties:
+        group_id: {$ref: "#/components/schemas/Id"}
+        handle: {$ref: "#/components/schemas/Username"}
+        name: {type: string}
+        members_count: {type: integer, minimum: 0}
+        room_ids: {type: array, items: {$ref: "#/components/schemas/Id"}, description: The rooms that members are added to. Only for administrators.}
+        source: {enum: [local, ldap, scim, openid], description: Where the members are managed.}
+    GroupRequest:
+      type: object
+      required: [handle, name]
+      properties:
+        handle: {$ref: "#/components/schemas/Username"}
+        name: {type: string, minLength: 1, maxLength: 256}
+        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/Id"}, description: The rooms to add the members to.}
+    GroupUpdate:
+      type: object
+      properties:
+        handle:
+          oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
+        name: {type: [string, "null"], minLength: 1, maxLength: 256}
+        room_ids: {type: [array, "null"], maxItems: 1000, items: {$ref: "#/components/schemas/Id"}, description: Replaces the list of rooms.}
+    GroupPage:
+      type: object
+      required: [groups]
+      properties:
+        groups: {type: array, items: {$ref: "#/components/schemas/Group"}}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    UserPage:
+      type: object
+      required: [users]
+      properties:
+        users: {type: array, items: {$ref: "#/components/schemas/KnownUser"}}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    ReportRequest:
+      type: object
+      required: [reason]
+      properties:
+        reason: {type: string, minLength: 1, maxLength: 1000}
+    ReportReceipt:
+      type: object
+      required: [report_id]
+      properties:
+        report_id: {$ref: "#/components/schemas/Id"}
+    ReportState:
+      enum: [open, closed]
+    Report:
+      type: object
+      required: [report_id, room_id, seq, content, author_id, reporter_id, reason, state, created_at]
+      properties:
+        report_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/Id"}
+        room_name: {type: string, description: Absent if the room has no name.}
+        seq: {$ref: "#/components/schemas/Seq"}
+        content:
+          type: string
+          description: |
+            The text when it was reported. It survives edits and deletion. It becomes `—` when retention removes the message or the
+            author's account is deleted with `messages=delete`.
+        author_id: {$ref: "#/components/schemas/Id"}
+        reporter_id: {$ref: "#/components/schemas/Id"}
+        reason: {type: string}
+        state: {$ref: "#/components/schemas/ReportState"}
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+    ReportUpdate:
+      type: object
+      required: [state]
+      properties:
+        state: {$ref: "#/components/schemas/ReportState"}
+    ReportPage:
+      type: object
+      required: [reports]
+      properties:
+        reports: {type: array, items: {$ref: "#/components/schemas/Report"}}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    BanRequest:
+      type: object
+      properties:
+        until: {type: [string, "null"], description: "When the ban ends, as a future RFC 3339 time. If omitted or empty, the ban is permanent."}
+    Ban:
+      type: object
+      required: [user_id]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        until:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the ban ends. Absent if it is permanent.
+    BanList:
+      type: object
+      required: [bans]
+      properties:
+        bans: {type: array, items: {$ref: "#/components/schemas/Ban"}}
+    LdapStatus:
+      type: object
+      required: [configured]
+      properties:
+        configured: {type: boolean}
+        url: {type: string, description: The directory's URL.}
+        running: {type: boolean, description: Whether a sync or dry run is in progress.}
+        last_sync: {$ref: "#/components/schemas/LdapSyncReport"}
+        last_dry_run: {$ref: "#/components/schemas/LdapSyncReport"}
+    LdapTestResult:
+      type: object
+      required: [ok, steps]
+      properties:
+        ok: {type: boolean, description: Whether all steps succeeded.}
+        steps:
+          type: array
+          items:
+            type: object
+            required: [name, ok, detail]
+            properties:
+              name: {enum: [connect, tls, bind, users, groups]}
+              ok: {type: boolean}
+              detail: {type: string, description: "The result, or what failed and how to fix it."}
+    LdapSyncRequest:
+      type: object
+      properties:
+        dry_run: {type: [boolean, "null"], description: "If true, reports the changes without applying them."}
+        force: {type: [boolean, "null"], description: "If true, ignores the deactivation threshold."}
+    LdapSyncReport:
+      type: object
+      required: [state, finished_at, users, groups, changes, problems, problems_count]
+      properties:
+        state: {enum: [done, stopped, failed], description: "`stopped` means that the sync exceeded the deactivation threshold."}
+        finished_at: {$ref: "#/components/schemas/Timestamp"}
+        error: {type: string, description: Why the sync stopped or failed.}
+        users:
+          type: object
+          required: [created, updated, deactivated, reactivated]
+          properties:
+            created: {type: integer, minimum: 0}
+            updated: {type: integer, minimum: 0}
+            deactivated: {type: integer, minimum: 0}
+            reactivated: {type: integer, minimum: 0}
+        groups:
+          type: object
+          required: [created, updated, deleted]
+          properties:
+            created: {type: integer, minimum: 0}
+            updated: {type: integer, minimum: 0}
+            deleted: {type: integer, minimum: 0}
+        changes: {type: array, maxItems: 100, items: {type: string}, description: The first 100 changes.}
+        problems:
+          type: array
+          maxItems: 100
+          description: The first 100 problems with individual directory entries.
+          items:
+            type: object
+            required: [dn, detail]
+            properties:
+              dn: {type: string, description: The entry's distinguished name.}
+              detail: {type: string}
+        problems_count: {type: integer, minimum: 0}
     Health:
       type: object
       required: [status, checks]

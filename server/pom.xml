@@ -154,6 +154,11 @@
       <artifactId>java-otp</artifactId>
       <version>0.4.0</version>
     </dependency>
+    <dependency>
+      <groupId>com.unboundid</groupId>
+      <artifactId>unboundid-ldapsdk</artifactId>
+      <version>7.0.6</version>
+    </dependency>
     <!-- ACME certificates -->
     <dependency>
       <groupId>org.shredzone.acme4j</groupId>

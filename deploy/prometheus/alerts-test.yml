@@ -100,6 +100,21 @@ tests:
           - {labels: '{alertname="BackgroundJobFails"}', value: 1}
           - {labels: '{alertname="CertificateExpires"}', value: 1}
 
+  - name: the LDAP sync stops and then fails
+    interval: 1m
+    input_series:
+      - {series: 'kodama_ldap_sync_stopped{instance="api-1"}', values: '1x10 0x40'}
+      - {series: 'kodama_ldap_sync_failed{instance="api-1"}', values: '0x10 1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing", alertname=~"Ldap.*"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="LdapSyncStopped"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing", alertname=~"Ldap.*"})
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{alertname="LdapSyncFails"}', value: 1}
+
   - name: one of two Redis servers is down
     interval: 15s
     input_series:

@@ -181,3 +181,18 @@ groups:
         annotations:
           summary: The TLS certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           runbook: docs/admin/alerts.md#certificateexpires
+
+      - alert: LdapSyncStopped
+        expr: max(kodama_ldap_sync_stopped) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: The LDAP sync stopped because it would remove too many users or groups
+          runbook: docs/admin/alerts.md#ldapsyncstopped
+
+      - alert: LdapSyncFails
+        expr: max(kodama_ldap_sync_failed) > 0
+        for: 20m
+        labels: {severity: ticket}
+        annotations:
+          summary: The LDAP sync is failing, so disabled users stay signed in
+          runbook: docs/admin/alerts.md#ldapsyncfails

@@ -74,6 +74,9 @@ final class BackupMonitor implements AutoCloseable {
    * archive.
    */
   static List<Instant> backupTimesIn(Path folder) throws IOException {
+    if (Files.notExists(folder)) {
+      return List.of(); // the first backup creates it
+    }
     Path baseBackups = folder.resolve("base");
     try (Stream<Path> entries = Files.list(Files.isDirectory(baseBackups) ? baseBackups : folder)) {
       return entries.filter(BackupMonitor::isBackup).map(BackupMonitor::lastModified).toList();

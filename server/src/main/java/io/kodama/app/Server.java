@@ -12,6 +12,7 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.gateway.Gateway;
+import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.user.UserStore.User;
@@ -47,6 +48,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -104,11 +106,19 @@ public final class Server implements AutoCloseable {
       lifecycle.onStop("the adapters", ports::close);
       if (hasRole(ServerRole.API) || hasRole(ServerRole.GATEWAY)) {
         prepareDemo(mode, ports.stores(), startupTasks.revocations());
+        lifecycle.onStop("the sending rules", ports.stores().sendingRules()::close);
+        ports.stores().sendingRules().start();
       }
       SystemSampler samples = startSampling(ports);
       AccessTokens tokens = startupTasks.tokens();
       startupTasks.revocations().start(ports.stores().tokens(), ports.stores().users());
       lifecycle.onStop("revocations", startupTasks.revocations()::close);
+      if (!config.roles().equals(Set.of(ServerRole.PUSH))) {
+        ports
+            .stores()
+            .database()
+            .usePresence(OnlineFilter.of(ports.presence(), OnlineFilter.TIMEOUT));
+      }
       RoleStarter roles = new RoleStarter(config, ports, tokens, metrics);
       CoreServices core =
           new CoreServices(

@@ -49,6 +49,8 @@ interface ServerPorts extends Adapters, AutoCloseable {
         stores().rooms(),
         stores().messages(),
         stores().changes(),
-        stores().profiles());
+        stores().profiles(),
+        stores().visibility(),
+        stores().sendingRules());
   }
 }

@@ -6,6 +6,7 @@ import io.kodama.core.live.LiveSettings;
 import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.feature.attachments.AttachmentSettings;
+import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.search.SearchSettings;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
@@ -49,6 +50,7 @@ public final class SettingsCatalog {
           LimitSettings.SECTION,
           MailSettings.GROUP,
           TeamSettings.SECTION,
+          LdapSettings.GROUP,
           OpenIdProviderSettings.GROUP);
 
   private SettingsCatalog() {}

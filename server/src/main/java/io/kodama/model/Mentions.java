@@ -43,7 +43,7 @@ public final class Mentions {
    * precede and follow a mention. {@linkplain TextSpans Code and addresses} contain no mentions.
    */
   public static List<Candidate> findCandidates(String text) {
-    if (text.indexOf('@') < 0 && text.indexOf('＠') < 0) {
+    if (!hasAtSign(text)) {
       return List.of();
     }
     List<Candidate> candidates = new ArrayList<>();
@@ -87,12 +87,37 @@ public final class Mentions {
    * {@code all.hands}, may still take precedence.
    */
   public static boolean mayMentionAll(String text) {
-    if (text.indexOf('@') < 0 && text.indexOf('＠') < 0) {
+    return mayMention(text, ALL);
+  }
+
+  /** Like {@link #mayMentionAll}, for {@code @here}. */
+  public static boolean mayMentionHere(String text) {
+    return mayMention(text, "here");
+  }
+
+  /**
+   * Returns whether one of the normalized names follows an {@code @}, even inside code or a longer
+   * name.
+   */
+  public static boolean mayMentionAny(String text, List<String> names) {
+    if (names.isEmpty() || !hasAtSign(text)) {
+      return false;
+    }
+    String normalized = Normalization.of(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+    return names.stream().anyMatch(name -> normalized.contains("@" + name));
+  }
+
+  private static boolean hasAtSign(String text) {
+    return text.indexOf('@') >= 0 || text.indexOf('＠') >= 0;
+  }
+
+  private static boolean mayMention(String text, String word) {
+    if (!hasAtSign(text)) {
       return false;
     }
     BitSet literal = null;
-    for (int at = 0; at + ALL.length() < text.length(); at++) {
-      if (narrow(text.charAt(at)) == '@' && mayStartAt(text, at) && isAllAt(text, at + 1)) {
+    for (int at = 0; at + word.length() < text.length(); at++) {
+      if (narrow(text.charAt(at)) == '@' && mayStartAt(text, at) && isWordAt(text, at + 1, word)) {
         literal = literal == null ? TextSpans.offsets(TextSpans.in(text)) : literal;
         if (!literal.get(at)) {
           return true;
@@ -106,13 +131,13 @@ public final class Mentions {
     return at == 0 || !isLetterOrDigit(narrow(text.charAt(at - 1)));
   }
 
-  private static boolean isAllAt(String text, int start) {
-    for (int i = 0; i < ALL.length(); i++) {
-      if (Character.toLowerCase(narrow(text.charAt(start + i))) != ALL.charAt(i)) {
+  private static boolean isWordAt(String text, int start, String word) {
+    for (int i = 0; i < word.length(); i++) {
+      if (Character.toLowerCase(narrow(text.charAt(start + i))) != word.charAt(i)) {
         return false;
       }
     }
-    return mayEndAt(text, start + ALL.length());
+    return mayEndAt(text, start + word.length());
   }
 
   private static List<Name> namesAt(String text, int start, int startInCodePoints) {

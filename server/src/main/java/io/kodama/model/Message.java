@@ -29,7 +29,8 @@ public record Message(
     List<Mention> mentions,
     List<Attachment> files,
     List<Button> buttons,
-    Revision revision) {
+    Revision revision,
+    MessageExtras extras) {
 
   /** The type of a message that has only files. */
   public static final String FILE_TYPE = "file";
@@ -63,7 +64,8 @@ public record Message(
         List.of(),
         List.of(),
         List.of(),
-        Revision.NONE);
+        Revision.NONE,
+        MessageExtras.NONE);
   }
 
   /** Returns true if the message has only text and has never been changed. */
@@ -72,6 +74,7 @@ public record Message(
         && mentions.isEmpty()
         && files.isEmpty()
         && buttons.isEmpty()
+        && extras.isEmpty()
         && revision.equals(Revision.NONE);
   }
 
@@ -112,13 +115,14 @@ public record Message(
   /** Returns the tombstone that remains after deletion. */
   public Message deleted() {
     return with(
-        DELETED_TYPE,
-        DELETED_CONTENT,
-        placement.deleted(),
-        List.of(),
-        List.of(),
-        List.of(),
-        revision.deleted());
+            DELETED_TYPE,
+            DELETED_CONTENT,
+            placement.deleted(),
+            List.of(),
+            List.of(),
+            List.of(),
+            revision.deleted())
+        .with(MessageExtras.NONE);
   }
 
   /**
@@ -141,6 +145,26 @@ public record Message(
 
   public Message with(Revision newRevision) {
     return with(messageType, content, placement, mentions, files, buttons, newRevision);
+  }
+
+  public Message with(MessageExtras newExtras) {
+    return newExtras.equals(extras)
+        ? this
+        : new Message(
+            roomId,
+            seq,
+            messageId,
+            userId,
+            clientId,
+            messageType,
+            content,
+            timestamp,
+            placement,
+            mentions,
+            files,
+            buttons,
+            revision,
+            newExtras);
   }
 
   public Message withReactions(List<Reaction> reactions) {
@@ -179,6 +203,7 @@ public record Message(
         newMentions,
         newFiles,
         newButtons,
-        newRevision);
+        newRevision,
+        extras);
   }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSeq the {@code seq} of its newest message, or 0 if it has none
  * @param lastRev the {@code rev} of the newest message change, or 0 if there was none
  * @param archived whether it is read-only
+ * @param slowModeSeconds the minimum time between a member's messages, or 0
  */
 public record Room(
     RoomId roomId,
@@ -19,9 +20,10 @@ public record Room(
     long lastSeq,
     long lastRev,
     Instant createdAt,
-    boolean archived) {
+    boolean archived,
+    int slowModeSeconds) {
 
-  /** Creates a room that is not archived. */
+  /** Creates a room that is not archived and has no slow mode. */
   public Room(
       RoomId roomId,
       RoomType type,
@@ -30,6 +32,6 @@ public record Room(
       long lastSeq,
       long lastRev,
       Instant createdAt) {
-    this(roomId, type, name, membersCount, lastSeq, lastRev, createdAt, false);
+    this(roomId, type, name, membersCount, lastSeq, lastRev, createdAt, false, 0);
   }
 }

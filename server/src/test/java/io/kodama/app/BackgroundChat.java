@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * in order and exactly once. Both reconnect periodically, which tests reconnecting and bounds the
  * state that their connections accumulate.
  */
-final class BackgroundChat implements AutoCloseable {
+public final class BackgroundChat implements AutoCloseable {
 
   static final int CONNECTIONS = 2;
 
@@ -44,7 +44,7 @@ final class BackgroundChat implements AutoCloseable {
   }
 
   /** Starts the conversation. */
-  static BackgroundChat start(Server server, List<String> tokens, String room) {
+  public static BackgroundChat start(Server server, List<String> tokens, String room) {
     return new BackgroundChat(URI.create("http://127.0.0.1:" + server.port()), tokens, room);
   }
 
@@ -92,7 +92,7 @@ final class BackgroundChat implements AutoCloseable {
   }
 
   /** Returns the message count and the highest latency as text. */
-  String summary() {
+  public String summary() {
     return "%d messages of bystanders, the slowest after %d ms"
         .formatted(messages, Duration.ofNanos(maxLatencyNanos).toMillis());
   }

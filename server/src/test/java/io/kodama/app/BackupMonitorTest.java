@@ -43,4 +43,9 @@ class BackupMonitorTest {
 
     assertThat(BackupMonitor.backupTimesIn(folder)).containsExactly(NOON);
   }
+
+  @Test
+  void shouldFindNoBackupBeforeTheFolderExists() throws IOException {
+    assertThat(BackupMonitor.backupTimesIn(folder.resolve("backups"))).isEmpty();
+  }
 }

@@ -10,6 +10,7 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.PersonChange;
 import io.kodama.client.http.Session;
 import io.kodama.client.raw.RawConnection;
+import io.kodama.feature.scim.ScimClient;
 import io.kodama.local.ClusterComponent;
 import io.kodama.local.PostgresServer;
 import io.kodama.local.RabbitNode;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterServersIT {
 
   private static final String PASSWORD = "correct horse battery";
+  private static final String API_KEY = "key-of-the-cluster-test-0123456789";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -82,6 +84,7 @@ class ClusterServersIT {
     Map<String, String> settings = new HashMap<>();
     settings.put("composition", "cluster");
     settings.put("roles", role);
+    settings.put("api-key", API_KEY);
     settings.put("server.name", role + "-1");
     settings.put("db.url", postgres.jdbcUrl());
     settings.put("db.user", postgres.user());
@@ -128,6 +131,21 @@ class ClusterServersIT {
       connection.hello(leaver.accessToken(), "laptop");
 
       aiko.admin().changePerson(leaver.user().userId(), new PersonChange(null, null, null, true));
+
+      assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4401);
+    }
+  }
+
+  @Test
+  void shouldDisconnectUserDisabledThroughScim() throws Exception {
+    Session leaver = KodamaApi.at(URI.create(api.url())).register("emi", PASSWORD, null, "laptop");
+
+    try (RawConnection connection = RawConnection.open(URI.create(gateway.url()))) {
+      connection.hello(leaver.accessToken(), "laptop");
+      new ScimClient(URI.create(api.url()), API_KEY)
+          .patch(
+              "/Users/" + leaver.user().userId(),
+              "{'op': 'Replace', 'path': 'active', 'value': 'False'}");
 
       assertThat(connection.awaitClose(TIMEOUT)).isEqualTo(4401);
     }

@@ -36,13 +36,15 @@ class MonitoringIT {
       Pattern.compile("\\b(?:kodama|jvm|process|rabbitmq|pg|redis|node|probe)_[a-z0-9_]+");
 
   /**
-   * Metrics that this cluster lacks because they require standbys, a public TLS endpoint or a local
-   * data disk.
+   * Metrics that this cluster lacks because they require standbys, LDAP, a public TLS endpoint or a
+   * local data disk.
    */
   private static final Set<String> UNAVAILABLE_METRICS =
       Set.of(
           "kodama_disk_free_bytes",
           "kodama_disk_total_bytes",
+          "kodama_ldap_sync_failed",
+          "kodama_ldap_sync_stopped",
           "kodama_standby_lag_seconds",
           "kodama_standby_reads_total",
           "probe_ssl_earliest_cert_expiry");

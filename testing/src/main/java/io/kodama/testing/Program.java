@@ -15,7 +15,11 @@ public enum Program {
   PROMETHEUS,
   PROMTOOL,
   RABBITMQ,
-  REDIS;
+  REDIS,
+  /** Samba as an Active Directory domain controller. It needs root. */
+  SAMBA,
+  /** The OpenLDAP server. */
+  SLAPD;
 
   /** Returns the name that {@code scripts/programs} uses. */
   @Override

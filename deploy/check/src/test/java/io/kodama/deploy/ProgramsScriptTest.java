@@ -162,6 +162,21 @@ class ProgramsScriptTest {
   }
 
   @Test
+  void shouldLeaveNewDirectoryServersUnconfiguredAndDisabled() throws Exception {
+    createScript("bin/debconf-set-selections", "cat >>\"$PROGRAMS_ROOT/apt.log\"");
+    createScript("bin/update-rc.d", "echo \"$*\" >>\"$PROGRAMS_ROOT/apt.log\"");
+    createScript("usr/sbin/smbd", ""); // an existing file server stays enabled
+    output("install", "slapd", "samba");
+    assertThat(aptCalls())
+        .containsExactly(
+            "slapd slapd/no_configuration boolean true",
+            "101 update",
+            "101 install -y --no-install-recommends slapd samba-ad-dc samba-ad-provision",
+            "slapd disable",
+            "winbind disable");
+  }
+
+  @Test
   void shouldInstallTheOtherPackagesIfOneFails() throws Exception {
     aptGet("case $* in *redis-server*) exit 100 ;; esac");
 

@@ -5,6 +5,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.user.UserStore.Credentials;
+import io.kodama.feature.invitations.GuestTerms;
 import io.kodama.feature.invitations.InvitationService;
 import io.kodama.feature.invitations.InvitationService.Created;
 import io.kodama.feature.invitations.InviteStore;
@@ -82,12 +83,26 @@ final class InviteCommand implements Runnable {
         description = "Maximum number of uses, 1 to 10000. Default: unlimited.")
     private @Nullable Integer uses;
 
+    @Option(
+        names = "--guest",
+        order = 1,
+        description = "Create guest accounts, which see only their own rooms. Requires --channel.")
+    private boolean guest;
+
+    @Option(
+        names = "--guest-days",
+        order = 1,
+        paramLabel = "N",
+        description = "Deactivate each guest N days after registration, 1 to 3650. Default: never.")
+    private @Nullable Integer guestDays;
+
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       requireInRange(days, MAX_DAYS, "--days");
       if (uses != null) {
         requireInRange(uses, MAX_USES, "--uses");
       }
+      GuestTerms guestTerms = guestTerms();
       CoreStores stores = installation.stores();
       UserId inviter =
           stores
@@ -96,13 +111,16 @@ final class InviteCommand implements Runnable {
               .map(Credentials::user)
               .orElseThrow(() -> new StartupException("There is no user named " + name + "."))
               .userId();
+      if (stores.visibility().isGuest(inviter)) {
+        throw new StartupException(name + " is a guest and cannot invite users.");
+      }
       List<RoomId> rooms = new ArrayList<>();
       for (String channel : channels) {
         rooms.add(findOrCreateChannel(installation, channel, inviter));
       }
       Created created =
           new InvitationService(new InviteStore(stores.database()), installation.ids(), CLOCK)
-              .create(inviter, rooms, uses, Duration.ofDays(days), Actor.OPERATOR)
+              .create(inviter, rooms, uses, Duration.ofDays(days), guestTerms, Actor.OPERATOR)
               .orElseThrow(
                   () ->
                       new StartupException(
@@ -110,6 +128,20 @@ final class InviteCommand implements Runnable {
                               .formatted(name, InviteStore.MAX_ACTIVE_PER_USER)));
       out.println(link(config, "/invite/" + created.code()));
       return 0;
+    }
+
+    private GuestTerms guestTerms() throws StartupException {
+      if (guest && channels.isEmpty()) {
+        throw new StartupException("--guest requires at least one --channel.");
+      }
+      if (guestDays == null) {
+        return new GuestTerms(guest, null);
+      }
+      if (!guest) {
+        throw new StartupException("--guest-days requires --guest.");
+      }
+      requireInRange(guestDays, GuestTerms.MAX_DAYS, "--guest-days");
+      return new GuestTerms(true, Duration.ofDays(guestDays).toSeconds());
     }
 
     private static void requireInRange(int value, int max, String flag) throws StartupException {
@@ -122,7 +154,7 @@ final class InviteCommand implements Runnable {
         throws StartupException {
       CoreStores stores = installation.stores();
       List<RoomId> matches =
-          stores.rooms().searchChannels(channel, CHANNEL_SEARCH_LIMIT).stream()
+          stores.rooms().searchChannels(inviter, channel, CHANNEL_SEARCH_LIMIT).stream()
               .filter(room -> channel.equals(room.name()))
               .map(Room::roomId)
               .toList();

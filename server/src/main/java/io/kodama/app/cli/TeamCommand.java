@@ -3,6 +3,7 @@ package io.kodama.app.cli;
 import io.kodama.app.Installation;
 import io.kodama.app.SettingsCatalog;
 import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rules.BlockedWords;
 import io.kodama.core.store.Actor;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.TeamConfig;
@@ -10,8 +11,10 @@ import io.kodama.platform.config.TeamOverrides;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +34,9 @@ final class TeamCommand implements Runnable {
 
   /** Maps each name to its key in the configuration file. */
   private static final Map<String, String> KEYS = keys();
+
+  private static final String WORDS = "blocked-words";
+  private static final String WORDS_FILE = "blocked-words-file";
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -60,7 +66,7 @@ final class TeamCommand implements Runnable {
   }
 
   /** Prints one setting per line, for use in scripts. */
-  private static int show(TeamConfig current, PrintWriter out) {
+  private static int show(Installation installation, TeamConfig current, PrintWriter out) {
     out.println("name=" + current.name());
     out.println("registration=" + lowercaseName(current.registration()));
     out.println("invites=" + lowercaseName(current.invites()));
@@ -74,6 +80,10 @@ final class TeamCommand implements Runnable {
     out.println(
         "email-domains="
             + (current.emailDomains().isEmpty() ? "*" : String.join(",", current.emailDomains())));
+    out.println(
+        WORDS
+            + "="
+            + WordList.format(installation.stores().sendingRules().store().findBlockedWords()));
     return 0;
   }
 
@@ -89,7 +99,7 @@ final class TeamCommand implements Runnable {
 
     @Override
     int execute(Installation installation, Config config, PrintWriter out) {
-      return show(settingsService(installation, config).current(), out);
+      return show(installation, settingsService(installation, config).current(), out);
     }
   }
 
@@ -110,19 +120,21 @@ final class TeamCommand implements Runnable {
           "emoji=members|admins  edit-window=1h (0s: unlimited)  max-file-size=100MiB",
           "file-quota=500GiB  file-quota-per-person=5GiB (0: unlimited)",
           "retention-days=365 (0: keep forever)  room-retention=admins|owners",
-          "email-domains=example.com,example.org (*: any; requires mail.host)"
+          "email-domains=example.com,example.org (*: any; requires mail.host)",
+          "blocked-words=WORD,WORD (empty: none)  blocked-words-file=FILE (one per line)"
         })
     private Map<String, String> choices = new LinkedHashMap<>();
 
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      List<String> words = parseWords(choices.remove(WORDS), choices.remove(WORDS_FILE));
       Map<String, String> settings = new LinkedHashMap<>();
       for (Map.Entry<String, String> choice : choices.entrySet()) {
         String key = KEYS.get(choice.getKey());
         if (key == null) {
           throw new StartupException(
-              "Unknown setting %s. The settings are: %s."
-                  .formatted(choice.getKey(), String.join(", ", KEYS.keySet())));
+              "Unknown setting %s. The settings are: %s, %s, %s."
+                  .formatted(choice.getKey(), String.join(", ", KEYS.keySet()), WORDS, WORDS_FILE));
         }
         settings.put(key, choice.getValue());
       }
@@ -135,12 +147,34 @@ final class TeamCommand implements Runnable {
       }
       TeamSettingsService teamSettings = settingsService(installation, config);
       teamSettings.update(requested, Actor.OPERATOR);
+      if (words != null) {
+        installation
+            .stores()
+            .sendingRules()
+            .store()
+            .setBlockedWords(words, Actor.OPERATOR, InstantSource.system().instant());
+      }
       TeamConfig current = teamSettings.current();
       if (!current.with(requested).equals(current)) {
         throw new StartupException(
             "The server's configuration overrides this setting. Change it there.");
       }
-      return show(current, out);
+      return show(installation, current, out);
+    }
+
+    private static @Nullable List<String> parseWords(@Nullable String text, @Nullable String file)
+        throws StartupException {
+      if (text != null && file != null) {
+        throw new StartupException("Set either %s or %s, not both.".formatted(WORDS, WORDS_FILE));
+      }
+      try {
+        if (file != null) {
+          return BlockedWords.validate(WordList.read(Path.of(file)));
+        }
+        return text == null ? null : BlockedWords.validate(WordList.parse(text));
+      } catch (IllegalArgumentException e) {
+        throw new StartupException("Nothing was changed. " + e.getMessage(), e);
+      }
     }
   }
 }

@@ -2,14 +2,20 @@ package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore.Credentials;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.groups.Group;
+import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.signin.AccountCreator;
 import io.kodama.feature.signin.AccountCreator.Outcome;
 import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.feature.signin.password.PasswordResetStore;
 import io.kodama.feature.signin.twofactor.TwoFactorStore;
+import io.kodama.feature.users.UserAdminStore;
+import io.kodama.feature.users.UserAdminStore.UpdateResult;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
@@ -18,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,8 +36,8 @@ import picocli.CommandLine.Spec;
 /** Creates accounts and resets passwords, whether or not the server is running. */
 @Command(
     name = "user",
-    description = "Create user accounts and reset passwords.",
-    subcommands = {UserCommand.Create.class, UserCommand.Reset.class})
+    description = "Create and change user accounts, and reset passwords.",
+    subcommands = {UserCommand.Create.class, UserCommand.Change.class, UserCommand.Reset.class})
 final class UserCommand implements Runnable {
 
   private static final InstantSource CLOCK = InstantSource.system();
@@ -40,7 +47,15 @@ final class UserCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: create or reset.");
+        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: create, set or reset.");
+  }
+
+  private static User requireUser(CoreStores stores, String name) throws StartupException {
+    return stores
+        .users()
+        .findCredentials(name)
+        .map(Credentials::user)
+        .orElseThrow(() -> new StartupException("There is no user named " + name + "."));
   }
 
   private static String resetPath(CoreStores stores, User user) throws StartupException {
@@ -98,6 +113,12 @@ final class UserCommand implements Runnable {
           yield 0;
         }
         case Outcome.UsernameTaken() -> {
+          if (Group.parseHandle(name)
+              .flatMap(new GroupStore(stores.database())::findByHandle)
+              .isPresent()) {
+            throw new StartupException(
+                "A group has the handle " + name + ". Choose another username.");
+          }
           printToStderr("A user named " + name + " already exists.");
           yield EXIT_ALREADY_DONE;
         }
@@ -138,19 +159,85 @@ final class UserCommand implements Runnable {
 
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
-      User user =
-          installation
-              .stores()
-              .users()
-              .findCredentials(name)
-              .map(Credentials::user)
-              .orElseThrow(() -> new StartupException("There is no user named " + name + "."));
+      User user = requireUser(installation.stores(), name);
       if (disableTwoFactor) {
         new TwoFactorStore(installation.stores().database())
             .disable(user.userId(), Actor.OPERATOR, CLOCK.instant());
       }
       out.println(link(config, resetPath(installation.stores(), user)));
       return 0;
+    }
+  }
+
+  /** Running servers apply the change within a second. */
+  @Command(
+      name = "set",
+      description = "Change whether a user is a guest, and when the account is deactivated.",
+      sortOptions = false)
+  static final class Change extends InstallationCommand {
+    @Parameters(paramLabel = "NAME", description = "Username.")
+    private String name = "";
+
+    @Option(
+        names = "--guest",
+        order = 1,
+        arity = "1",
+        paramLabel = "true|false",
+        description = "A guest sees only their own rooms and the members of those rooms.")
+    private @Nullable Boolean guest;
+
+    @Option(
+        names = "--expires",
+        order = 1,
+        paramLabel = "TIME",
+        description =
+            "When to deactivate the account, such as 2030-04-01T00:00:00+09:00, or never.")
+    private @Nullable String expires;
+
+    @Override
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      if (guest == null && expires == null) {
+        throw new StartupException("Nothing to change. Use --guest or --expires.");
+      }
+      var change =
+          new UserAdminStore.Update(
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.ofNullable(guest),
+              expiry());
+      CoreStores stores = installation.stores();
+      UpdateResult result =
+          new UserAdminStore(stores.database())
+              .update(requireUser(stores, name).userId(), change, Actor.OPERATOR, CLOCK.instant());
+      if (result instanceof UpdateResult.IsGuest) {
+        throw new StartupException(
+            name + " is an administrator and cannot be a guest. Remove that role first.");
+      }
+      if (!(result instanceof UpdateResult.Done(var user, _))) {
+        throw new StartupException("The user was deleted while the command was running.");
+      }
+      out.printf(
+          "%s: guest=%s expires=%s%n",
+          user.user().username(),
+          user.access().guest(),
+          Objects.toString(user.access().expiresAt(), "never"));
+      return 0;
+    }
+
+    private Optional<UserAdminStore.Expiry> expiry() throws StartupException {
+      try {
+        return Optional.ofNullable(expires)
+            .map(
+                text ->
+                    new UserAdminStore.Expiry(
+                        text.equals("never")
+                            ? null
+                            : RequestFields.optionalTime(text, "--expires")));
+      } catch (ApiException e) {
+        throw new StartupException(e.getMessage() + ", or never.", e);
+      }
     }
   }
 }

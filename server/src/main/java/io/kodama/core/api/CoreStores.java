@@ -2,6 +2,8 @@ package io.kodama.core.api;
 
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.rules.SendingRuleStore;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
@@ -12,6 +14,7 @@ import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.TeamSettingsStore;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserVisibility;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,12 +25,14 @@ public record CoreStores(
     ChatDatabase database,
     UserStore users,
     ProfileStore profiles,
+    UserVisibility visibility,
     TokenStore tokens,
     RoomStore rooms,
     MessageStore messages,
     MessageChangeStore changes,
     TeamSettingsStore settings,
-    AuditStore audit)
+    AuditStore audit,
+    SendingRules sendingRules)
     implements AutoCloseable {
 
   /**
@@ -40,12 +45,14 @@ public record CoreStores(
         database,
         new UserStore(database),
         new ProfileStore(database),
+        new UserVisibility(database),
         new TokenStore(database),
         new PostgresRoomStore(database),
         new PostgresMessageStore(database, ids),
         new PostgresMessageChangeStore(database),
         new TeamSettingsStore(database),
-        new AuditStore(database));
+        new AuditStore(database),
+        new SendingRules(new SendingRuleStore(database)));
   }
 
   /** Closes the database. */

@@ -6,6 +6,7 @@ import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
@@ -47,6 +48,7 @@ public final class MessageChangeService {
   private final RoomChangePublisher publisher;
   private final ApiRateLimits limits;
   private final TeamSettingsService teamSettings;
+  private final SendingRules rules;
   private final InstantSource clock;
   private final List<RequestBatcher<ChangeRequest, Outcome>> lanes;
 
@@ -55,11 +57,13 @@ public final class MessageChangeService {
       RoomChangePublisher publisher,
       ApiRateLimits limits,
       TeamSettingsService teamSettings,
+      SendingRules rules,
       InstantSource clock) {
     this.store = store;
     this.publisher = publisher;
     this.limits = limits;
     this.teamSettings = teamSettings;
+    this.rules = rules;
     this.clock = clock;
     this.lanes =
         Stream.generate(
@@ -79,11 +83,43 @@ public final class MessageChangeService {
     if (room.archived()) {
       throw ApiException.notAllowed(Reason.ARCHIVED.text());
     }
+    checkRules(room.roomId(), change);
     boolean isModerator = room.type() != RoomType.DIRECT && member.role() != Role.MEMBER;
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     return submit(
         new ChangeRequest(
             room.roomId(), seq, user, change, isModerator, notBefore(change, now), now));
+  }
+
+  private void checkRules(RoomId room, Change change) {
+    boolean addsContent =
+        switch (change) {
+          case Change.Edit _, Change.BotUpdate _ -> true;
+          case Change.React react -> react.on();
+          case Change.Pin pin -> pin.on();
+          case Change.Delete _ -> false;
+        };
+    if (addsContent && rules.of(room).blocked()) {
+      throw ApiException.notAllowed(Reason.BLOCKED.text());
+    }
+    String content = change.content();
+    if (content != null && rules.hasBlockedWord(content)) {
+      throw ApiException.of(Code.BLOCKED_WORD, Reason.BLOCKED_WORD.text());
+    }
+  }
+
+  /** Deletes a message for a server administrator, who need not be a member of the room. */
+  public void deleteAsAdministrator(Message message) {
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    submit(
+        new ChangeRequest(
+            message.roomId(),
+            message.seq(),
+            message.userId(),
+            new Change.Delete(),
+            true,
+            Instant.EPOCH,
+            now));
   }
 
   /** Returns the creation time of the oldest message that the change may apply to. */

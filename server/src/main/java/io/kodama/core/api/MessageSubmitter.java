@@ -10,14 +10,13 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.TimedWaits;
-import io.kodama.core.store.RoomStore;
-import io.kodama.core.store.RoomStore.RoomPosition;
+import io.kodama.core.rules.SendingRuleStore;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Submits a message from the HTTP API to the intake and waits until it is durable. */
@@ -25,14 +24,14 @@ public final class MessageSubmitter {
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-  private final RoomStore rooms;
+  private final SendingRules rules;
   private final Intake intake;
   private final ApiRateLimits limits;
   private final Duration receiptDeadline;
 
   public MessageSubmitter(
-      RoomStore rooms, Intake intake, ApiRateLimits limits, Duration receiptTimeout) {
-    this.rooms = rooms;
+      SendingRules rules, Intake intake, ApiRateLimits limits, Duration receiptTimeout) {
+    this.rules = rules;
     this.intake = intake;
     this.limits = limits;
     this.receiptDeadline = receiptTimeout.plusSeconds(1);
@@ -44,11 +43,24 @@ public final class MessageSubmitter {
    * @throws ApiException if it was not accepted
    */
   public Instant send(MessageSubmission submission, UserId author) {
+    return submit(submission, new HttpAuthor(author, false));
+  }
+
+  /** Like {@link #send}, for an incoming webhook, which is exempt from slow mode. */
+  public Instant sendAsWebhook(MessageSubmission submission, UserId author) {
+    return submit(submission, new HttpAuthor(author, true));
+  }
+
+  /** Throws if a text contains a blocked word. For callers that split a text into messages. */
+  public void requireNoBlockedWord(String text) {
+    if (rules.hasBlockedWord(text)) {
+      throw toProblem(Reason.BLOCKED_WORD);
+    }
+  }
+
+  private Instant submit(MessageSubmission submission, HttpAuthor author) {
     SubmissionOutcome outcome =
-        TimedWaits.await(
-                intake.submit(submission, new HttpAuthor(author)),
-                receiptDeadline,
-                "Message submission")
+        TimedWaits.await(intake.submit(submission, author), receiptDeadline, "Message submission")
             .orElseGet(() -> new SubmissionOutcome.Busy(RETRY_AFTER));
     return switch (outcome) {
       case SubmissionOutcome.Accepted(Instant timestamp) -> timestamp;
@@ -59,6 +71,8 @@ public final class MessageSubmitter {
               retryAfter);
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
           throw ApiException.rateLimited(retryAfter);
+      case SubmissionOutcome.SlowMode slow ->
+          throw ApiException.rateLimited(slow.text(), slow.retryAfter());
       case SubmissionOutcome.Rejected(Reason reason) -> throw toProblem(reason);
     };
   }
@@ -67,7 +81,8 @@ public final class MessageSubmitter {
     return switch (reason) {
       case NOT_MEMBER -> RoomAccess.notFound();
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, reason.text());
-      case ARCHIVED, NAMES_TOO_MANY -> ApiException.notAllowed(reason.text());
+      case BLOCKED_WORD -> ApiException.of(Code.BLOCKED_WORD, reason.text());
+      case ARCHIVED, BLOCKED, NAMES_TOO_MANY -> ApiException.notAllowed(reason.text());
       case EMPTY,
           NOT_TEXT,
           BAD_TYPE,
@@ -84,12 +99,19 @@ public final class MessageSubmitter {
   private final class HttpAuthor implements MessageAuthor {
 
     private final UserId userId;
+    private final boolean webhook;
     private final SubmissionQueue line = new SubmissionQueue(Runnable::run);
     private long newestSeq;
     private boolean archived;
 
-    HttpAuthor(UserId userId) {
+    HttpAuthor(UserId userId, boolean webhook) {
       this.userId = userId;
+      this.webhook = webhook;
+    }
+
+    @Override
+    public boolean isWebhook() {
+      return webhook;
     }
 
     @Override
@@ -109,12 +131,16 @@ public final class MessageSubmitter {
 
     @Override
     public boolean isMemberOf(RoomId room) {
-      List<RoomPosition> positions = rooms.listPositions(userId, List.of(room));
-      for (RoomPosition position : positions) {
-        newestSeq = position.head().seq();
-        archived = position.archived();
+      SendingRuleStore.Sender sender = rules.store().findSender(room, userId).orElse(null);
+      if (sender == null) {
+        return false;
       }
-      return !positions.isEmpty();
+      newestSeq = sender.newestSeq();
+      archived = sender.archived();
+      if (sender.lastPost() != null) {
+        rules.slowMode().record(sender.lastPost());
+      }
+      return true;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.rest.TimedWaits;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.RoomStore.RemoveMemberResult;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * all of them. The wait is bounded. A gateway that missed a change picks it up when it reconciles
  * with the store.
  */
-public record RoomChangePublisher(Delivery delivery) {
+public record RoomChangePublisher(Delivery delivery, SendingRules rules) {
 
   private static final Logger LOG = LoggerFactory.getLogger(RoomChangePublisher.class);
 
@@ -40,6 +41,7 @@ public record RoomChangePublisher(Delivery delivery) {
   }
 
   public void publish(List<RoomChange> changes) {
+    rules.refreshFor(changes);
     CompletableFuture<?>[] applied =
         changes.stream()
             .map(change -> delivery.publishChange(change).toCompletableFuture())

@@ -69,6 +69,7 @@ public final class RoomViews {
       @Nullable Role role,
       Instant createdAt,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int slowModeS,
       EventPublishers eventsFrom,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer,
       @JsonUnwrapped @Nullable MemberStateView state) {
@@ -87,6 +88,7 @@ public final class RoomViews {
           role,
           createdAt,
           archived,
+          slowModeS,
           eventsFrom,
           peer,
           null);
@@ -106,15 +108,11 @@ public final class RoomViews {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean former,
       @JsonUnwrapped Profile profile) {
 
-    public static UserView of(User user) {
-      return of(user, Profile.EMPTY);
-    }
-
     public static UserView of(UserProfile found) {
       return of(found.user(), found.profile());
     }
 
-    static UserView of(User user, Profile profile) {
+    public static UserView of(User user, Profile profile) {
       return new UserView(
           user.userId(),
           user.username(),
@@ -248,6 +246,7 @@ public final class RoomViews {
         role,
         room.createdAt(),
         room.archived(),
+        room.slowModeSeconds(),
         eventsFrom,
         peer,
         MemberStateView.of(state));

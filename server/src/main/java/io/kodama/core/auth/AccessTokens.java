@@ -209,6 +209,21 @@ public final class AccessTokens {
     revocations.onDeactivated(listener);
   }
 
+  /** Like {@link #onDeactivated}, for users who may have become guests. */
+  public void onBecameGuest(Consumer<UserId> listener) {
+    revocations.onBecameGuest(listener);
+  }
+
+  /**
+   * Returns whether a user is a guest now. Does not query the database.
+   *
+   * @param stored the value that was read from the database at any earlier time
+   */
+  public boolean isGuest(UserId user, boolean stored) {
+    AccountStatus status = revocations.statusOf(user);
+    return status == null ? stored : status.guest();
+  }
+
   /** Why a token is invalid. */
   public enum Reason {
     MALFORMED,

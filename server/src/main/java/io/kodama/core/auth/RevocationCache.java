@@ -50,6 +50,7 @@ public final class RevocationCache implements AutoCloseable {
   private volatile Set<UserId> blockedUsers = Set.of();
   private final ConcurrentHashMap<UserId, AccountStatus> statuses = new ConcurrentHashMap<>();
   private final List<Consumer<UserId>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Consumer<UserId>> guestListeners = new CopyOnWriteArrayList<>();
   private volatile Set<Long> revokedApiKeys = Set.of();
   private volatile @Nullable Poller poller;
   private volatile @Nullable PeriodicTask pollTask;
@@ -94,6 +95,9 @@ public final class RevocationCache implements AutoCloseable {
             status,
             (existing, incoming) ->
                 incoming.since().isBefore(existing.since()) ? existing : incoming);
+    if (effective.guest() && (before == null || !before.guest())) {
+      guestListeners.forEach(listener -> listener.accept(status.userId()));
+    }
     if (effective.deactivated() && (before == null || !before.deactivated())) {
       listeners.forEach(listener -> listener.accept(status.userId()));
     }
@@ -104,6 +108,11 @@ public final class RevocationCache implements AutoCloseable {
    */
   void onDeactivated(Consumer<UserId> listener) {
     listeners.add(listener);
+  }
+
+  /** Like {@link #onDeactivated}, for users who may have become guests. */
+  void onBecameGuest(Consumer<UserId> listener) {
+    guestListeners.add(listener);
   }
 
   /** Rejects all tokens of these users, replacing the previous set. */

@@ -18,6 +18,7 @@ public record StateChange(UserId userId, Topic topic, @Nullable RoomId roomId) {
     MENTIONS,
     THREADS,
     SAVED,
+    BLOCKS,
     ROOM_SETTINGS,
     SETTINGS,
     /** Changes may have been lost. */

@@ -95,7 +95,8 @@ public record ApiContext(
     ApiRateLimits limits =
         new ApiRateLimits(
             core.adapters().limiter(), settings.login(), settings.rooms(), settings.messages());
-    RoomChangePublisher roomChanges = new RoomChangePublisher(core.adapters().delivery());
+    RoomChangePublisher roomChanges =
+        new RoomChangePublisher(core.adapters().delivery(), stores.sendingRules());
     MembershipNotifier membershipNotifier =
         new MembershipNotifier(rooms::find, roomChanges::publish, executor, Thread::sleep);
     return new ApiContext(
@@ -106,14 +107,20 @@ public record ApiContext(
         authentication,
         limits,
         new PublicUrls(settings.publicUrl(), settings.basePath()),
-        new RoomAccess(rooms),
+        new RoomAccess(rooms, stores.visibility()),
         new RoomViews(stores),
         roomChanges,
         membershipNotifier,
         new MembershipPublisher(rooms, roomChanges, membershipNotifier),
-        new MessageSubmitter(rooms, intake(core, settings), limits, settings.receiptTimeout()),
+        new MessageSubmitter(
+            stores.sendingRules(), intake(core, settings), limits, settings.receiptTimeout()),
         new MessageChangeService(
-            stores.changes(), roomChanges, limits, core.teamSettings(), core.clock()));
+            stores.changes(),
+            roomChanges,
+            limits,
+            core.teamSettings(),
+            stores.sendingRules(),
+            core.clock()));
   }
 
   private static Intake intake(CoreServices core, ApiSettings settings) throws StartupException {
@@ -122,7 +129,8 @@ public record ApiContext(
     PollingAdmissionControl delay =
         new PollingAdmissionControl(
             log.partitions(), settings.maxQueueDelay(), messages, System::nanoTime);
-    return new Intake(log, delay, messages, core.clock(), core.metrics().traces());
+    return new Intake(
+        log, delay, messages, core.stores().sendingRules(), core.clock(), core.metrics().traces());
   }
 
   private void addMessagingRoutes(CoreServices core) throws StartupException {

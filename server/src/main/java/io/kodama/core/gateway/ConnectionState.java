@@ -56,12 +56,18 @@ sealed interface ConnectionState {
    *
    * @param expiresAt the token's expiry
    * @param canWrite whether the token had the write right, which a bot may lack
+   * @param guestAtHandshake may be outdated; {@link GuestFilter} has the current value
    */
-  record Identity(Session session, Credential credential, Instant expiresAt, boolean canWrite) {
+  record Identity(
+      Session session,
+      Credential credential,
+      Instant expiresAt,
+      boolean canWrite,
+      boolean guestAtHandshake) {
 
-    static Identity of(Session session, Verified.Valid token) {
+    static Identity of(Session session, Verified.Valid token, boolean guest) {
       return new Identity(
-          session, token.credential(), token.expiresAt(), token.hasRight(Right.WRITE));
+          session, token.credential(), token.expiresAt(), token.hasRight(Right.WRITE), guest);
     }
 
     UserId userId() {
@@ -74,7 +80,7 @@ sealed interface ConnectionState {
 
     /** Returns this identity with a new token. */
     Identity withToken(Verified.Valid token) {
-      return of(session, token);
+      return of(session, token, guestAtHandshake);
     }
   }
 }

@@ -10,6 +10,7 @@ import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.protocol.CloseCode;
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
@@ -27,6 +28,7 @@ public final class DeliveryDispatcher implements Receiver {
   private final RoomChangeApplier changes;
   private final GatewayReconciler reconciler;
   private final QueueDelayAdmissionControl delay;
+  private final SendingRules rules;
 
   DeliveryDispatcher(
       ConnectionRegistry connections,
@@ -34,18 +36,21 @@ public final class DeliveryDispatcher implements Receiver {
       MessageChangeDispatcher revisions,
       RoomChangeApplier changes,
       GatewayReconciler reconciler,
-      QueueDelayAdmissionControl delay) {
+      QueueDelayAdmissionControl delay,
+      SendingRules rules) {
     this.connections = connections;
     this.feeds = feeds;
     this.revisions = revisions;
     this.changes = changes;
     this.reconciler = reconciler;
     this.delay = delay;
+    this.rules = rules;
   }
 
   @Override
   public void onMessages(List<Message> messages, Instant committedAt) {
     messages.forEach(message -> delay.onStored(MessageKey.of(message)));
+    messages.forEach(rules::onStored);
     feeds.accept(messages, committedAt);
   }
 

@@ -107,7 +107,9 @@ public final class Gateway implements AutoCloseable {
     QueueDelayAdmissionControl delay =
         new QueueDelayAdmissionControl(
             ports.ingest().partitions(), config.maxQueueDelay(), PROGRESS_WINDOW, System::nanoTime);
-    Intake intake = new Intake(ports.ingest(), delay, ports.messages(), clock, metrics.traces());
+    Intake intake =
+        new Intake(ports.ingest(), delay, ports.messages(), ports.rules(), clock, metrics.traces());
+    GuestFilter guests = new GuestFilter(ports.visibility(), tokens, virtualThreads);
     handlers =
         new FrameHandlers(
             config,
@@ -118,9 +120,10 @@ public final class Gateway implements AutoCloseable {
             new HandshakeHandler(
                 ports, tokens, config, serverName, connections, feeds, virtualThreads),
             new SendFrameHandler(intake, archivedRooms, ports.inbox().gatewayId()),
-            new SignalHandler(ports.delivery(), ports.rooms(), ports.receipts(), virtualThreads),
+            new SignalHandler(
+                ports.delivery(), ports.rooms(), ports.receipts(), ports.rules(), virtualThreads),
             new HistoryReader(ports, changes, virtualThreads),
-            new PresenceSubscriptions(ports.presence()),
+            new PresenceSubscriptions(ports.presence(), guests),
             live);
     reconciler =
         new GatewayReconciler(
@@ -133,10 +136,14 @@ public final class Gateway implements AutoCloseable {
             periods.reconcile());
     removalPoller =
         new MemberRemovalPoller(connections, changes, ports.rooms(), clock, periods.departures());
-    profilePoller = new ProfileChangePoller(connections, ports.profiles(), periods.appearances());
+    profilePoller =
+        new ProfileChangePoller(connections, ports.profiles(), guests, periods.appearances());
+    tokens.onBecameGuest(
+        user -> connections.ofUser(user).forEach(GatewayConnection::recheckWatchedChannels));
     tokens.onDeactivated(connections::disconnectUser);
     deliveryDispatcher =
-        new DeliveryDispatcher(connections, feeds, revisions, changes, reconciler, delay);
+        new DeliveryDispatcher(
+            connections, feeds, revisions, changes, reconciler, delay, ports.rules());
     metrics.registerConnections(
         connections,
         ConnectionRegistry::count,

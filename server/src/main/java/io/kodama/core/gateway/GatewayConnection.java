@@ -242,6 +242,16 @@ public final class GatewayConnection extends WebSocketConnection implements Live
     return subscriptions.unsubscribe(room);
   }
 
+  /** See {@link LiveSession#recheckChannels}. Thread-safe. */
+  void recheckWatchedChannels() {
+    shard.execute(
+        () -> {
+          if (live != null) {
+            live.recheckChannels();
+          }
+        });
+  }
+
   /** Responds to a frame with an error that identifies the frame's subject. */
   void reject(ClientFrame frame, ErrorCode code, String message, @Nullable Duration retryAfter) {
     sendError(code, message, GatewayErrors.subject(frame), retryAfter);
@@ -352,11 +362,8 @@ public final class GatewayConnection extends WebSocketConnection implements Live
 
   // --- outbound frames
 
-  /** Sends a profile change frame if the client subscribed to them. */
-  void sendProfileChanges(byte[] frame) {
-    if (wantsProfileChanges && state instanceof Open) {
-      send(frame);
-    }
+  boolean wantsProfileChanges() {
+    return wantsProfileChanges && state instanceof Open;
   }
 
   /**

@@ -6,10 +6,12 @@ import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.UserVisibility;
 
 /** The gateway's dependencies. */
 public record GatewayPorts(
@@ -22,4 +24,6 @@ public record GatewayPorts(
     RoomStore rooms,
     MessageStore messages,
     MessageChangeStore changes,
-    ProfileStore profiles) {}
+    ProfileStore profiles,
+    UserVisibility visibility,
+    SendingRules rules) {}

@@ -72,6 +72,7 @@ public final class HandshakeHandler {
   private final Executor virtualThreads;
   private final Semaphore permits = new Semaphore(MAX_CONCURRENT_HANDSHAKES, true);
   private final List<RequestBatcher<UserId, List<RoomPosition>>> positions;
+  private final RequestBatcher<UserId, Boolean> guests;
 
   HandshakeHandler(
       GatewayPorts ports,
@@ -88,6 +89,11 @@ public final class HandshakeHandler {
     this.connections = connections;
     this.feeds = feeds;
     this.virtualThreads = virtualThreads;
+    this.guests =
+        new RequestBatcher<>(
+            MAX_CONCURRENT_HANDSHAKES,
+            _ -> 1,
+            users -> users.stream().map(ports.visibility().filterGuests(users)::contains).toList());
     this.positions =
         Stream.generate(
                 () ->
@@ -214,12 +220,13 @@ public final class HandshakeHandler {
       close(connection, CloseCode.NOT_AUTHENTICATED);
       return;
     }
+    boolean guest = guests.submit(valid.userId());
     Session session =
         new Session(valid.userId(), hello.deviceId(), ports.inbox().gatewayId(), connection.id());
     if (!connectPresence(connection, session)) {
       return;
     }
-    Identity identity = Identity.of(session, valid);
+    Identity identity = Identity.of(session, valid, guest);
     Map<RoomId, RoomFeed> held = new HashMap<>();
     boolean submitted = false;
     try {

@@ -1,8 +1,11 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.presence.Presence.Status;
+import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.model.UserId;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PresenceSubscription {
   private static final long[] NONE = {};
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
+
+  private final GuestFilter guests;
 
   /** Null once cancelled, because a cancelled subscription may stay referenced for a while. */
   private volatile @Nullable GatewayConnection connection;
@@ -29,13 +35,43 @@ final class PresenceSubscription {
   /**
    * @param users without duplicates
    */
-  PresenceSubscription(GatewayConnection connection, List<UserId> users) {
+  PresenceSubscription(GatewayConnection connection, List<UserId> users, GuestFilter guests) {
+    this.guests = guests;
     this.connection = connection;
     this.users = users.stream().mapToLong(UserId::value).toArray();
   }
 
-  /** Sends the initial statuses. */
+  /** Sends the initial statuses. A hidden user has the status of a user who does not exist. */
   void sendInitial(List<Status> statuses) {
+    GatewayConnection target = connection;
+    if (target == null || !guests.appliesTo(target)) {
+      sendUnlessChanged(statuses);
+      return;
+    }
+    guests.filter(
+        target,
+        statuses.stream().map(Status::userId).toList(),
+        visible ->
+            sendUnlessChanged(statuses.stream().map(status -> mask(status, visible)).toList()),
+        this::sendUnavailable);
+  }
+
+  private static Status mask(Status status, Set<UserId> visible) {
+    return visible.contains(status.userId()) ? status : new Status(status.userId(), false, null);
+  }
+
+  void sendUnavailable() {
+    GatewayConnection target = connection;
+    if (target != null) {
+      target.sendError(
+          ErrorCode.BUSY,
+          "Presence is temporarily unavailable. Try again later.",
+          ErrorSubject.NONE,
+          RETRY_AFTER);
+    }
+  }
+
+  private void sendUnlessChanged(List<Status> statuses) {
     Set<UserId> newer = changed;
     changed = null;
     for (Status status : statuses) {
@@ -49,7 +85,7 @@ final class PresenceSubscription {
   void onChange(Status status) {
     GatewayConnection target = connection;
     if (target != null) {
-      target.shard().execute(() -> sendChange(status));
+      target.shard().execute(() -> sendChangeIfVisible(target, status));
     }
   }
 
@@ -64,6 +100,22 @@ final class PresenceSubscription {
   /** Callable from any thread. */
   boolean isCancelled() {
     return connection == null;
+  }
+
+  private void sendChangeIfVisible(GatewayConnection target, Status status) {
+    if (!guests.appliesTo(target)) {
+      sendChange(status);
+      return;
+    }
+    guests.filter(
+        target,
+        List.of(status.userId()),
+        visible -> {
+          if (visible.contains(status.userId())) {
+            sendChange(status);
+          }
+        },
+        () -> {});
   }
 
   private void sendChange(Status status) {

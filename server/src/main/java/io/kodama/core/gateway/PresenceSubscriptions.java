@@ -2,10 +2,7 @@ package io.kodama.core.gateway;
 
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.Presence.Status;
-import io.kodama.core.protocol.ErrorCode;
-import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.model.UserId;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PresenceSubscriptions {
 
-  private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
-
   private final Presence presence;
+  private final GuestFilter guests;
   private final Map<UserId, Watchers> watchers = new ConcurrentHashMap<>();
 
-  PresenceSubscriptions(Presence presence) {
+  PresenceSubscriptions(Presence presence, GuestFilter guests) {
+    this.guests = guests;
     this.presence = presence;
   }
 
@@ -39,7 +36,7 @@ final class PresenceSubscriptions {
       @Nullable PresenceSubscription previous,
       Collection<UserId> users) {
     List<UserId> distinct = users.stream().distinct().toList();
-    PresenceSubscription watch = new PresenceSubscription(connection, distinct);
+    PresenceSubscription watch = new PresenceSubscription(connection, distinct, guests);
     for (UserId user : distinct) {
       watchers.compute(user, (_, known) -> (known == null ? new Watchers() : known).add(watch));
     }
@@ -59,11 +56,7 @@ final class PresenceSubscriptions {
                           if (failure == null) {
                             watch.sendInitial(statuses);
                           } else {
-                            connection.sendError(
-                                ErrorCode.BUSY,
-                                "Presence is temporarily unavailable. Try again later.",
-                                ErrorSubject.NONE,
-                                RETRY_AFTER);
+                            watch.sendUnavailable();
                           }
                         }));
     return watch;

@@ -3,12 +3,15 @@ package io.kodama.core.gateway;
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.ProfileChange;
+import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.PeriodicTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -24,13 +27,16 @@ final class ProfileChangePoller implements AutoCloseable {
 
   private final ConnectionRegistry connections;
   private final ProfileStore profiles;
+  private final GuestFilter guests;
   private final PeriodicTask pollTask;
   private Map<UserId, Instant> published = Map.of();
   private long lastPollNanos = System.nanoTime();
 
-  ProfileChangePoller(ConnectionRegistry connections, ProfileStore profiles, Duration period) {
+  ProfileChangePoller(
+      ConnectionRegistry connections, ProfileStore profiles, GuestFilter guests, Duration period) {
     this.connections = connections;
     this.profiles = profiles;
+    this.guests = guests;
     this.pollTask = new PeriodicTask("appearances", period, this::poll);
   }
 
@@ -59,9 +65,31 @@ final class ProfileChangePoller implements AutoCloseable {
   }
 
   private void publish(List<UserId> users) {
-    byte[] frame = ServerFrames.people(profiles.findUserProfiles(users));
+    List<UserProfile> changed = profiles.findUserProfiles(users);
+    byte[] frame = ServerFrames.people(changed);
+    Consumer<GatewayConnection> send =
+        connection -> {
+          if (!connection.wantsProfileChanges()) {
+            return;
+          }
+          if (guests.appliesTo(connection)) {
+            guests.filter(
+                connection, users, visible -> sendOnly(connection, changed, visible), () -> {});
+          } else {
+            connection.send(frame);
+          }
+        };
     for (LoopShard shard : connections.shards()) {
-      shard.execute(() -> shard.forEach(connection -> connection.sendProfileChanges(frame)));
+      shard.execute(() -> shard.forEach(send));
+    }
+  }
+
+  private static void sendOnly(
+      GatewayConnection connection, List<UserProfile> changed, Set<UserId> visible) {
+    List<UserProfile> shown =
+        changed.stream().filter(one -> visible.contains(one.user().userId())).toList();
+    if (!shown.isEmpty()) {
+      connection.send(ServerFrames.people(shown));
     }
   }
 }

@@ -112,6 +112,9 @@ public final class SendFrameHandler {
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
           connection.reject(
               send, ErrorCode.RATE_LIMITED, "Too many frames. Try again later.", retryAfter);
+      // Released clients pause all rooms on RATE_LIMITED.
+      case SubmissionOutcome.SlowMode slow ->
+          connection.reject(send, ErrorCode.NOT_ALLOWED, slow.text(), slow.retryAfter());
       case SubmissionOutcome.Rejected(Reason reason) ->
           connection.reject(send, GatewayErrors.code(reason), reason.text(), null);
     }

@@ -6,6 +6,7 @@ import io.kodama.core.gateway.ConnectionState.Identity;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.model.RoomId;
@@ -51,16 +52,22 @@ final class SignalHandler {
   private final Delivery delivery;
   private final RoomStore rooms;
   private final DeliveryReceipts receipts;
+  private final SendingRules rules;
   private final Executor virtualThreads;
   private final Map<Marker, Long> pending = new ConcurrentHashMap<>();
   private final AtomicBoolean storing = new AtomicBoolean();
   private final LogThrottle logThrottle = new LogThrottle();
 
   SignalHandler(
-      Delivery delivery, RoomStore rooms, DeliveryReceipts receipts, Executor virtualThreads) {
+      Delivery delivery,
+      RoomStore rooms,
+      DeliveryReceipts receipts,
+      SendingRules rules,
+      Executor virtualThreads) {
     this.delivery = delivery;
     this.rooms = rooms;
     this.receipts = receipts;
+    this.rules = rules;
     this.virtualThreads = virtualThreads;
   }
 
@@ -71,7 +78,9 @@ final class SignalHandler {
       connection.reject(typing, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
       return;
     }
-    publish(new RoomSignal.Typing(room, identity.userId(), typing.isTyping()));
+    if (!rules.of(room).blocked()) {
+      publish(new RoomSignal.Typing(room, identity.userId(), typing.isTyping()));
+    }
   }
 
   /** Runs on the event loop. */

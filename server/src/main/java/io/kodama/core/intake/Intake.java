@@ -7,6 +7,9 @@ import io.kodama.core.intake.SubmissionOutcome.Busy;
 import io.kodama.core.intake.SubmissionOutcome.RateLimited;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.intake.SubmissionOutcome.Rejected;
+import io.kodama.core.rules.RecentMessages;
+import io.kodama.core.rules.SendingRules;
+import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.core.store.MessageStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
@@ -44,15 +47,18 @@ public final class Intake {
   private final InstantSource clock;
   private final MessageTracer traces;
   private final SubmissionValidator validator;
+  private final SendingRules rules;
 
   public Intake(
       IngestLog ingest,
       AdmissionControl admissionControl,
       MessageStore messages,
+      SendingRules rules,
       InstantSource clock,
       MessageTracer traces) {
-    this.validator = new SubmissionValidator(messages, clock);
+    this.validator = new SubmissionValidator(messages, rules, clock);
     this.ingest = ingest;
+    this.rules = rules;
     this.admissionControl = admissionControl;
     this.clock = clock;
     this.traces = traces;
@@ -80,12 +86,38 @@ public final class Intake {
     MessageKey message = new MessageKey(room, author.userId(), submission.clientId());
     Reason outdated = author.isArchived(room) ? Reason.ARCHIVED : checkRetiredForms(submission);
     if (outdated != null) {
-      return validator.rejectUnlessRetry(message, outdated);
+      return validator.rejectUnlessRetry(message, new Rejected(outdated));
+    }
+    if (rules.of(room).blocked()) {
+      return rejectByRule(message, new Rejected(Reason.BLOCKED));
+    }
+    if (rules.hasBlockedWord(submission.content())) {
+      return rejectByRule(message, new Rejected(Reason.BLOCKED_WORD));
     }
     if (!admissionControl.admits(message)) {
       return CompletableFuture.completedStage(new Busy(Receipt.Busy.forFillLevel(1).retryAfter()));
     }
     return append(message, submission, author);
+  }
+
+  /**
+   * Rejects a message unless it is a retry of an accepted one. During a database outage, only the
+   * retries of this process's recent messages are recognized.
+   */
+  private CompletionStage<SubmissionOutcome> rejectByRule(
+      MessageKey message, SubmissionOutcome rejection) {
+    return switch (rules.recentMessages().find(message)) {
+      case ACCEPTED -> CompletableFuture.completedStage(new Accepted(now()));
+      case PENDING -> CompletableFuture.completedStage(new Busy(RETRY_AFTER));
+      case UNKNOWN ->
+          rules.isStoreAvailable()
+              ? validator.rejectUnlessRetry(message, rejection)
+              : CompletableFuture.completedStage(rejection);
+    };
+  }
+
+  private Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
 
   /**
@@ -96,9 +128,9 @@ public final class Intake {
       MessageKey message, MessageSubmission submission, MessageAuthor author) {
     SubmissionQueue queue = author.submissionQueue();
     long newest = submission.placement().isPlain() ? 0 : author.newestSeq(message.roomId());
-    boolean needsCheck = SubmissionValidator.needsCheck(submission, newest);
+    boolean needsCheck = validator.needsCheck(submission, newest);
     if (queue.isIdle() && !needsCheck) {
-      return append(message.roomId(), submission, author);
+      return appendUnlessTooSoon(message, submission, author);
     }
     CompletableFuture<SubmissionOutcome> outcome = new CompletableFuture<>();
     Supplier<CompletionStage<Optional<SubmissionOutcome>>> check =
@@ -114,7 +146,7 @@ public final class Intake {
                         rejection.ifPresentOrElse(
                             outcome::complete,
                             () ->
-                                append(message.roomId(), submission, author)
+                                appendUnlessTooSoon(message, submission, author)
                                     .thenAccept(outcome::complete)),
                     queue.executor()));
     return outcome;
@@ -146,14 +178,37 @@ public final class Intake {
     };
   }
 
-  private CompletionStage<SubmissionOutcome> append(
-      RoomId room, MessageSubmission submission, MessageAuthor author) {
-    Instant acceptedAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+  /** Applies slow mode. It is the last check, because only accepted messages start an interval. */
+  private CompletionStage<SubmissionOutcome> appendUnlessTooSoon(
+      MessageKey message, MessageSubmission submission, MessageAuthor author) {
+    Duration interval = rules.of(message.roomId()).slowModeFor(message.userId());
+    if (interval.isZero()
+        || author.isWebhook()
+        || rules.recentMessages().find(message) == RecentMessages.State.ACCEPTED) {
+      return appendToLog(message, submission, author, now());
+    }
+    SlowModeTracker.Post post = new SlowModeTracker.Post(message, now());
+    Duration wait = rules.slowMode().tryAcquire(post, interval);
+    if (wait != null) {
+      return rejectByRule(message, new SubmissionOutcome.SlowMode(wait));
+    }
+    return appendToLog(message, submission, author, post.acceptedAt())
+        .whenComplete(
+            (outcome, _) -> {
+              if (!(outcome instanceof Accepted)) {
+                rules.slowMode().release(post);
+              }
+            });
+  }
+
+  private CompletionStage<SubmissionOutcome> appendToLog(
+      MessageKey message, MessageSubmission submission, MessageAuthor author, Instant acceptedAt) {
+    int slot = rules.recentMessages().add(message);
     String type = submission.isFilesOnly() ? Message.FILE_TYPE : submission.messageType();
     return ingest
         .append(
             new Draft(
-                room,
+                message.roomId(),
                 author.userId(),
                 submission.clientId(),
                 type == null ? MessageText.DEFAULT_TYPE : type,
@@ -165,6 +220,7 @@ public final class Intake {
                 submission.buttons()))
         .handle(
             (receipt, failure) -> {
+              rules.recentMessages().complete(slot, message, receipt instanceof Receipt.Durable);
               if (failure != null) {
                 LOG.atError().setCause(failure).log("Failed to append to the ingest log");
                 return new Busy(RETRY_AFTER);

@@ -26,6 +26,11 @@ public interface MessageAuthor {
 
   boolean isMemberOf(RoomId room);
 
+  /** Returns true for an incoming webhook, which is exempt from slow mode. */
+  default boolean isWebhook() {
+    return false;
+  }
+
   /** Returns true if a room is read-only. Called only for rooms of which the author is a member. */
   boolean isArchived(RoomId room);
 

@@ -27,6 +27,15 @@ public sealed interface SubmissionOutcome {
   /** The author exceeded the rate limit and may continue after the delay. */
   record RateLimited(Duration retryAfter) implements SubmissionOutcome {}
 
+  /** The room has slow mode, and the author may post there again after the delay. */
+  record SlowMode(Duration retryAfter) implements SubmissionOutcome {
+    /** Returns the error message shown to the author. */
+    public String text() {
+      return "Slow mode is on in this room. Try again in %d s."
+          .formatted(Math.ceilDiv(retryAfter.toMillis(), 1000L));
+    }
+  }
+
   /** The message is rejected, and a retry would be too. */
   record Rejected(Reason reason) implements SubmissionOutcome {}
 
@@ -34,6 +43,8 @@ public sealed interface SubmissionOutcome {
   enum Reason {
     NOT_MEMBER("You are not a member of this room."),
     ARCHIVED("The room is archived and read-only."),
+    BLOCKED("This conversation is read-only because one user has blocked the other."),
+    BLOCKED_WORD("The message contains a blocked word. Remove it and try again."),
     EMPTY("content must contain visible characters"),
     TOO_LONG(
         "content must have at most "
@@ -49,7 +60,7 @@ public sealed interface SubmissionOutcome {
         "file_ids must refer to files that you uploaded to this room and have not attached to"
             + " another message"),
     TOO_MANY_FILES("A message can have at most " + Attachment.MAX_PER_MESSAGE + " files."),
-    NAMES_TOO_MANY("Only room admins can mention @all in a room this large."),
+    NAMES_TOO_MANY("Only room admins can mention this many users with @all, @here or a group."),
     UNSTORABLE("The message cannot be stored.");
 
     private final String text;

@@ -4,10 +4,10 @@ import io.kodama.core.intake.SubmissionOutcome.Accepted;
 import io.kodama.core.intake.SubmissionOutcome.Busy;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.intake.SubmissionOutcome.Rejected;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Attachment;
-import io.kodama.model.Mentions;
 import io.kodama.model.MessageKey;
 import io.kodama.model.Placement;
 import io.kodama.platform.db.StoreUnavailableException;
@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A message is rejected for a reason that needs the store, or that may have arisen after it was
  * first sent, only if it is not a retry: a client that missed the ack retries and is guaranteed to
- * get one. Retries are recognized by the stored message. A retry that arrives while the original is
- * still in the log may therefore be rejected, although the original is stored.
+ * get one. This class recognizes retries by the stored message; {@link Intake} also recognizes
+ * those whose original it has appended to the log.
  */
 final class SubmissionValidator {
 
@@ -46,22 +46,21 @@ final class SubmissionValidator {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   private final MessageStore messages;
+  private final SendingRules rules;
   private final InstantSource clock;
   private final Semaphore queuePermits = new Semaphore(MAX_WAITING);
   private final Semaphore queryPermits = new Semaphore(MAX_CONCURRENT_QUERIES, true);
 
-  SubmissionValidator(MessageStore messages, InstantSource clock) {
+  SubmissionValidator(MessageStore messages, SendingRules rules, InstantSource clock) {
     this.messages = messages;
+    this.rules = rules;
     this.clock = clock;
   }
 
-  /**
-   * Rejects a message that is no longer acceptable, unless it is a retry of a stored message.
-   *
-   * @param reason the reason for the rejection
-   */
-  CompletionStage<SubmissionOutcome> rejectUnlessRetry(MessageKey message, Reason reason) {
-    return queryAsync(() -> rejectUnlessStored(message, reason), new Busy(RETRY_AFTER));
+  /** Rejects a message that is no longer acceptable, unless it is a retry of a stored message. */
+  CompletionStage<SubmissionOutcome> rejectUnlessRetry(
+      MessageKey message, SubmissionOutcome rejection) {
+    return queryAsync(() -> rejectUnlessStored(message, rejection), new Busy(RETRY_AFTER));
   }
 
   /**
@@ -75,16 +74,16 @@ final class SubmissionValidator {
     Supplier<Optional<SubmissionOutcome>> query =
         () ->
             Optional.ofNullable(findRejectionReason(message, submission, newestSeq))
-                .map(reason -> rejectUnlessStored(message, reason));
+                .map(reason -> rejectUnlessStored(message, new Rejected(reason)));
     return queryAsync(query, Optional.<SubmissionOutcome>of(new Busy(RETRY_AFTER)))
         .completeOnTimeout(Optional.empty(), STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Returns true if the submission needs {@link #check}. */
-  static boolean needsCheck(MessageSubmission submission, long newestSeq) {
+  boolean needsCheck(MessageSubmission submission, long newestSeq) {
     return !submission.placement().isWithin(newestSeq)
         || !submission.fileIds().isEmpty()
-        || Mentions.mayMentionAll(submission.content());
+        || rules.mayMentionTooMany(submission.content());
   }
 
   private @Nullable Reason findRejectionReason(
@@ -107,7 +106,7 @@ final class SubmissionValidator {
               clock.instant().minus(Attachment.MAX_UNATTACHED_AGE))) {
         return Reason.NO_SUCH_FILE;
       }
-      return Mentions.mayMentionAll(submission.content())
+      return rules.mayMentionTooMany(submission.content())
               && messages.exceedsMentionLimit(
                   message.roomId(), message.userId(), submission.content())
           ? Reason.NAMES_TOO_MANY
@@ -119,10 +118,10 @@ final class SubmissionValidator {
     }
   }
 
-  private SubmissionOutcome rejectUnlessStored(MessageKey message, Reason reason) {
+  private SubmissionOutcome rejectUnlessStored(MessageKey message, SubmissionOutcome rejection) {
     try {
       return messages.findStoredKeys(List.of(message)).isEmpty()
-          ? new Rejected(reason)
+          ? rejection
           : new Accepted(clock.instant().truncatedTo(ChronoUnit.MILLIS));
     } catch (RuntimeException e) {
       LOG.warn("Cannot determine whether a message was already stored: {}", e.toString());

@@ -5,6 +5,7 @@ import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras.GroupMention;
 import io.kodama.model.Placement;
 import io.kodama.model.Reaction;
 import io.kodama.model.Revision;
@@ -34,6 +35,9 @@ public final class MessageJson {
     }
     if (!message.mentions().isEmpty()) {
       writeMentions(json, message.mentions());
+    }
+    if (!message.extras().isEmpty()) {
+      writeGroupMentions(json, message.extras().groupMentions());
     }
     if (!message.files().isEmpty()) {
       json.writeArrayFieldStart("files");
@@ -111,6 +115,23 @@ public final class MessageJson {
       json.writeNumberField("to", mention.to());
       if (mention.userId() != null) {
         json.writeStringField("user_id", mention.userId().toString());
+      }
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  private static void writeGroupMentions(JsonGenerator json, List<GroupMention> mentions)
+      throws IOException {
+    json.writeArrayFieldStart("group_mentions");
+    for (GroupMention mention : mentions) {
+      json.writeStartObject();
+      json.writeNumberField("from", mention.from());
+      json.writeNumberField("to", mention.to());
+      if (mention.groupId() == GroupMention.HERE) {
+        json.writeBooleanField("here", true);
+      } else {
+        json.writeStringField("group_id", Long.toString(mention.groupId()));
       }
       json.writeEndObject();
     }

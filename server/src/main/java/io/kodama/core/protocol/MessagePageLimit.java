@@ -41,7 +41,7 @@ public final class MessagePageLimit {
     int bytes =
         MESSAGE_OVERHEAD_BYTES
             + REACTION_BYTES * message.revision().reactions().size()
-            + MENTION_BYTES * message.mentions().size()
+            + MENTION_BYTES * (message.mentions().size() + message.extras().groupMentions().size())
             + BUTTON_BYTES * message.buttons().size();
     for (int i = 0; i < content.length(); i++) {
       char c = content.charAt(i);

@@ -20,6 +20,9 @@ public final class ProfileJson {
     if (profile.bot()) {
       json.writeBooleanField("bot", true);
     }
+    if (profile.guest()) {
+      json.writeBooleanField("guest", true);
+    }
     if (profile.deactivated()) {
       json.writeBooleanField("deactivated", true);
     }

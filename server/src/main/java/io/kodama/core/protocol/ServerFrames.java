@@ -298,6 +298,9 @@ public final class ServerFrames {
     if (room.archived()) {
       json.writeBooleanField("archived", true);
     }
+    if (room.slowModeSeconds() > 0) {
+      json.writeNumberField("slow_mode_s", room.slowModeSeconds());
+    }
   }
 
   private static byte[] frame(String type, Body body) {

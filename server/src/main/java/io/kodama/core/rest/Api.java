@@ -13,9 +13,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +37,7 @@ public final class Api {
 
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final List<Map.Entry<String, Handler<RoutingContext>>> filters = new ArrayList<>();
+  private final Map<String, Handler<RoutingContext>> mounts = new LinkedHashMap<>();
   private final RequestDispatcher front;
   private final CorsHandler crossOrigin;
   private final Buffer description = Buffer.buffer(description());
@@ -59,6 +63,18 @@ public final class Api {
    */
   public void add(Routes routes) {
     routes.endpoints().forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
+  }
+
+  /**
+   * Serves another protocol outside {@link #BASE}, with the API's authentication and limits.
+   *
+   * @param format converts each response, so that errors have the protocol's format
+   */
+  public void mount(String base, UnaryOperator<ApiResponse> format, Routes... routes) {
+    EndpointTable table =
+        new EndpointTable(
+            base, Stream.of(routes).flatMap(some -> some.endpoints().stream()).toList());
+    mounts.put(base, routing -> dispatch(routing, table, format));
   }
 
   /** Runs a handler on the event loop before each request to a path below {@link #BASE}. */
@@ -88,9 +104,12 @@ public final class Api {
                 routing.response().putHeader("Content-Type", "application/yaml").end(description));
     router
         .route("/" + DESCRIPTION)
-        .handler(routing -> answerOtherMethod(routing, String.join(", ", READING)));
+        .handler(
+            routing ->
+                answerOtherMethod(routing, String.join(", ", READING), UnaryOperator.identity()));
     EndpointTable table = new EndpointTable(BASE, endpoints);
-    router.route().handler(routing -> dispatch(routing, table));
+    mounts.forEach((base, handler) -> router.route(base + "/*").handler(handler));
+    router.route().handler(routing -> dispatch(routing, table, UnaryOperator.identity()));
     router.errorHandler(
         400, routing -> fail(routing, ApiException.invalid("The request is malformed.")));
     router.errorHandler(404, routing -> fail(routing, ApiException.notFound("call")));
@@ -107,7 +126,8 @@ public final class Api {
     EncodedResponse.write(routing.request(), problem.toResponse());
   }
 
-  private void dispatch(RoutingContext routing, EndpointTable table) {
+  private void dispatch(
+      RoutingContext routing, EndpointTable table, UnaryOperator<ApiResponse> format) {
     Match match;
     try {
       match = table.find(routing.request().method().name(), routing.normalizedPath());
@@ -116,20 +136,24 @@ public final class Api {
       return;
     }
     switch (match) {
-      case Match.Found found -> front.dispatch(routing, found.endpoint(), found.parameters());
-      case Match.OtherMethod other -> answerOtherMethod(routing, other.allowed());
-      case Match.NotFound _ -> routing.fail(404);
+      case Match.Found found ->
+          front.dispatch(routing, found.endpoint(), found.parameters(), format);
+      case Match.OtherMethod other -> answerOtherMethod(routing, other.allowed(), format);
+      case Match.NotFound _ ->
+          EncodedResponse.write(
+              routing.request(), format.apply(ApiException.notFound("call").toResponse()));
     }
   }
 
   /** Responds to OPTIONS, and to methods that a path does not support. */
-  private static void answerOtherMethod(RoutingContext routing, String methods) {
+  private static void answerOtherMethod(
+      RoutingContext routing, String methods, UnaryOperator<ApiResponse> format) {
     ApiResponse answer =
         HttpMethod.OPTIONS.equals(routing.request().method())
             ? ApiResponse.noContent()
             : ApiException.of(Code.METHOD_NOT_ALLOWED, "This path supports only " + methods + ".")
                 .toResponse();
-    EncodedResponse.write(routing.request(), answer.withHeader("Allow", methods));
+    EncodedResponse.write(routing.request(), format.apply(answer.withHeader("Allow", methods)));
   }
 
   private static void failInternally(RoutingContext routing) {

@@ -32,6 +32,7 @@ public final class ApiException extends RuntimeException {
     IDENTITY_INVALID(403, "Single sign-on failed"),
     IDENTITY_REFUSED(403, "External identity not allowed"),
     DEACTIVATED(403, "Account deactivated"),
+    BANNED(403, "Banned from the room"),
     NOT_FOUND(404, "Not found"),
     METHOD_NOT_ALLOWED(405, "Method not allowed"),
     REQUEST_TIMEOUT(408, "Request timeout"),
@@ -43,6 +44,9 @@ public final class ApiException extends RuntimeException {
     CHANGED(409, "Edit conflict"),
     DELETED(409, "Deleted"),
     TAKEN(409, "Taken"),
+    MANAGED(409, "Managed by a directory"),
+    NOT_CONFIGURED(409, "Not configured"),
+    SYNC_RUNNING(409, "A sync is running"),
     OTHER_OFFSET(409, "Upload offset mismatch"),
     OTHER_VERSION(412, "Unsupported tus version"),
     TOO_LARGE(413, "Too large"),
@@ -52,6 +56,7 @@ public final class ApiException extends RuntimeException {
     INVALID(422, "Invalid request"),
     UNKNOWN_REV(422, "Unknown revision"),
     COMMON_PASSWORD(422, "Password too common"),
+    BLOCKED_WORD(422, "Blocked word"),
     RATE_LIMITED(429, "Rate limit exceeded"),
     INTERNAL(500, "Internal server error"),
     BOT_FAILED(502, "Bot request failed"),
@@ -217,7 +222,7 @@ public final class ApiException extends RuntimeException {
   }
 
   /** The response body. */
-  record ProblemDetails(
+  public record ProblemDetails(
       String type,
       int status,
       String title,

@@ -52,7 +52,7 @@ public final class PublicUrls {
   }
 
   /** Returns the server's public base URL. */
-  private String baseUrl(ApiRequest request) {
+  public String baseUrl(ApiRequest request) {
     return publicUrl.orElse(request.server() + basePath);
   }
 }

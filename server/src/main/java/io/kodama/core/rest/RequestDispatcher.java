@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +76,11 @@ final class RequestDispatcher {
   }
 
   /** Runs on the event loop. */
-  void dispatch(RoutingContext routing, Endpoint endpoint, Map<String, String> path) {
+  void dispatch(
+      RoutingContext routing,
+      Endpoint endpoint,
+      Map<String, String> path,
+      UnaryOperator<ApiResponse> format) {
     Context context = routing.vertx().getOrCreateContext();
     HttpServerRequest request = routing.request();
     Map<String, String> query;
@@ -83,7 +88,8 @@ final class RequestDispatcher {
       query = parseQuery(routing);
     } catch (IllegalArgumentException e) {
       EncodedResponse.write(
-          request, ApiException.invalid("The query string is malformed.").toResponse());
+          request,
+          format.apply(ApiException.invalid("The query string is malformed.").toResponse()));
       return;
     }
     RequestExchange exchange =
@@ -96,7 +102,8 @@ final class RequestDispatcher {
             addresses.serverOrigin(request),
             endpoint,
             endpoint.isStreamed() ? RequestBodyGate.of(request) : null,
-            linger);
+            linger,
+            format);
     if (endpoint.acceptsLargeBody()) {
       request.pause();
       start(exchange, null);
@@ -105,7 +112,7 @@ final class RequestDispatcher {
           .onSuccess(body -> start(exchange, body))
           .onFailure(
               failure ->
-                  EncodedResponse.of(toErrorResponse(failure, endpoint), request)
+                  EncodedResponse.of(format.apply(toErrorResponse(failure, endpoint)), request)
                       .write(request, linger));
     }
   }
@@ -155,7 +162,8 @@ final class RequestDispatcher {
       case ApiResponse.Stream stream -> longResponses.sendArchive(exchange, response, stream, user);
       case FileRange part when isRelayed(exchange, part) ->
           longResponses.sendRemoteFile(exchange, response, part);
-      case null, default -> exchange.send(EncodedResponse.of(response, exchange.request()));
+      case null, default ->
+          exchange.send(EncodedResponse.of(exchange.format().apply(response), exchange.request()));
     }
   }
 
@@ -169,13 +177,12 @@ final class RequestDispatcher {
         && !exchange.request().method().equals(HttpMethod.HEAD);
   }
 
-  private static void rejectBusy(RequestExchange exchange) {
-    exchange.send(
-        EncodedResponse.of(
-            ApiException.busy(
-                    "The server is handling too many requests. Try again later.", RETRY_AFTER)
-                .toResponse(),
-            exchange.request()));
+  private void rejectBusy(RequestExchange exchange) {
+    send(
+        exchange,
+        ApiException.busy("The server is handling too many requests. Try again later.", RETRY_AFTER)
+            .toResponse(),
+        null);
   }
 
   /**

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,8 @@ record RequestExchange(
     String serverOrigin,
     Endpoint endpoint,
     @Nullable RequestBodyGate gate,
-    Duration linger) {
+    Duration linger,
+    UnaryOperator<ApiResponse> format) {
 
   /** Returns the {@code User-Agent} header, or an empty string if it is absent or invalid. */
   String userAgent() {

@@ -10,6 +10,9 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.model.VisibleText;
 import java.net.URI;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +33,7 @@ public final class RequestFields {
   private static final int MAX_URL_LENGTH = 2_000;
 
   private static final Set<String> LANGUAGES = Set.of("en", "ja");
+  private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
 
   private static final Pattern UUID_PATTERN =
       Pattern.compile(
@@ -242,5 +246,21 @@ public final class RequestFields {
       throw ApiException.invalid(name + " must not be negative");
     }
     return seq;
+  }
+
+  /** Parses an RFC 3339 time from 1970 to 9999. Returns null if the text is absent or empty. */
+  public static @Nullable Instant optionalTime(@Nullable String text, String name) {
+    if (text == null || text.isEmpty()) {
+      return null;
+    }
+    try {
+      Instant time = Instant.parse(text);
+      if (time.isBefore(Instant.EPOCH) || time.isAfter(MAX_TIME)) {
+        throw ApiException.invalid(name + " must be between the years 1970 and 9999");
+      }
+      return time.truncatedTo(ChronoUnit.MILLIS);
+    } catch (DateTimeParseException e) {
+      throw ApiException.invalid(name + " must be a time such as 2026-05-01T12:00:00Z");
+    }
   }
 }

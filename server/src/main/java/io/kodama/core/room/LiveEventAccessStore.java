@@ -55,7 +55,8 @@ record LiveEventAccessStore(ChatDatabase database) {
             type,
             row.getBoolean(2),
             from == null ? EventPublishers.defaultFor(type) : parsePublishers(from),
-            role == null ? null : Rows.role(role)));
+            role == null ? null : Rows.role(role),
+            row.getBoolean(5)));
   }
 
   boolean setPublishers(RoomId room, EventPublishers from) {

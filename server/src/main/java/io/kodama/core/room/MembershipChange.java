@@ -26,6 +26,8 @@ public final class MembershipChange {
   private static final Sql REMOVE_MEMBER = Sql.of("remove_member");
   private static final Sql ADJUST_MEMBER_COUNT = Sql.of("adjust_member_count");
   private static final Sql PROMOTE_SUCCESSOR = Sql.of("promote_successor");
+  private static final Sql IS_BANNED = Sql.of("is_banned");
+  private static final Sql DETACH_FROM_GROUPS = Sql.of("detach_from_groups");
 
   private final Connection connection;
   private final RoomId room;
@@ -42,11 +44,11 @@ public final class MembershipChange {
 
   private record MembershipRow(Role role, boolean left) {}
 
-  /** Adds the user as a member. An existing member keeps the current role. */
+  /** Adds the user as a member, unless banned. An existing member keeps the current role. */
   public PutMemberResult join(UserId by, Instant now) throws SQLException {
     Optional<MembershipRow> membership = findMembership();
     return membership.isPresent() && !membership.get().left()
-        ? PutMemberResult.UNCHANGED
+        ? changeRole(membership.get().role(), membership.get().role())
         : add(Role.MEMBER, by, now);
   }
 
@@ -60,6 +62,13 @@ public final class MembershipChange {
   private PutMemberResult add(Role role, UserId by, Instant now) throws SQLException {
     if (!roomExists || !userExists()) {
       return PutMemberResult.UNKNOWN_USER;
+    }
+    if (IS_BANNED
+        .on(connection)
+        .set("room_id", room)
+        .set("user_id", user)
+        .single(row -> row.getBoolean(1))) {
+      return PutMemberResult.BANNED;
     }
     UPSERT_MEMBER
         .on(connection)
@@ -85,6 +94,11 @@ public final class MembershipChange {
         membership.get().role() == Role.OWNER ? passOwnership() : Optional.empty());
   }
 
+  /** See {@link PostgresRoomStore#detachFromGroups}. */
+  boolean detachFromGroups() throws SQLException {
+    return DETACH_FROM_GROUPS.on(connection).set("room_id", room).set("user_id", user).updateAny();
+  }
+
   private Optional<UserId> passOwnership() throws SQLException {
     return PROMOTE_SUCCESSOR
         .on(connection)
@@ -93,6 +107,7 @@ public final class MembershipChange {
   }
 
   private PutMemberResult changeRole(Role current, Role role) throws SQLException {
+    detachFromGroups();
     if (current == role) {
       return PutMemberResult.UNCHANGED;
     }

@@ -8,7 +8,7 @@ SELECT role, left_at FROM room_members WHERE room_id = :room_id AND user_id = :u
 -- A new member has no unread messages. A returning member keeps the previous read marker. The room must be locked.
 INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
 SELECT room_id, :user_id::bigint, :role::text, :now::timestamptz, last_seq FROM rooms WHERE room_id = :room_id
-ON CONFLICT (room_id, user_id) DO UPDATE SET role = excluded.role, joined_at = excluded.joined_at, left_at = NULL
+ON CONFLICT (room_id, user_id) DO UPDATE SET role = excluded.role, joined_at = excluded.joined_at, left_at = NULL, via_group = false
 
 -- name: set_role
 UPDATE room_members SET role = :role WHERE room_id = :room_id AND user_id = :user_id
@@ -21,10 +21,16 @@ UPDATE room_members SET left_at = :now, role = 'member' WHERE room_id = :room_id
 UPDATE rooms SET members_count = members_count + :change WHERE room_id = :room_id
 
 -- name: promote_successor
--- The longest-standing admin, else member, becomes owner; a deactivated user only when there is no other. Bots never inherit, so the
--- room has no owner when only bots are left.
+-- The longest-standing admin, else member, becomes owner; a guest or a deactivated user only when there is no other.
+-- Bots never inherit, so the room has no owner when only bots are left.
 UPDATE room_members SET role = 'owner' WHERE (room_id, user_id) = (
   SELECT m.room_id, m.user_id FROM room_members m JOIN users u ON u.user_id = m.user_id
   WHERE m.room_id = :room_id AND m.left_at IS NULL AND NOT u.is_bot
-  ORDER BY u.deactivated, (m.role = 'admin') DESC, m.joined_at, m.user_id LIMIT 1)
+  ORDER BY u.deactivated, u.is_guest, (m.role = 'admin') DESC, m.joined_at, m.user_id LIMIT 1)
 RETURNING user_id
+
+-- name: is_banned
+SELECT is_banned(:room_id, :user_id)
+
+-- name: detach_from_groups
+UPDATE room_members SET via_group = false WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL AND via_group

@@ -146,38 +146,43 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public List<Room> searchChannels(String text, int limit) {
+  public List<Room> searchChannels(UserId viewer, String text, int limit) {
     String searchKey = NameSearchKey.normalizeQuery(text);
     PooledQuery query =
         searchKey.isEmpty()
             ? database.read(LIST_CHANNELS)
             : database.read(SEARCH_CHANNELS).set("part", searchKey);
-    return query.set("limit", limit).all(Rows::room);
+    return query.set("viewer", viewer).set("limit", limit).all(Rows::room);
   }
 
   @Override
-  public Slice<Member> listMembers(RoomId room, @Nullable String cursor, int limit) {
+  public MemberPage listMemberPage(RoomId room, @Nullable String cursor, int limit) {
     long after =
         cursor == null ? 0 : UserId.parse(cursor).orElseThrow(UnknownCursorException::new).value();
-    List<Member> rows =
+    record Row(Member member, boolean roomHasGuests) {}
+    List<Row> rows =
         database
             .read(LIST_MEMBERS)
             .set("room_id", room)
             .set("after_user", after)
             .set("limit", limit + 1)
-            .all(
-                row ->
-                    new Member(
-                        new UserId(row.getLong(1)),
-                        row.getString(13),
-                        row.getString(14),
-                        Rows.role(row.getString(15)),
-                        SqlValues.instant(row, 16),
-                        row.getLong(17),
-                        ProfileStore.readProfile(row)));
+            .all(row -> new Row(readMember(row), row.getBoolean(19)));
     boolean hasMore = rows.size() > limit;
-    List<Member> page = hasMore ? rows.subList(0, limit) : rows;
-    return new Slice<>(List.copyOf(page), hasMore ? page.getLast().userId().toString() : null);
+    List<Member> page = rows.stream().limit(limit).map(Row::member).toList();
+    return new MemberPage(
+        new Slice<>(page, hasMore ? page.getLast().userId().toString() : null),
+        !rows.isEmpty() && rows.getFirst().roomHasGuests());
+  }
+
+  private static Member readMember(ResultSet row) throws SQLException {
+    return new Member(
+        new UserId(row.getLong(1)),
+        row.getString(14),
+        row.getString(15),
+        Rows.role(row.getString(16)),
+        SqlValues.instant(row, 17),
+        row.getLong(18),
+        ProfileStore.readProfile(row));
   }
 
   @Override
@@ -256,6 +261,13 @@ public final class PostgresRoomStore implements RoomStore {
     return database.transact(
         "add member to room " + room,
         connection -> new MembershipChange(connection, room, user).put(role, by, now));
+  }
+
+  @Override
+  public void detachFromGroups(RoomId room, UserId user) {
+    database.transact(
+        "keep member of room " + room,
+        connection -> new MembershipChange(connection, room, user).detachFromGroups());
   }
 
   @Override

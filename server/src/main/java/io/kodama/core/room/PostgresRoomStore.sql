@@ -1,45 +1,45 @@
 -- name: find_room
-SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL
+SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL, slow_mode_s
 FROM rooms WHERE room_id = :room_id
 
 -- name: find_membership
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
-       m.role, m.read_seq
+       m.role, m.read_seq, r.slow_mode_s
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: count_unread
 -- The columns of find_membership, followed by the number of unread messages.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
-       m.role, m.read_seq, greatest(0, r.last_seq - m.read_seq - {skipped})
+       m.role, m.read_seq, greatest(0, r.last_seq - m.read_seq - {skipped}), r.slow_mode_s
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: list_channels
 -- Excludes archived channels, which are found only by name.
-SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL FROM rooms
-WHERE room_type = 'channel' AND archived_at IS NULL ORDER BY name_key USING ~<~, room_id LIMIT :limit
+SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL, slow_mode_s
+FROM rooms r
+WHERE room_type = 'channel' AND archived_at IS NULL AND {channel_visible} ORDER BY name_key USING ~<~, room_id LIMIT :limit
 
 -- name: search_channels
 -- Channels whose name contains a folded text: exact matches first, then names that start with it, then names with a
 -- word that starts with it. Archived channels come last. There are few enough channels to scan, and an index on rooms
 -- would add cost to every message.
-SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL
+SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL, slow_mode_s
 FROM (SELECT *, coalesce(search_key, E'\n' || name_key || E'\n') AS names FROM rooms WHERE room_type = 'channel') r
-WHERE strpos(names, :part) > 0
+WHERE strpos(names, :part) > 0 AND {channel_visible}
 ORDER BY archived_at IS NOT NULL,
          CASE WHEN strpos(names, E'\n' || :part || E'\n') > 0 THEN 0 WHEN strpos(names, E'\n' || :part) > 0 THEN 1
               WHEN strpos(names, ' ' || :part) > 0 THEN 2 ELSE 3 END, name_key USING ~<~, room_id LIMIT :limit
 
 -- name: list_members
--- :after_user comes from the last row of the previous page, or is 0. The first columns are those of find_profiles.
-SELECT u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
-  s.status_emoji, s.status_text, s.status_until, u.is_bot, u.deactivated AND NOT u.former,
-  u.username, u.display_name, m.role, m.joined_at, greatest(m.read_seq, m.furthest_seq)
+-- :after_user comes from the last row of the previous page, or is 0. The last column is the same in every row.
+SELECT {profile},
+  u.username, u.display_name, m.role, m.joined_at, greatest(m.read_seq, m.furthest_seq),
+  EXISTS (SELECT FROM users g JOIN room_members gm ON gm.user_id = g.user_id
+          WHERE g.is_guest AND NOT g.deactivated AND gm.room_id = :room_id AND gm.left_at IS NULL)
 FROM room_members m CROSS JOIN LATERAL (SELECT * FROM users WHERE user_id = m.user_id LIMIT 1) u
 LEFT JOIN LATERAL (SELECT * FROM profiles WHERE user_id = m.user_id LIMIT 1) p ON true
-LEFT JOIN LATERAL (SELECT p.status_emoji, p.status_text, p.status_until WHERE p.status_until IS NULL OR p.status_until > now()) s
-  ON true
 WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.user_id > :after_user
 ORDER BY m.user_id LIMIT :limit
 
@@ -47,8 +47,11 @@ ORDER BY m.user_id LIMIT :limit
 SELECT user_id FROM room_members WHERE room_id = :room_id AND user_id = ANY (:user_ids) AND left_at IS NULL
 
 -- name: list_departures
--- Users who left a room and have not rejoined, latest first.
-SELECT room_id, user_id, left_at FROM room_members WHERE left_at >= :time ORDER BY left_at DESC LIMIT :limit
+-- Users who left a room and have not rejoined, or who were banned, latest first.
+SELECT room_id, user_id, left_at FROM room_members WHERE left_at >= :time
+UNION
+SELECT room_id, user_id, banned_at FROM room_bans WHERE banned_at >= :time AND (until IS NULL OR until > now())
+ORDER BY left_at DESC LIMIT :limit
 
 -- name: list_archived_rooms
 SELECT room_id FROM rooms WHERE archived_at IS NOT NULL

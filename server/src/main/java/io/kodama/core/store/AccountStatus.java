@@ -22,7 +22,8 @@ public record AccountStatus(
     Instant since,
     boolean bot,
     long epoch,
-    long keptCredential) {
+    long keptCredential,
+    boolean guest) {
 
   /** Whether a credential that this user owns is still valid, unless it was revoked by its id. */
   public boolean acceptsOwner(Credential.Holder owner) {

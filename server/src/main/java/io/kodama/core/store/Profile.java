@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param pictureId the ID of the current avatar; each avatar has a different ID
  * @param bot whether it is a bot account
  * @param deactivated whether the account is deactivated; false for a deleted user
+ * @param guest whether it is a guest account
  */
 public record Profile(
     @Nullable String reading,
@@ -21,9 +22,13 @@ public record Profile(
     @Nullable WorkingHours workingHours,
     @Nullable String pictureId,
     boolean bot,
-    boolean deactivated) {
+    boolean deactivated,
+    boolean guest) {
 
-  public static final Profile EMPTY = new Profile(null, null, null, null, false, false);
+  public static final Profile EMPTY = new Profile(null, null, null, null, false, false, false);
+
+  /** The profile of a guest without any other field. */
+  public static final Profile GUEST = new Profile(null, null, null, null, false, false, true);
 
   /**
    * A custom status: an emoji, a text or both.

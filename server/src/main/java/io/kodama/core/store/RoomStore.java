@@ -86,25 +86,31 @@ public interface RoomStore {
   List<RoomPosition> listPositions(UserId user, Collection<RoomId> rooms);
 
   /**
-   * Returns channels whose normalized name contains a text. Names that start with the text come
-   * first, then names with a word that starts with it. Ties are sorted alphabetically, and archived
-   * channels come last. An empty text matches all channels that are not archived.
+   * Returns the channels that the viewer may see and whose normalized name contains a text. Names
+   * that start with the text come first, then names with a word that starts with it. Ties are
+   * sorted alphabetically, and archived channels come last. An empty text matches all channels that
+   * are not archived.
    */
-  List<Room> searchChannels(String text, int limit);
+  List<Room> searchChannels(UserId viewer, String text, int limit);
 
   /**
    * Lists a room's members, ordered by user ID.
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  Slice<Member> listMembers(RoomId room, @Nullable String cursor, int limit);
+  default Slice<Member> listMembers(RoomId room, @Nullable String cursor, int limit) {
+    return listMemberPage(room, cursor, limit).members();
+  }
+
+  /** Like {@link #listMembers}, and also returns whether the room contains guests. */
+  MemberPage listMemberPage(RoomId room, @Nullable String cursor, int limit);
 
   /** Returns the given users that are members of the room. */
   List<UserId> filterMembers(RoomId room, Collection<UserId> users);
 
   /**
    * Returns up to 10,000 departures at or after a time, latest first, excluding users who have
-   * rejoined.
+   * rejoined. A ban counts as a departure even for a non-member, who may be watching the channel.
    */
   List<Departure> listDeparturesSince(Instant time);
 
@@ -153,6 +159,9 @@ public interface RoomStore {
   default PutMemberResult putMember(RoomId room, UserId user, Role role, Instant now) {
     return putMember(room, user, role, user, now);
   }
+
+  /** Marks a member as added by hand, so that leaving a user group no longer removes them. */
+  void detachFromGroups(RoomId room, UserId user);
 
   /**
    * Removes a member and records the time and a room event. If the owner leaves, the
@@ -220,6 +229,8 @@ public interface RoomStore {
     UNCHANGED,
     /** The user is the owner and remains so. */
     OWNS_IT,
+    /** The user is banned from the room and was not added. */
+    BANNED,
     /** The user does not exist, or the room was deleted concurrently. */
     UNKNOWN_USER
   }
@@ -270,6 +281,9 @@ public interface RoomStore {
       long readSeq,
       Profile profile) {}
 
+  /** A page of members, and whether any page contains an active guest. */
+  record MemberPage(Slice<Member> members, boolean hasGuests) {}
+
   record RoomPosition(RoomId roomId, RoomHead head, long readSeq, boolean archived) {}
 
   record RoomSummary(
@@ -292,9 +306,10 @@ public interface RoomStore {
    * The data that determines a user's access to a room's live events.
    *
    * @param role null if the user is not a member
+   * @param denied whether the user is banned from the room, or it is a blocked direct room
    */
   record LiveEventAccess(
-      RoomType type, boolean archived, EventPublishers from, @Nullable Role role) {}
+      RoomType type, boolean archived, EventPublishers from, @Nullable Role role, boolean denied) {}
 
   record ReadMarker(RoomId roomId, UserId userId, long seq) {}
 

@@ -37,7 +37,7 @@ public record ProfileStore(ChatDatabase database) {
   private static final Sql LIST_RECENT_PROFILE_CHANGES = Sql.of("list_recent_profile_changes");
   private static final int MAX_RECENT_CHANGES = 10_000;
 
-  /** Returns the profiles of bots, deactivated users and users who have filled one in. */
+  /** Returns the profiles of bots, guests, deactivated users and users who have filled one in. */
   public Map<UserId, Profile> findProfiles(Collection<UserId> users) {
     return users.isEmpty()
         ? Map.of()
@@ -52,7 +52,7 @@ public record ProfileStore(ChatDatabase database) {
         .toMap(row -> new UserId(row.getLong(1)), row -> readProfile(row));
   }
 
-  /** Reads a profile from columns 2 to 12, as {@code find_profiles} returns them. */
+  /** Reads a profile from the first 13 columns, which the SQL fragment {@code profile} lists. */
   public static Profile readProfile(ResultSet row) throws SQLException {
     return new Profile(
         row.getString(2),
@@ -60,7 +60,8 @@ public record ProfileStore(ChatDatabase database) {
         readWorkingHours(row),
         row.getString(7),
         row.getBoolean(11),
-        row.getBoolean(12));
+        row.getBoolean(12),
+        row.getBoolean(13));
   }
 
   private static @Nullable Status readStatus(ResultSet row) throws SQLException {
@@ -87,7 +88,7 @@ public record ProfileStore(ChatDatabase database) {
     return database
         .query(FIND_USER_PROFILES)
         .setLongs("user_ids", users, UserId::value)
-        .all(row -> new UserProfile(UserStore.readUser(row, 12), readProfile(row)));
+        .all(row -> new UserProfile(UserStore.readUser(row, 13), readProfile(row)));
   }
 
   /** Updates the non-null fields. Returns empty if the user does not exist. */
@@ -126,7 +127,8 @@ public record ProfileStore(ChatDatabase database) {
         hours == null ? before.workingHours() : hours.days().isEmpty() ? null : hours,
         before.pictureId(),
         before.bot(),
-        before.deactivated());
+        before.deactivated(),
+        before.guest());
   }
 
   /** Replaces a user's avatar, or removes it if the argument is null. */
@@ -146,7 +148,8 @@ public record ProfileStore(ChatDatabase database) {
                   before.workingHours(),
                   id,
                   before.bot(),
-                  before.deactivated());
+                  before.deactivated(),
+                  before.guest());
           if (!after.equals(before)) {
             replaceAvatar(connection, user, avatar);
             write(connection, user, after);

@@ -1,22 +1,15 @@
 -- name: find_profiles
--- Omits expired statuses.
-SELECT u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
-  s.status_emoji, s.status_text, s.status_until, u.is_bot, u.deactivated AND NOT u.former
+SELECT {profile}
 FROM users u
 LEFT JOIN profiles p ON p.user_id = u.user_id
-LEFT JOIN LATERAL (SELECT p.status_emoji, p.status_text, p.status_until WHERE p.status_until IS NULL OR p.status_until > now()) s
-  ON true
-WHERE u.user_id = ANY (:user_ids) AND (u.is_bot OR u.deactivated OR p.user_id IS NOT NULL)
+WHERE u.user_id = ANY (:user_ids) AND (u.is_bot OR u.deactivated OR u.is_guest OR p.user_id IS NOT NULL)
 
 -- name: find_user_profiles
--- The columns of find_profiles, followed by the user's. Also returns users without a profile.
-SELECT u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
-  s.status_emoji, s.status_text, s.status_until, u.is_bot, u.deactivated AND NOT u.former,
+-- Also returns users without a profile.
+SELECT {profile},
   u.user_id, u.username, u.display_name, u.is_admin, u.created_at
 FROM users u
 LEFT JOIN profiles p ON p.user_id = u.user_id
-LEFT JOIN LATERAL (SELECT p.status_emoji, p.status_text, p.status_until WHERE p.status_until IS NULL OR p.status_until > now()) s
-  ON true
 WHERE u.user_id = ANY (:user_ids)
 
 -- name: lock_profile

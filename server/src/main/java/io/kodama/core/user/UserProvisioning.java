@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +41,7 @@ final class UserProvisioning {
   private final Map<UserId, Reason> unavailable = new HashMap<>();
 
   private final Map<String, Long> assigned = new LinkedHashMap<>();
-  private final Set<UserId> created = new LinkedHashSet<>();
+  private final Map<UserId, AccountAccess> created = new LinkedHashMap<>();
 
   UserProvisioning(Connection connection, boolean rejectExisting) {
     this.connection = connection;
@@ -57,7 +56,11 @@ final class UserProvisioning {
     for (Request request : requests) {
       User user = byExternalId.get(request.externalId());
       if (user == null) {
-        user = Objects.requireNonNull(byName.get(SqlValues.nameKey(request.user().username())));
+        user = byName.get(SqlValues.nameKey(request.user().username()));
+        if (user == null) { // the name is a group's handle
+          connection.rollback(start);
+          return new ProvisioningResult.Conflict(request.user().username(), Reason.EXISTS);
+        }
         Reason conflict = claim(request, user);
         if (conflict != null) {
           connection.rollback(start);
@@ -67,8 +70,12 @@ final class UserProvisioning {
       users.add(user);
     }
     ExternalIdStore.insert(connection, Kind.USER, assigned);
-    audit.addAll(Action.USER_CREATED, List.copyOf(created), null);
-    return new ProvisioningResult.Done(users, created.size());
+    AccountAccess.write(connection, created);
+    audit.addAll(Action.USER_CREATED, List.copyOf(created.keySet()), null);
+    return new ProvisioningResult.Done(
+        users,
+        created.size(),
+        AccountAccess.find(connection, users.stream().map(User::userId).toList()));
   }
 
   private void loadKnown(List<Request> requests) throws SQLException {
@@ -113,7 +120,7 @@ final class UserProvisioning {
   /** Returns why the account cannot be the result of this request, or null if it can. */
   private @Nullable Reason claim(Request request, User user) {
     if (user.userId().equals(request.user().userId())) {
-      created.add(user.userId());
+      created.put(user.userId(), request.access());
     } else if (rejectExisting) {
       return Reason.EXISTS;
     }

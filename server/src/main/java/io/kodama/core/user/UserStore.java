@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,10 +49,11 @@ public record UserStore(ChatDatabase database) {
   private static final Sql LIST_STATUS_CHANGES = Sql.of("list_status_changes");
   private static final Sql FIND_ACCOUNT_STATUSES =
       Sql.of(CredentialRevocation.class, "find_account_statuses");
+  private static final Sql FIND_GUEST = Sql.of("find_guest");
   private static final Sql PROMOTE_TO_ADMIN = Sql.of("promote_to_admin");
 
-  public static Optional<User> insert(
-      Connection connection, NewUser user, boolean hasOtherSignInMethod) throws SQLException {
+  public static Optional<User> insert(Connection connection, NewUser user, boolean mayBeFirstAdmin)
+      throws SQLException {
     return INSERT
         .on(connection)
         .set("user_id", user.userId())
@@ -63,7 +63,7 @@ public record UserStore(ChatDatabase database) {
         .set("display_key", SqlValues.nameKey(user.displayName()))
         .set("search_key", NameSearchKey.of(user.displayName(), user.username()))
         .set("password_hash", user.passwordHash())
-        .set("may_be_admin", user.passwordHash() != null || hasOtherSignInMethod)
+        .set("may_be_admin", mayBeFirstAdmin)
         .set("now", user.now())
         .one(UserStore::readUser);
   }
@@ -82,7 +82,13 @@ public record UserStore(ChatDatabase database) {
         database.transact(
             "create " + users.size() + " users", connection -> insertAll(connection, byKey));
     return users.stream()
-        .map(user -> Objects.requireNonNull(created.get(SqlValues.nameKey(user.username()))))
+        .map(
+            user ->
+                Optional.ofNullable(created.get(SqlValues.nameKey(user.username())))
+                    .orElseThrow(
+                        () ->
+                            new IllegalStateException(
+                                "the username " + user.username() + " is the handle of a group")))
         .toList();
   }
 
@@ -102,6 +108,16 @@ public record UserStore(ChatDatabase database) {
                 .run(requests, new AuditLogWriter(connection, by, now)));
   }
 
+  /** Creates users without passwords, with names from {@link Usernames#allocate}. */
+  public static void insertAll(Connection connection, List<NewUser> users) throws SQLException {
+    Map<String, NewUser> byKey = new TreeMap<>();
+    users.forEach(user -> byKey.put(SqlValues.nameKey(user.username()), user));
+    if (!byKey.isEmpty()) {
+      insertAll(connection, byKey);
+    }
+  }
+
+  /** Returns the accounts by name. A name that is a group's handle has none. */
   static Map<String, User> insertAll(Connection connection, Map<String, NewUser> byKey)
       throws SQLException {
     Collection<NewUser> users = byKey.values();
@@ -270,6 +286,14 @@ public record UserStore(ChatDatabase database) {
         .query(FIND_DISABLED_USERS)
         .setTexts("username_keys", usernames, SqlValues::nameKey)
         .all(UserStore::readUser);
+  }
+
+  /** Returns whether any of these usernames belongs to a guest. */
+  public boolean containsGuest(Collection<String> usernames) {
+    return database
+        .query(FIND_GUEST)
+        .setTexts("username_keys", usernames, SqlValues::nameKey)
+        .exists();
   }
 
   private record PromotedUser(UserId id, String key, String username, boolean wasAdmin) {}

@@ -1,9 +1,9 @@
 -- name: list_status_changes
 -- A full load also returns every bot, because access tokens of earlier releases do not identify their user as a bot.
-SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.standing_at, u.is_bot, u.credential_epoch, u.kept_credential
+SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.standing_at, u.is_bot, u.credential_epoch, u.kept_credential, u.is_guest
 FROM users u LEFT JOIN bots b ON b.user_id = u.user_id WHERE u.standing_at >= :time
 UNION ALL
-SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.created_at, u.is_bot, u.credential_epoch, u.kept_credential
+SELECT u.user_id, u.deactivated, u.is_admin, b.rights, u.created_at, u.is_bot, u.credential_epoch, u.kept_credential, u.is_guest
 FROM bots b JOIN users u ON u.user_id = b.user_id WHERE :time::timestamptz <= 'epoch' AND u.standing_at IS NULL
 
 -- name: find_name_reading
@@ -76,9 +76,9 @@ UPDATE users SET password_hash = :password_hash WHERE user_id = :user_id
 UPDATE users SET password_hash = :password_hash WHERE user_id = :user_id AND password_hash = :replaced
 
 -- name: promote_to_admin
--- Returns the users found and whether they were already administrators. Bots are skipped.
+-- Returns the users found and whether they were already administrators. Bots and guests are skipped.
 UPDATE users u SET is_admin = true
-FROM (SELECT user_id, is_admin FROM users WHERE username_key = ANY (:username_keys) AND NOT is_bot FOR UPDATE) o
+FROM (SELECT user_id, is_admin FROM users WHERE username_key = ANY (:username_keys) AND NOT is_bot AND NOT is_guest FOR UPDATE) o
 WHERE u.user_id = o.user_id RETURNING u.username_key, u.username, o.is_admin, u.user_id
 
 -- name: disable_user
@@ -91,3 +91,6 @@ UPDATE users SET password_hash = NULL, is_admin = false WHERE user_id = :user_id
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at
 FROM users u JOIN installation i ON i.key = 'switched-off.' || u.user_id
 WHERE u.username_key = ANY (:username_keys) AND u.password_hash IS NULL
+
+-- name: find_guest
+SELECT user_id FROM users WHERE username_key = ANY (:username_keys) AND is_guest LIMIT 1

@@ -55,7 +55,12 @@ public record AdminFeature(
     ExternalIdMapper externalIds = new ExternalIdMapper(new ExternalIdStore(core.database()));
     api.add(new StatsRoutes(stores.rooms(), presence, api.status(), clock));
     api.add(new OperationsRoutes(api.status().samples(), clock));
-    api.add(new ServerSettingsRoutes(core.teamSettings(), email.outbox().isPresent()));
+    api.add(
+        new ServerSettingsRoutes(
+            core.teamSettings(),
+            core.stores().sendingRules(),
+            core.clock(),
+            email.outbox().isPresent()));
     api.add(new AuditRoutes(stores.audit()));
     api.add(new ProvisioningRoutes(stores.users(), externalIds, core.ids(), clock));
     api.add(

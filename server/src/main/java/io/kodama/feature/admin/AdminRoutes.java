@@ -87,6 +87,9 @@ public record AdminRoutes(
         bounded(request.body(AppointAdminsRequest.class).usernames(), "usernames").stream()
             .map(RequestFields::username)
             .toList();
+    if (users.containsGuest(names)) {
+      throw AdminUserRoutes.guestAsAdmin();
+    }
     UserStore.PromotionResult result =
         users.promoteToAdmin(names, request.actor(), clock.instant());
     SecurityLog.newAdministrators(request, result.promoted());

@@ -20,6 +20,7 @@ import io.kodama.feature.email.EmailOutbox;
 import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.feature.users.UserAdminService;
+import io.kodama.feature.users.UserAdminStore;
 import io.kodama.feature.users.UserAdminStore.DeleteResult;
 import io.kodama.feature.users.UserAdminStore.Departure;
 import io.kodama.feature.users.UserAdminStore.Update;
@@ -62,14 +63,21 @@ public record AdminUserRoutes(
       @Nullable String displayName,
       @Nullable String email,
       @Nullable Boolean admin,
-      @Nullable Boolean deactivated) {
+      @Nullable Boolean deactivated,
+      @Nullable Boolean guest,
+      @Nullable String expiresAt) {
 
     Update toChange() {
       return new Update(
           Optional.ofNullable(displayName).map(RequestFields::displayName),
           Optional.ofNullable(email).map(RequestFields::email),
           Optional.ofNullable(admin),
-          Optional.ofNullable(deactivated));
+          Optional.ofNullable(deactivated),
+          Optional.ofNullable(guest),
+          Optional.ofNullable(expiresAt)
+              .map(
+                  text ->
+                      new UserAdminStore.Expiry(RequestFields.optionalTime(text, "expires_at"))));
     }
   }
 
@@ -83,7 +91,9 @@ public record AdminUserRoutes(
       boolean deactivated,
       @Nullable Instant lastSeen,
       Instant createdAt,
-      @Nullable Boolean bot) {}
+      @Nullable Boolean bot,
+      @Nullable Boolean guest,
+      @Nullable Instant expiresAt) {}
 
   record Page(
       List<AdminUserView> users,
@@ -116,6 +126,7 @@ public record AdminUserRoutes(
       case UpdateResult.LastAdmin() -> throw lastAdmin();
       case UpdateResult.IsBot() ->
           throw ApiException.notAllowed("A bot cannot be an administrator.");
+      case UpdateResult.IsGuest() -> throw guestAsAdmin();
       case UpdateResult.Unknown() -> throw ApiException.notFound("user");
     };
   }
@@ -172,6 +183,10 @@ public record AdminUserRoutes(
         : null;
   }
 
+  static ApiException guestAsAdmin() {
+    return ApiException.invalid("A guest cannot be an administrator. Remove one of the two roles.");
+  }
+
   private static ApiException lastAdmin() {
     return ApiException.of(
         Code.LAST_ADMIN,
@@ -206,6 +221,8 @@ public record AdminUserRoutes(
         person.deactivated(),
         used == null || (seen != null && seen.isAfter(used)) ? seen : used,
         person.user().createdAt(),
-        person.bot() ? true : null);
+        person.bot() ? true : null,
+        person.access().guest() ? true : null,
+        person.access().expiresAt());
   }
 }

@@ -2,6 +2,7 @@ package io.kodama.feature.admin;
 
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
@@ -9,6 +10,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.ExternalIdStore.Kind;
 import io.kodama.core.user.ProvisioningResult;
 import io.kodama.core.user.ProvisioningResult.Request;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +41,19 @@ public record ProvisioningRoutes(
       @Nullable List<@Nullable NewUser> users, @Nullable Boolean rejectExisting) {}
 
   record NewUser(
-      @Nullable String username, @Nullable String displayName, @Nullable String externalId) {}
+      @Nullable String username,
+      @Nullable String displayName,
+      @Nullable String externalId,
+      @Nullable Boolean guest,
+      @Nullable String expiresAt) {}
 
   record CreateUsersResponse(List<CreatedUser> users) {}
 
-  record CreatedUser(UserId userId, String username) {}
+  record CreatedUser(
+      UserId userId,
+      String username,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean guest,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant expiresAt) {}
 
   private ApiResponse create(ApiRequest request) {
     CreateUsersRequest body = request.body(CreateUsersRequest.class);
@@ -60,7 +71,7 @@ public record ProvisioningRoutes(
     boolean rejectExisting = Boolean.TRUE.equals(body.rejectExisting());
     return switch (users.provision(requests, rejectExisting, request.actor(), now)) {
       case ProvisioningResult.Conflict conflict -> throw toProblem(conflict);
-      case ProvisioningResult.Done(List<User> all, int created) -> {
+      case ProvisioningResult.Done(List<User> all, int created, var accessByUser) -> {
         SecurityLog.provisioned(created);
         List<CreatedUser> views = new ArrayList<>(all.size());
         for (int i = 0; i < all.size(); i++) {
@@ -69,7 +80,9 @@ public record ProvisioningRoutes(
               && requested.get(i).displayName() != null) {
             rename(user, requests.get(i).user().displayName());
           }
-          views.add(new CreatedUser(user.userId(), user.username()));
+          AccountAccess access = Objects.requireNonNull(accessByUser.get(user.userId()));
+          views.add(
+              new CreatedUser(user.userId(), user.username(), access.guest(), access.expiresAt()));
         }
         yield ApiResponse.created(new CreateUsersResponse(views));
       }
@@ -85,7 +98,11 @@ public record ProvisioningRoutes(
     String displayName =
         user.displayName() == null ? username : RequestFields.displayName(user.displayName());
     return new Request(
-        new UserStore.NewUser(id, username, displayName, null, now), user.externalId());
+        new UserStore.NewUser(id, username, displayName, null, now),
+        user.externalId(),
+        new AccountAccess(
+            Boolean.TRUE.equals(user.guest()),
+            RequestFields.optionalTime(user.expiresAt(), "expires_at")));
   }
 
   private void rename(User user, String displayName) {

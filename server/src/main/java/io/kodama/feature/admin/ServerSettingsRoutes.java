@@ -12,12 +12,17 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.BlockedWords;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
+import java.time.InstantSource;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Lets administrators read and change the server-wide settings. */
-record ServerSettingsRoutes(TeamSettingsService teamSettings, boolean emailEnabled)
+public record ServerSettingsRoutes(
+    TeamSettingsService teamSettings, SendingRules rules, InstantSource clock, boolean emailEnabled)
     implements Routes {
 
   @Override
@@ -42,9 +47,10 @@ record ServerSettingsRoutes(TeamSettingsService teamSettings, boolean emailEnabl
       List<String> emailDomains,
       long fileQuota,
       long fileQuotaPerPerson,
+      List<String> blockedWords,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {
 
-    static SettingsView of(TeamConfig config, TeamOverrides fixed) {
+    static SettingsView of(TeamConfig config, TeamOverrides fixed, List<String> blockedWords) {
       return new SettingsView(
           config.name(),
           ApiJson.wireName(config.registration()),
@@ -57,12 +63,26 @@ record ServerSettingsRoutes(TeamSettingsService teamSettings, boolean emailEnabl
           config.emailDomains(),
           config.fileQuota(),
           config.fileQuotaPerPerson(),
+          blockedWords,
           SettingsUpdate.fieldNames(fixed));
     }
   }
 
+  /** Separate from the other settings, which many requests read, because the list is long. */
+  public record BlockedWordsUpdate(@Nullable List<@Nullable String> blockedWords) {
+    @Nullable List<String> validated() {
+      try {
+        return blockedWords == null ? null : BlockedWords.validate(blockedWords);
+      } catch (IllegalArgumentException e) {
+        throw ApiException.invalid("blocked_words is invalid. " + e.getMessage());
+      }
+    }
+  }
+
   private ApiResponse get(ApiRequest request) {
-    return ApiResponse.ok(SettingsView.of(teamSettings.current(), teamSettings.fixed()));
+    return ApiResponse.ok(
+        SettingsView.of(
+            teamSettings.current(), teamSettings.fixed(), rules.store().findBlockedWords()));
   }
 
   private ApiResponse update(ApiRequest request) {
@@ -72,7 +92,12 @@ record ServerSettingsRoutes(TeamSettingsService teamSettings, boolean emailEnabl
           "email_domains requires an SMTP server (mail.host), because addresses are verified by"
               + " email");
     }
+    List<String> words = request.body(BlockedWordsUpdate.class).validated();
     teamSettings.update(choices, request.actor());
+    if (words != null) {
+      rules.store().setBlockedWords(words, request.actor(), clock.instant());
+      rules.refresh();
+    }
     return get(request);
   }
 }

@@ -13,6 +13,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.feature.email.EmailOutbox.EnqueueResult;
+import io.kodama.feature.invitations.GuestTerms;
 import io.kodama.feature.invitations.InvitationService;
 import io.kodama.feature.invitations.InviteList;
 import io.kodama.feature.invitations.InviteStore;
@@ -81,7 +82,9 @@ public record EmailRoutes(
       @Nullable List<@Nullable String> emails,
       @Nullable String language,
       @Nullable List<@Nullable String> roomIds,
-      @Nullable Long expiresIn) {}
+      @Nullable Long expiresIn,
+      @Nullable Boolean guest,
+      @Nullable Long guestExpiresIn) {}
 
   /** Neither the response nor its timing reveals whether the account exists. */
   private ApiResponse requestPasswordReset(ApiRequest request) {
@@ -140,6 +143,7 @@ public record EmailRoutes(
     String language = RequestFields.language(body.language());
     Duration lifetime = InviteValidator.lifetime(body.expiresIn());
     List<RoomId> rooms = invites.authorizedRooms(body.roomIds(), request);
+    GuestTerms guestTerms = InviteValidator.guestTerms(body.guest(), body.guestExpiresIn(), rooms);
     EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
     boolean limited = !request.requireUser().admin();
     if (limited && addresses.size() > EmailOutbox.MAX_INVITATIONS_PER_DAY) {
@@ -147,7 +151,9 @@ public record EmailRoutes(
     }
     List<Invite> batch =
         addresses.stream()
-            .map(address -> invitations.draft(request.userId(), rooms, address, lifetime))
+            .map(
+                address ->
+                    invitations.draft(request.userId(), rooms, address, lifetime, guestTerms))
             .toList();
     return switch (outbox.enqueueInvitations(batch, language, limited, request.actor())) {
       case EnqueueResult.Enqueued() ->

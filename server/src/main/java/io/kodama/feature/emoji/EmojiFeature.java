@@ -13,6 +13,7 @@ public record EmojiFeature(CoreServices core) implements Feature {
         new EmojiRoutes(
             new CustomEmojiStore(core.database()),
             core.teamSettings(),
+            api.access(),
             api.limits(),
             core.clock()));
   }

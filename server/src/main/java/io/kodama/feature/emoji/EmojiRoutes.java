@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.RoomAccess;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiException;
@@ -41,16 +42,19 @@ final class EmojiRoutes implements Routes {
 
   private final CustomEmojiStore store;
   private final TeamSettingsService teamSettings;
+  private final RoomAccess access;
   private final ApiRateLimits limits;
   private final CustomEmojiService emojiService;
 
   EmojiRoutes(
       CustomEmojiStore store,
       TeamSettingsService teamSettings,
+      RoomAccess access,
       ApiRateLimits limits,
       InstantSource clock) {
     this.store = store;
     this.teamSettings = teamSettings;
+    this.access = access;
     this.limits = limits;
     this.emojiService = new CustomEmojiService(store, clock);
   }
@@ -84,7 +88,9 @@ final class EmojiRoutes implements Routes {
 
   private ApiResponse list(ApiRequest request) {
     boolean mayAdd =
-        request.requireUser().admin() || teamSettings.current().emoji() == PermittedUsers.MEMBERS;
+        request.requireUser().admin()
+            || (teamSettings.current().emoji() == PermittedUsers.MEMBERS
+                && !access.visibility().isGuest(request.userId()));
     return ApiResponse.ok(new EmojiList(store.list().stream().map(EmojiView::of).toList(), mayAdd));
   }
 
@@ -133,6 +139,7 @@ final class EmojiRoutes implements Routes {
     if (request.requireUser().admin()) {
       return;
     }
+    access.requireNonGuest(request.userId());
     if (teamSettings.current().emoji() == PermittedUsers.ADMINS) {
       throw ApiException.notAllowed("Only administrators can manage custom emoji on this server.");
     }

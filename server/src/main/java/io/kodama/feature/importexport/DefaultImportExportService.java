@@ -7,8 +7,10 @@ import io.kodama.feature.importexport.ImportRunStore.State;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.exports.Exporter.Progress;
+import io.kodama.feature.importexport.exports.Exporter.Selection;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.DiskSpace;
@@ -84,17 +86,13 @@ final class DefaultImportExportService implements ImportExportService {
   }
 
   @Override
-  public void exportRooms(OutputStream out, ExportFormat format, List<RoomId> rooms)
+  public void exportRooms(OutputStream out, ExportFormat format, UserId viewer, List<RoomId> rooms)
       throws IOException {
-    write(out, format, Exporter.Scope.MEMBER, rooms, _ -> {});
+    write(out, format, new Selection(Exporter.Scope.MEMBER, viewer, rooms), _ -> {});
   }
 
   private void write(
-      OutputStream out,
-      ExportFormat format,
-      Exporter.Scope scope,
-      List<RoomId> rooms,
-      Consumer<Progress> progress)
+      OutputStream out, ExportFormat format, Selection selection, Consumer<Progress> progress)
       throws IOException {
     ExportRunner.write(
         stores,
@@ -102,8 +100,7 @@ final class DefaultImportExportService implements ImportExportService {
         blobStore,
         out,
         Exporter.OutputFormat.valueOf(format.name()),
-        scope,
-        rooms,
+        selection,
         progress);
   }
 
@@ -156,7 +153,11 @@ final class DefaultImportExportService implements ImportExportService {
     recorder.save(new Progress(0, rooms.size(), 0), State.RUNNING);
     State end = State.FAILED;
     try {
-      write(out, export.kind(), Exporter.Scope.SERVER, rooms, recorder::onProgress);
+      write(
+          out,
+          export.kind(),
+          new Selection(Exporter.Scope.SERVER, null, rooms),
+          recorder::onProgress);
       end = State.DONE;
     } finally {
       recorder.save(recorder.last, end);

@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport;
 
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.feature.attachments.BlobStores;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
@@ -8,6 +9,7 @@ import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.exports.Exporter.Selection;
 import io.kodama.feature.importexport.exports.Exporter.Summary;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.model.RoomId;
@@ -63,6 +65,7 @@ public final class ExportRunner {
         OutputStream out = Files.newOutputStream(partFile)) {
       BlobStores.Backend storage =
           BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElse(null);
+      UserId member = username == null ? null : findUser(stores, username);
       Scope scope = username != null ? Scope.MEMBER : rooms.isEmpty() ? Scope.SERVER : Scope.ROOMS;
       Summary summary =
           write(
@@ -71,8 +74,7 @@ public final class ExportRunner {
               storage == null ? null : storage.files(),
               out,
               format,
-              scope,
-              selectRooms(stores, rooms, username),
+              new Selection(scope, member, selectRooms(stores, rooms, member)),
               done -> progress.accept(done.toString()));
       Files.move(partFile, file);
       return summary;
@@ -95,8 +97,7 @@ public final class ExportRunner {
       @Nullable BlobStore blobStore,
       OutputStream out,
       OutputFormat format,
-      Scope scope,
-      List<RoomId> rooms,
+      Selection selection,
       Consumer<Exporter.Progress> progress)
       throws IOException {
     Exporter.Ports ports =
@@ -107,11 +108,13 @@ public final class ExportRunner {
             stores.changes(),
             new CustomEmojiStore(stores.database()),
             stores.profiles(),
+            stores.visibility(),
             new BotStore(stores.database()),
             new PostgresRetentionStore(stores.database()),
             config.team().or(stores.settings().read()),
+            new SendingRuleStore(stores.database()),
             blobStore);
-    return new Exporter(ports, progress).write(out, format, scope, rooms);
+    return new Exporter(ports, progress).write(out, format, selection);
   }
 
   private static void deleteIfExists(Path file) throws StartupException {
@@ -122,18 +125,17 @@ public final class ExportRunner {
     }
   }
 
+  private static UserId findUser(CoreStores stores, String username) throws StartupException {
+    return stores
+        .users()
+        .findCredentials(username)
+        .orElseThrow(() -> new StartupException("User not found: " + username))
+        .user()
+        .userId();
+  }
+
   private static List<RoomId> selectRooms(
-      CoreStores stores, List<String> rooms, @Nullable String username) throws StartupException {
-    UserId member = null;
-    if (username != null) {
-      member =
-          stores
-              .users()
-              .findCredentials(username)
-              .orElseThrow(() -> new StartupException("User not found: " + username))
-              .user()
-              .userId();
-    }
+      CoreStores stores, List<String> rooms, @Nullable UserId member) throws StartupException {
     List<RoomId> all = new ExportStore(stores.database()).listRooms(member);
     if (rooms.isEmpty()) {
       return all;

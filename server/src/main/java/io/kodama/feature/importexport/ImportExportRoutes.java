@@ -135,7 +135,9 @@ record ImportExportRoutes(
     ExportFormat format =
         parseFormat(Objects.requireNonNullElse(request.queryText("format"), "html"));
     return zipResponse(
-        format, room.toString(), out -> importExport.exportRooms(out, format, List.of(room)));
+        format,
+        room.toString(),
+        out -> importExport.exportRooms(out, format, request.userId(), List.of(room)));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.kodama.feature.importexport;
 
 import io.kodama.feature.importexport.ImportRunStore.State;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,7 +42,8 @@ public interface ImportExportService {
   }
 
   /** Writes rooms to a ZIP archive. */
-  void exportRooms(OutputStream out, ExportFormat format, List<RoomId> rooms) throws IOException;
+  void exportRooms(OutputStream out, ExportFormat format, UserId viewer, List<RoomId> rooms)
+      throws IOException;
 
   /**
    * The state of a full export.

@@ -2,6 +2,7 @@ package io.kodama.feature.importexport;
 
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.attachments.BlobStores;
@@ -96,6 +97,7 @@ public final class ImportRunner {
               stores.rooms(),
               new PostgresRetentionStore(stores.database()),
               stores.settings(),
+              new SendingRuleStore(stores.database()),
               teamSettings,
               ids,
               CLOCK,

@@ -362,7 +362,7 @@ public final class BotInteractionRoutes implements Routes {
   /** Reports an invalid response as a failure of the integration, not of the caller. */
   private static ApiException asBotFailure(ApiException problem) {
     return switch (problem.code()) {
-      case INVALID, TOO_LARGE, NOT_ALLOWED ->
+      case INVALID, BLOCKED_WORD, TOO_LARGE, NOT_ALLOWED ->
           botFailed("The bot's response is invalid: " + problem.detail());
       default -> problem;
     };

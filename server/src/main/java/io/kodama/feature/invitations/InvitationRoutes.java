@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.auth.TeamSettingsService;
@@ -60,7 +61,11 @@ public final class InvitationRoutes implements Routes {
   }
 
   public record CreateInvitationRequest(
-      @Nullable List<@Nullable String> roomIds, @Nullable Long expiresIn, @Nullable Long uses) {}
+      @Nullable List<@Nullable String> roomIds,
+      @Nullable Long expiresIn,
+      @Nullable Long uses,
+      @Nullable Boolean guest,
+      @Nullable Long guestExpiresIn) {}
 
   /**
    * @param name the server's name
@@ -73,7 +78,8 @@ public final class InvitationRoutes implements Routes {
       String invitedBy,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean asked,
       List<InvitedRoom> rooms,
-      Instant expiresAt) {}
+      Instant expiresAt,
+      @JsonUnwrapped GuestTerms guestTerms) {}
 
   private ApiResponse create(ApiRequest request) {
     CreateInvitationRequest body = request.body(CreateInvitationRequest.class);
@@ -84,8 +90,9 @@ public final class InvitationRoutes implements Routes {
             : Math.toIntExact(
                 InviteValidator.requireInRange(body.uses(), "uses", MAX_USES, MAX_USES));
     List<RoomId> rooms = validator.authorizedRooms(body.roomIds(), request);
+    GuestTerms guestTerms = InviteValidator.guestTerms(body.guest(), body.guestExpiresIn(), rooms);
     return invitations
-        .create(request.userId(), rooms, uses, lifetime, request.actor())
+        .create(request.userId(), rooms, uses, lifetime, guestTerms, request.actor())
         .map(
             created ->
                 InviteView.of(
@@ -129,7 +136,8 @@ public final class InvitationRoutes implements Routes {
             inviter == null ? team : inviter,
             inviter == null,
             invitation.rooms(),
-            invitation.expiresAt()));
+            invitation.expiresAt(),
+            invitation.guestTerms()));
   }
 
   private ApiResponse accept(ApiRequest request) {

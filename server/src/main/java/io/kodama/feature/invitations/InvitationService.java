@@ -41,10 +41,16 @@ public final class InvitationService {
    * @param uses null for unlimited
    */
   public Optional<Created> create(
-      UserId user, List<RoomId> rooms, @Nullable Integer uses, Duration lifetime, Actor actor) {
+      UserId user,
+      List<RoomId> rooms,
+      @Nullable Integer uses,
+      Duration lifetime,
+      GuestTerms guestTerms,
+      Actor actor) {
     Instant now = clock.instant();
     Invite invite =
-        new Invite(ids.getAsLong(), user, rooms, uses, now, now.plus(lifetime), null, null);
+        new Invite(
+            ids.getAsLong(), user, rooms, uses, now, now.plus(lifetime), null, null, guestTerms);
     String code = secrets.newCode();
     return store.add(invite, Secrets.hash(code), actor)
         ? Optional.of(new Created(invite, code))
@@ -55,9 +61,11 @@ public final class InvitationService {
    * Returns a single-use invitation for an email address without storing it. Its code is generated
    * when the email is sent and appears only there, so using the code proves the address.
    */
-  public Invite draft(UserId user, List<RoomId> rooms, String email, Duration lifetime) {
+  public Invite draft(
+      UserId user, List<RoomId> rooms, String email, Duration lifetime, GuestTerms guestTerms) {
     Instant now = clock.instant();
-    return new Invite(ids.getAsLong(), user, rooms, 1, now, now.plus(lifetime), email, null);
+    return new Invite(
+        ids.getAsLong(), user, rooms, 1, now, now.plus(lifetime), email, null, guestTerms);
   }
 
   /**

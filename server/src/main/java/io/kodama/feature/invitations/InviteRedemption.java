@@ -20,8 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Redeems an invitation that is unexpired and whose issuer's credential is not revoked. Bound to
- * one connection.
+ * Redeems an invitation that is unexpired and whose issuer's credential is not revoked. An
+ * invitation is invalid while its inviter is a guest. Bound to one connection.
  */
 public final class InviteRedemption {
 
@@ -42,7 +42,8 @@ public final class InviteRedemption {
       @Nullable String invitedBy,
       @Nullable String email,
       @Nullable String issuer,
-      boolean byAdmin) {
+      boolean byAdmin,
+      GuestTerms guestTerms) {
 
     static Row of(ResultSet row) throws SQLException {
       return new Row(
@@ -53,7 +54,8 @@ public final class InviteRedemption {
           row.getString(5),
           row.getString(6),
           row.getString(7),
-          row.getBoolean(8));
+          row.getBoolean(8),
+          new GuestTerms(row.getBoolean(9), SqlValues.longOrNull(row, 10)));
     }
   }
 
@@ -92,6 +94,10 @@ public final class InviteRedemption {
   /** Returns the inviter's display name, or null for self-registration. */
   @Nullable String invitedBy() {
     return row.invitedBy();
+  }
+
+  public GuestTerms guestTerms() {
+    return row.guestTerms();
   }
 
   Instant expiresAt() {

@@ -1,12 +1,12 @@
 -- name: find_invite
-SELECT c.code_id, c.uses_left, c.expires_at, c.user_id, u.display_name, c.email, c.issuer, u.is_admin
+SELECT c.code_id, c.uses_left, c.expires_at, c.user_id, u.display_name, c.email, c.issuer, u.is_admin, c.for_guests, c.guest_seconds
 FROM codes c LEFT JOIN users u ON u.user_id = c.user_id
-WHERE c.hash = :hash AND c.kind = 'invite' AND c.expires_at > :now
+WHERE c.hash = :hash AND c.kind = 'invite' AND c.expires_at > :now AND u.is_guest IS NOT TRUE
 
 -- name: lock_invite
-SELECT c.code_id, c.uses_left, c.expires_at, c.user_id, u.display_name, c.email, c.issuer, u.is_admin
+SELECT c.code_id, c.uses_left, c.expires_at, c.user_id, u.display_name, c.email, c.issuer, u.is_admin, c.for_guests, c.guest_seconds
 FROM codes c LEFT JOIN users u ON u.user_id = c.user_id
-WHERE c.hash = :hash AND c.kind = 'invite' AND c.expires_at > :now FOR NO KEY UPDATE OF c
+WHERE c.hash = :hash AND c.kind = 'invite' AND c.expires_at > :now AND u.is_guest IS NOT TRUE FOR NO KEY UPDATE OF c
 
 -- name: list_invite_rooms
 -- The rooms to which the inviter may still add members.

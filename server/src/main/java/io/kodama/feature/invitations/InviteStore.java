@@ -59,6 +59,8 @@ public record InviteStore(ChatDatabase database) {
         .set("now", invite.createdAt())
         .set("expires_at", invite.expiresAt())
         .set("issuer", by.userId() == null ? null : by.credential().withOwner(null).encode())
+        .set("for_guests", invite.guestTerms().guest())
+        .setOrNull("guest_seconds", invite.guestTerms().guestExpiresIn())
         .set("most", MAX_ACTIVE_PER_USER)
         .updateAny();
   }
@@ -87,7 +89,8 @@ public record InviteStore(ChatDatabase database) {
         SqlValues.instant(row, 5),
         SqlValues.instant(row, 6),
         row.getString(7),
-        row.getString(8));
+        row.getString(8),
+        new GuestTerms(row.getBoolean(9), SqlValues.longOrNull(row, 10)));
   }
 
   /**
@@ -118,7 +121,10 @@ public record InviteStore(ChatDatabase database) {
               ? Optional.empty()
               : Optional.of(
                   new Invitation(
-                      found.get().invitedBy(), found.get().rooms(), found.get().expiresAt()));
+                      found.get().invitedBy(),
+                      found.get().rooms(),
+                      found.get().expiresAt(),
+                      found.get().guestTerms()));
         });
   }
 
@@ -188,7 +194,8 @@ public record InviteStore(ChatDatabase database) {
       Instant createdAt,
       Instant expiresAt,
       @Nullable String email,
-      @Nullable String undeliverable) {}
+      @Nullable String undeliverable,
+      GuestTerms guestTerms) {}
 
   /**
    * The recipient of an email invitation.
@@ -204,7 +211,10 @@ public record InviteStore(ChatDatabase database) {
    * @param rooms the rooms to which the inviter may still add members
    */
   public record Invitation(
-      @Nullable String invitedBy, List<InvitedRoom> rooms, Instant expiresAt) {}
+      @Nullable String invitedBy,
+      List<InvitedRoom> rooms,
+      Instant expiresAt,
+      GuestTerms guestTerms) {}
 
   public record InvitedRoom(RoomId roomId, @Nullable String name) {}
 

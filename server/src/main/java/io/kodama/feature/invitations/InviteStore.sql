@@ -1,14 +1,14 @@
 -- name: insert_invite
 -- Inserts nothing if the user already has :most active invitations. :issuer is null for one that the operator creates
 -- with a command.
-INSERT INTO codes (code_id, kind, hash, user_id, room_ids, uses_left, email, created_at, expires_at, issuer)
-SELECT :code_id, 'invite', :hash, :user_id, :room_ids::bigint[], :uses_left, :email, :now, :expires_at, :issuer
+INSERT INTO codes (code_id, kind, hash, user_id, room_ids, uses_left, email, created_at, expires_at, issuer, for_guests, guest_seconds)
+SELECT :code_id, 'invite', :hash, :user_id, :room_ids::bigint[], :uses_left, :email, :now, :expires_at, :issuer, :for_guests, :guest_seconds
 WHERE (SELECT count(*) FROM codes WHERE user_id = :user_id AND kind = 'invite' AND expires_at > :now
   AND uses_left IS DISTINCT FROM 0) < :most
 
 -- name: list_invites
 -- Active invitations, newest first. If :of_user is 0, returns those of all users, excluding self-registrations.
-SELECT code_id, user_id, room_ids, uses_left, created_at, expires_at, email, undeliverable FROM codes
+SELECT code_id, user_id, room_ids, uses_left, created_at, expires_at, email, undeliverable, for_guests, guest_seconds FROM codes
 WHERE kind = 'invite' AND expires_at > :now AND uses_left IS DISTINCT FROM 0 AND user_id IS NOT NULL AND :of_user::bigint IN (0, user_id)
 ORDER BY code_id DESC LIMIT :limit
 

@@ -37,6 +37,7 @@ public record InviteValidator(TeamSettingsService teamSettings, RoomAccess acces
    * Parses room ids and checks that the caller may invite users, both in general and to each room.
    */
   public List<RoomId> authorizedRooms(@Nullable List<@Nullable String> ids, ApiRequest request) {
+    access.requireNonGuest(request.userId());
     List<RoomId> rooms = parseRoomIds(ids);
     if (teamSettings.current().invites() == PermittedUsers.ADMINS
         && !request.requireUser().admin()) {
@@ -44,6 +45,22 @@ public record InviteValidator(TeamSettingsService teamSettings, RoomAccess acces
     }
     rooms.forEach(room -> access.requireAdmin(room, request.userId()));
     return rooms;
+  }
+
+  public static GuestTerms guestTerms(
+      @Nullable Boolean guest, @Nullable Long expiresIn, List<RoomId> rooms) {
+    if (!Boolean.TRUE.equals(guest)) {
+      if (expiresIn != null) {
+        throw ApiException.invalid("guest_expires_in requires guest to be true");
+      }
+      return GuestTerms.NONE;
+    }
+    if (rooms.isEmpty()) {
+      throw ApiException.invalid("room_ids must contain at least one room for a guest invitation");
+    }
+    requireInRange(
+        expiresIn, "guest_expires_in", Duration.ofDays(GuestTerms.MAX_DAYS).toSeconds(), 0);
+    return new GuestTerms(true, expiresIn);
   }
 
   private static List<RoomId> parseRoomIds(@Nullable List<@Nullable String> ids) {

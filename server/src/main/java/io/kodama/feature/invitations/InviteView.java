@@ -1,6 +1,7 @@
 package io.kodama.feature.invitations;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.feature.invitations.InviteStore.Invite;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -20,7 +21,8 @@ public record InviteView(
     @Nullable Integer usesLeft,
     List<RoomId> roomIds,
     @Nullable String sentTo,
-    @Nullable String undeliverable) {
+    @Nullable String undeliverable,
+    @JsonUnwrapped GuestTerms guestTerms) {
 
   public static InviteView of(Invite invite, @Nullable String code, @Nullable String url) {
     return new InviteView(
@@ -33,6 +35,7 @@ public record InviteView(
         invite.usesLeft(),
         invite.roomIds(),
         invite.email(),
-        invite.undeliverable());
+        invite.undeliverable(),
+        invite.guestTerms());
   }
 }

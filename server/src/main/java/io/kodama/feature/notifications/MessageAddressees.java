@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.feature.notifications.store.AuthorBlocks;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Member;
 import io.kodama.model.Message;
@@ -8,12 +9,16 @@ import java.util.Collection;
 
 /**
  * The users that messages specifically address: those mentioned, and those who follow the thread.
+ * Users who blocked the author are never notified.
  */
-record MessageAddressees(ResolvedMentions mentions, ThreadFollowers threadFollowers) {
+record MessageAddressees(
+    ResolvedMentions mentions, ThreadFollowers threadFollowers, AuthorBlocks blocks) {
 
   static MessageAddressees load(Collection<Message> messages, PendingNotificationStore store) {
     return new MessageAddressees(
-        ResolvedMentions.in(messages, store), ThreadFollowers.load(messages, store));
+        ResolvedMentions.in(messages, store),
+        ThreadFollowers.load(messages, store),
+        AuthorBlocks.load(messages, store.database()));
   }
 
   boolean isMentioned(Message message, Member member) {

@@ -163,6 +163,7 @@ final class NotificationSender {
     return edited(pending).map(range -> messages.getOrDefault(range, List.of())).stream()
         .flatMap(List::stream)
         .filter(message -> addressees.isMentioned(message, pending.member()))
+        .filter(message -> !addressees.blocks().hides(message, pending.lease().userId()))
         .map(message -> new NotificationDigest(message, 1, pending.since()))
         .findFirst();
   }

@@ -18,13 +18,14 @@ import java.util.Set;
  */
 record ResolvedMentions(Map<MessageId, Set<String>> names) {
 
-  /** Resolves the mentions with one query, or none if there are no candidates. */
+  /** Resolves the mentions of users and of groups, each with at most one query. */
   static ResolvedMentions in(Collection<Message> messages, PendingNotificationStore store) {
     Map<Message, List<List<String>>> candidates = new HashMap<>();
     Set<MentionName> possible = new HashSet<>();
     for (Message message : messages) {
       List<List<String>> inMessage =
           Mentions.findCandidates(message.content()).stream()
+              .filter(candidate -> !isGroupMention(message, candidate))
               .map(candidate -> candidate.names().stream().map(Mentions.Name::text).toList())
               .toList();
       if (!inMessage.isEmpty()) {
@@ -33,7 +34,7 @@ record ResolvedMentions(Map<MessageId, Set<String>> names) {
       }
     }
     Set<MentionName> known = possible.isEmpty() ? Set.of() : store.findKnownNames(possible);
-    Map<MessageId, Set<String>> mentioned = new HashMap<>();
+    Map<MessageId, Set<String>> mentioned = new HashMap<>(store.findGroupRecipients(messages));
     candidates.forEach(
         (message, inMessage) -> {
           for (List<String> names : inMessage) {
@@ -48,6 +49,11 @@ record ResolvedMentions(Map<MessageId, Set<String>> names) {
           }
         });
     return new ResolvedMentions(mentioned);
+  }
+
+  private static boolean isGroupMention(Message message, Mentions.Candidate candidate) {
+    return message.extras().groupMentions().stream()
+        .anyMatch(mention -> mention.from() == candidate.from());
   }
 
   private static MentionName name(Message message, String name) {

@@ -13,6 +13,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.core.store.RoomStore.RoomPosition;
 import io.kodama.model.Role;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Searches channels, joins channels and leaves rooms. */
@@ -69,7 +71,8 @@ record ChannelRoutes(
 
   private ApiResponse search(ApiRequest request) {
     String text = request.queryText("query");
-    List<Room> found = rooms.searchChannels(text == null ? "" : text, request.limit(200, 50));
+    List<Room> found =
+        rooms.searchChannels(request.userId(), text == null ? "" : text, request.limit(200, 50));
     Set<RoomId> joined = new HashSet<>();
     if (!found.isEmpty()) {
       rooms.listPositions(request.userId(), found.stream().map(Room::roomId).toList()).stream()
@@ -86,11 +89,20 @@ record ChannelRoutes(
   private ApiResponse join(ApiRequest request) {
     RoomId id = request.roomInPath();
     UserId user = request.userId();
-    if (rooms.findMembership(id, user).isPresent()) {
+    Optional<Membership> membership = rooms.findMembership(id, user);
+    if (membership.isPresent()) {
+      // Only a user who could join without the group may stay after leaving the group.
+      if (membership.get().room().type() == RoomType.CHANNEL
+          && !access.visibility().isGuest(user)) {
+        rooms.detachFromGroups(id, user);
+      }
       return ApiResponse.noContent();
     }
-    access.requireChannel(id);
+    access.requireChannel(id, user);
     PutMemberResult added = rooms.putMember(id, user, Role.MEMBER, clock.instant());
+    if (added == PutMemberResult.BANNED) {
+      throw RoomAccess.banned();
+    }
     if (added == PutMemberResult.ADDED) {
       rooms
           .find(id)

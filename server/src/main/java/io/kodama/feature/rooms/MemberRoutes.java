@@ -23,7 +23,6 @@ import io.kodama.core.user.ProfileStore;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Slice;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -81,15 +80,16 @@ public record MemberRoutes(
 
   record Page(
       List<MemberView> members,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasGuests,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
   private ApiResponse list(ApiRequest request) {
     RoomId id = request.roomInPath();
     access.requireMember(id, request.userId());
-    Slice<Member> slice =
-        rooms.listMembers(id, request.queryText("cursor"), request.limit(500, 100));
-    List<MemberView> members = slice.items().stream().map(MemberView::of).toList();
-    return ApiResponse.ok(new Page(members, slice.nextCursor()));
+    RoomStore.MemberPage page =
+        rooms.listMemberPage(id, request.queryText("cursor"), request.limit(500, 100));
+    List<MemberView> members = page.members().items().stream().map(MemberView::of).toList();
+    return ApiResponse.ok(new Page(members, page.hasGuests(), page.members().nextCursor()));
   }
 
   private ApiResponse put(ApiRequest request) {
@@ -98,7 +98,13 @@ public record MemberRoutes(
     Role requestedRole = parseRole(request.body(PutMemberRequest.class).role());
     UserId user = request.userInPath();
     Optional<Role> currentRole = rooms.findMembership(id, user).map(Membership::role);
+    if (currentRole.isEmpty()) {
+      access.requireNonGuest(request.userId());
+    }
     if (currentRole.isPresent() && currentRole.get() == requestedRole) {
+      if (!access.visibility().isGuest(request.userId())) {
+        rooms.detachFromGroups(id, user);
+      }
       return ApiResponse.noContent();
     }
     if (requestedRole != Role.MEMBER && profiles.getProfile(user).bot()) {
@@ -127,6 +133,7 @@ public record MemberRoutes(
       }
       case ROLE_CHANGED -> publisher.publish(new RoomChange.RoleChanged(id, user, requestedRole));
       case UNCHANGED -> {}
+      case BANNED -> throw RoomAccess.banned();
       case OWNS_IT -> throw ownerRoleIsFixed();
       case UNKNOWN_USER -> throw ApiException.notFound("user");
     }

@@ -40,6 +40,12 @@ public record RoomAdminService(
     }
   }
 
+  void setSlowMode(RoomId room, int seconds, Actor actor) {
+    if (store.setSlowMode(room, seconds, actor, clock.instant())) {
+      publishUpdate(room);
+    }
+  }
+
   void setEventPublishers(RoomId room, EventPublishers from) {
     if (rooms.setPublishers(room, from)) {
       publishUpdate(room);
@@ -74,6 +80,7 @@ public record RoomAdminService(
               "The new owner must be a member of the room, unless the room has no members.");
       case TransferResult.IsBot() ->
           throw ApiException.notAllowed("A bot cannot own a room. Choose another user.");
+      case TransferResult.Banned() -> throw RoomAccess.banned();
       case TransferResult.UnknownUser() -> throw ApiException.notFound("user");
       case TransferResult.UnknownRoom() -> throw RoomAccess.notFound();
     }

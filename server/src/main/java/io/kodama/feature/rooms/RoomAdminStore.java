@@ -4,6 +4,7 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
@@ -42,6 +43,7 @@ public record RoomAdminStore(ChatDatabase database) {
   private static final Sql DEMOTE_OWNER = Sql.of("demote_owner");
   private static final Sql SET_OWNER = Sql.of("set_owner");
   private static final Sql ARCHIVE = Sql.of("archive_room");
+  private static final Sql SET_SLOW_MODE = Sql.of("set_slow_mode");
 
   /**
    * Lists rooms whose normalized name contains a text, or all rooms if the text is empty.
@@ -171,8 +173,10 @@ public record RoomAdminStore(ChatDatabase database) {
           if (joins && hasMembers(connection, room)) {
             return new TransferResult.NotMember();
           }
-          if (joins) {
-            membership.join(Objects.requireNonNullElse(by.userId(), to), now);
+          if (joins
+              && membership.join(Objects.requireNonNullElse(by.userId(), to), now)
+                  == PutMemberResult.BANNED) {
+            return new TransferResult.Banned();
           }
           new AuditLogWriter(connection, by, now)
               .add(
@@ -219,6 +223,21 @@ public record RoomAdminStore(ChatDatabase database) {
           Action action = archived ? Action.ROOM_ARCHIVED : Action.ROOM_RESTORED;
           new AuditLogWriter(connection, by, now).add(action, room.toString(), name.get());
           return true;
+        });
+  }
+
+  /** Sets the interval of slow mode; 0 turns it off. Returns whether it changed. */
+  public boolean setSlowMode(RoomId room, int seconds, Actor by, Instant now) {
+    return database.transact(
+        "set slow mode of room " + room,
+        connection -> {
+          boolean changed =
+              SET_SLOW_MODE.on(connection).set("room_id", room).set("seconds", seconds).updateAny();
+          if (changed) {
+            new AuditLogWriter(connection, by, now)
+                .add(Action.SLOW_MODE_CHANGED, room.toString(), Integer.toString(seconds));
+          }
+          return changed;
         });
   }
 
@@ -276,6 +295,8 @@ public record RoomAdminStore(ChatDatabase database) {
 
     /** The user does not exist or is deactivated. */
     record UnknownUser() implements TransferResult {}
+
+    record Banned() implements TransferResult {}
 
     record UnknownRoom() implements TransferResult {}
   }

@@ -15,6 +15,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.Membership;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public record RoomRoutes(
     RoomStore rooms,
     RoomAccess access,
+    SendingRuleStore rules,
     RoomViews views,
     RoomChangePublisher publisher,
     ApiRateLimits limits,
@@ -63,6 +65,9 @@ public record RoomRoutes(
   private ApiResponse create(ApiRequest request) {
     CreateRoomRequest body = request.body(CreateRoomRequest.class);
     RoomType type = RequestFields.roomType(body.roomType());
+    if (type != RoomType.DIRECT) {
+      access.requireNonGuest(request.userId());
+    }
     String name = RequestFields.roomName(body.name(), type);
     Set<UserId> members = RequestFields.users(body.memberIds(), "member_ids");
     members.remove(request.userId());
@@ -71,6 +76,13 @@ public record RoomRoutes(
           "member_ids must contain exactly one other user for a direct room");
     }
     if (type == RoomType.DIRECT) {
+      if (!access.visibility().canSee(request.userId(), members.iterator().next())) {
+        throw unknownUsers(List.copyOf(members));
+      }
+      if (rules.isBlockedPair(request.userId(), members.iterator().next())) {
+        throw ApiException.notAllowed(
+            "You cannot start this conversation because one user has blocked the other.");
+      }
       // Returning an existing direct room does not count against the rate limit.
       Optional<Room> existing = rooms.findDirect(request.userId(), members.iterator().next());
       if (existing.isPresent()) {
@@ -92,9 +104,7 @@ public record RoomRoutes(
         yield ApiResponse.created(viewFor(request, room));
       }
       case CreateResult.Existing(Room room) -> ApiResponse.ok(viewFor(request, room));
-      case CreateResult.UnknownUsers(List<UserId> unknown) ->
-          throw ApiException.invalid(
-              "member_ids contains users that do not exist: " + firstTen(unknown));
+      case CreateResult.UnknownUsers(List<UserId> unknown) -> throw unknownUsers(unknown);
     };
   }
 
@@ -103,8 +113,10 @@ public record RoomRoutes(
         access.requireMember(room.roomId(), request.userId()), request.requireUser());
   }
 
-  private static List<UserId> firstTen(List<UserId> users) {
-    return users.subList(0, Math.min(10, users.size()));
+  private static ApiException unknownUsers(List<UserId> users) {
+    return ApiException.invalid(
+        "member_ids contains users that do not exist: "
+            + users.subList(0, Math.min(10, users.size())));
   }
 
   private ApiResponse list(ApiRequest request) {
@@ -125,6 +137,6 @@ public record RoomRoutes(
     return ApiResponse.ok(
         membership.isPresent()
             ? views.of(membership.get())
-            : views.ofChannel(access.requireChannel(id)));
+            : views.ofChannel(access.requireChannel(id, request.userId())));
   }
 }

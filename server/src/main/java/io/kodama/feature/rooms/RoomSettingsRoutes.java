@@ -10,6 +10,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.EventPublishers;
@@ -20,10 +21,11 @@ import io.kodama.model.RoomType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lets the owner and room admins rename, archive and delete a room. */
+/** Lets the owner and room admins configure, archive and delete a room. */
 public record RoomSettingsRoutes(
     RoomStore rooms, RoomAccess access, RoomViews views, RoomAdminService roomAdmin)
     implements Routes {
+  private static final long MAX_SLOW_MODE_SECONDS = SlowModeTracker.MAX_INTERVAL.toSeconds();
 
   @Override
   public List<Endpoint> endpoints() {
@@ -33,7 +35,10 @@ public record RoomSettingsRoutes(
   }
 
   public record UpdateRoomRequest(
-      @Nullable String name, @Nullable Boolean archived, @Nullable String eventsFrom) {}
+      @Nullable String name,
+      @Nullable Boolean archived,
+      @Nullable String eventsFrom,
+      @Nullable Long slowModeS) {}
 
   private ApiResponse update(ApiRequest request) {
     RoomId id = request.roomInPath();
@@ -45,6 +50,13 @@ public record RoomSettingsRoutes(
     }
     EventPublishers publishers =
         body.eventsFrom() == null ? null : RequestFields.eventsFrom(body.eventsFrom());
+    Long slowMode = body.slowModeS();
+    if (slowMode != null && (slowMode < 0 || slowMode > MAX_SLOW_MODE_SECONDS)) {
+      throw ApiException.invalid("slow_mode_s must be between 0 and " + MAX_SLOW_MODE_SECONDS);
+    }
+    if (slowMode != null) {
+      roomAdmin.setSlowMode(id, slowMode.intValue(), request.actor());
+    }
     if (name != null) {
       roomAdmin.rename(id, name, request.userId());
     }

@@ -28,6 +28,7 @@ public record RoomsFeature(CoreServices core) implements Feature {
         new RoomRoutes(
             rooms,
             api.access(),
+            core.stores().sendingRules().store(),
             api.views(),
             api.roomChanges(),
             api.limits(),

@@ -143,7 +143,7 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
   private record NameMatch(UserId user, boolean isExact) {}
 
   @Override
-  public Set<UserId> findUsersByName(String name) {
+  public Set<UserId> findUsersByName(UserId viewer, String name) {
     String part = NameSearchKey.normalizeQuery(name);
     if (part.isEmpty()) {
       return Set.of();
@@ -152,6 +152,7 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
         database
             .read(FIND_USERS_BY_NAME)
             .set("name", part)
+            .set("viewer", viewer)
             .all(row -> new NameMatch(new UserId(row.getLong(1)), row.getBoolean(2)));
     boolean hasExactMatch = found.stream().anyMatch(NameMatch::isExact);
     Set<UserId> users = new HashSet<>();

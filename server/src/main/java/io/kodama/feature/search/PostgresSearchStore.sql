@@ -44,7 +44,8 @@ WHERE m.user_id = :user_id AND m.left_at IS NULL
 -- name: find_users_by_name
 -- Also returns whether each match is exact. The search key has each name on a separate line.
 SELECT user_id, strpos(search_key, E'\n' || :name || E'\n') > 0 OR username_key = :name
-FROM users WHERE name_parts(search_key) @> name_parts(:name) AND strpos(search_key, :name) > 0 LIMIT 1000
+FROM users u WHERE name_parts(search_key) @> name_parts(:name) AND strpos(search_key, :name) > 0
+  AND ({user_visible} OR {user_is_author}) LIMIT 1000
 
 -- name: find_visible_messages
 SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}

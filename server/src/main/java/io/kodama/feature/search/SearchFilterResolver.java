@@ -77,7 +77,9 @@ final class SearchFilterResolver {
     List<Interpretation> interpretations = new ArrayList<>();
     for (SearchQuery each : query.interpretations()) {
       new SearchFilterResolver(
-              rooms, name -> users.computeIfAbsent(name, store::findUsersByName), namePartsCache)
+              rooms,
+              name -> users.computeIfAbsent(name, _ -> store.findUsersByName(reader, name)),
+              namePartsCache)
           .select(each)
           .ifPresent(selection -> interpretations.add(new Interpretation(each, selection)));
     }

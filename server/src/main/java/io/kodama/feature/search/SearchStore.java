@@ -70,7 +70,7 @@ public interface SearchStore {
   /**
    * Returns the users whose username or display name matches a name, fully or otherwise in part.
    */
-  Set<UserId> findUsersByName(String name);
+  Set<UserId> findUsersByName(UserId viewer, String name);
 
   /** Returns the given messages that the reader may currently see, in order. */
   List<Message> findVisible(UserId reader, List<MessagePosition> positions);

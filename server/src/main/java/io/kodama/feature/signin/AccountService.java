@@ -33,7 +33,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,7 @@ public final class AccountService {
   private final PasswordResetStore resets;
   private final AccessTokens accessTokens;
   private final PasswordService passwords;
+  private final PasswordVerifier verifier;
   private final SessionService sessions;
   private final TwoFactorService twoFactor;
   private final LongSupplier ids;
@@ -56,19 +59,21 @@ public final class AccountService {
   /**
    * @param ids generates system-wide unique ids for users and refresh token families
    */
-  public AccountService(
+  AccountService(
       ChatDatabase database,
       AccessTokens accessTokens,
       PasswordHasher hasher,
       AuthConfig config,
       LongSupplier ids,
-      InstantSource clock) {
+      InstantSource clock,
+      Supplier<Optional<PasswordDirectory>> directory) {
     this.users = new UserStore(database);
     this.registrations = new RegistrationStore(database);
     this.tokens = new TokenStore(database);
     this.resets = new PasswordResetStore(database);
     this.accessTokens = accessTokens;
     this.passwords = new PasswordService(hasher, users);
+    this.verifier = new PasswordVerifier(users, passwords, directory);
     this.sessions = new SessionService(users, tokens, accessTokens, config, ids, clock);
     this.twoFactor = new TwoFactorService(database, accessTokens, config, ids, clock);
     this.ids = ids;
@@ -153,11 +158,19 @@ public final class AccountService {
   }
 
   public SignInResult login(String username, String password, SignInOrigin origin) {
-    Credentials credentials = users.findCredentials(username).orElse(null);
-    return switch (passwords.verify(password, credentials)) {
+    return login(username, password, origin, _ -> {});
+  }
+
+  /** See {@link PasswordDirectory#authenticate} for the login and the rate limit. */
+  SignInResult login(
+      String login, String password, SignInOrigin origin, Consumer<String> rateLimit) {
+    var verification = verifier.authenticate(login, password, rateLimit);
+    Credentials credentials = verification.account();
+    return switch (verification.verdict()) {
       case MATCHES ->
           completeSignIn(Objects.requireNonNull(credentials).user(), origin, credentials.epoch());
-      case DIFFERS -> new SignInResult.Rejected(credentials != null);
+      case DIFFERS ->
+          new SignInResult.Rejected(credentials == null ? "" : credentials.user().username());
       case BUSY -> new SignInResult.Busy();
     };
   }
@@ -171,30 +184,32 @@ public final class AccountService {
                 sessions
                     .start(user, origin, epoch)
                     .<SignInResult>map(SignInResult.Granted::new)
-                    .orElseGet(() -> new SignInResult.Rejected(true)));
+                    .orElseGet(() -> new SignInResult.Rejected(user.username())));
   }
 
   /** Verifies the user's password. */
   public PasswordHasher.Verdict verifyPassword(UserId id, String password) {
-    return passwords.verify(password, credentials(id).orElse(null));
+    return verifier.verify(id, password);
   }
 
   /** Returns whether the user has a password. */
   public boolean hasPassword(UserId id) {
-    return credentials(id).map(Credentials::passwordHash).isPresent();
+    return verifier.credentials(id).map(Credentials::passwordHash).isPresent() || isManaged(id);
   }
 
   /** Sets the first password of a user who has none, and revokes all other credentials. */
   public PasswordChangeResult setPassword(
       UserId id, String newPassword, Credential currentCredential) {
-    return credentials(id)
+    return verifier
+        .credentials(id)
         .filter(credentials -> credentials.passwordHash() == null)
         .map(credentials -> setPassword(credentials.user(), newPassword, currentCredential))
         .orElse(PasswordChangeResult.WRONG_PASSWORD);
   }
 
-  private Optional<Credentials> credentials(UserId id) {
-    return users.find(id).flatMap(user -> users.findCredentials(user.username()));
+  /** Returns whether the user's password is managed by a directory and cannot be changed here. */
+  boolean isManaged(UserId id) {
+    return verifier.isManaged(id);
   }
 
   /**
@@ -233,7 +248,7 @@ public final class AccountService {
   /** Changes a password and revokes all of the user's credentials except the caller's. */
   public PasswordChangeResult changePassword(
       UserId id, String current, String newPassword, Credential currentCredential) {
-    Credentials credentials = credentials(id).orElse(null);
+    Credentials credentials = verifier.credentials(id).orElse(null);
     return switch (passwords.verify(current, credentials)) {
       case MATCHES ->
           setPassword(Objects.requireNonNull(credentials).user(), newPassword, currentCredential);
@@ -255,6 +270,9 @@ public final class AccountService {
             .map(PasswordResetStore.Link::user);
     if (user.isEmpty()) {
       return new PasswordResetResult.Rejected();
+    }
+    if (isManaged(user.get().userId())) {
+      return new PasswordResetResult.Managed();
     }
     return switch (passwords.hashNewPassword(newPassword, user.get().username())) {
       case HashResult.Hashed(String passwordHash) ->
@@ -331,6 +349,9 @@ public final class AccountService {
     /** The code is invalid or has expired. */
     record Rejected() implements PasswordResetResult {}
 
+    /** A directory manages the password. */
+    record Managed() implements PasswordResetResult {}
+
     /** The password is too common. */
     record CommonPassword() implements PasswordResetResult {}
 
@@ -356,10 +377,13 @@ public final class AccountService {
       }
     }
 
-    /** The username is unknown or the password is wrong. Only the operator may learn which. */
-    record Rejected(boolean userExists) implements SignInResult {}
+    /**
+     * The password is wrong, or the username is unknown and therefore empty here. Only the operator
+     * may learn which.
+     */
+    record Rejected(String username) implements SignInResult {}
 
-    /** Too many passwords are being hashed. */
+    /** Too many passwords are being hashed, or the directory is unavailable. */
     record Busy() implements SignInResult {}
   }
 }

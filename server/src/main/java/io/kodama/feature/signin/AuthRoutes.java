@@ -14,16 +14,19 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.store.Profile;
 import io.kodama.feature.signin.AccountService.PasswordResetResult;
 import io.kodama.feature.signin.AccountService.SignInResult;
 import io.kodama.feature.signin.session.RefreshResult;
 import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.http.ClientAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +60,7 @@ public record AuthRoutes(
 
     static SessionResponse of(SessionTokens grant) {
       return new SessionResponse(
-          UserView.of(grant.user()),
+          UserView.of(grant.user(), grant.guest() ? Profile.GUEST : Profile.EMPTY),
           grant.deviceId(),
           grant.accessToken(),
           grant.refreshToken(),
@@ -67,33 +70,38 @@ public record AuthRoutes(
 
   private ApiResponse login(ApiRequest request) {
     LoginRequest body = request.body(LoginRequest.class);
-    String username =
-        AccountRules.username(RequestFields.required(body.username(), "username")).orElse(null);
+    String login = RequestFields.required(body.username(), "username");
+    String username = AccountRules.username(login).orElse(null);
     String password = RequestFields.required(body.password(), "password");
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     if (username == null) {
       limits.checkInvalidUsername(request);
-      throw rejectSignIn(request, "", false);
+    } else {
+      limits.checkSignIn(username, device, request);
     }
-    limits.checkSignIn(username, device, request);
-    return toResponse(
-        request, username, accounts.login(username, password, origin(request, device)));
+    Consumer<String> rateLimit =
+        resolved -> {
+          if (username == null
+              || !SqlValues.nameKey(resolved).equals(SqlValues.nameKey(username))) {
+            limits.checkResolvedUsername(resolved, device, request);
+          }
+        };
+    return toResponse(request, accounts.login(login, password, origin(request, device), rateLimit));
   }
 
-  private ApiResponse toResponse(ApiRequest request, String username, SignInResult signIn) {
+  private ApiResponse toResponse(ApiRequest request, SignInResult signIn) {
     return switch (signIn) {
       case SignInResult.Granted(SessionTokens grant) -> ApiResponse.ok(SessionResponse.of(grant));
       case SignInResult.TwoFactorRequired(String ticket) ->
           throw ApiException.twoFactorRequired(ticket);
-      case SignInResult.Rejected(boolean userExists) ->
-          throw rejectSignIn(request, username, userExists);
+      case SignInResult.Rejected(String username) -> throw rejectSignIn(request, username);
       case SignInResult.Busy() -> throw busy();
     };
   }
 
-  private ApiException rejectSignIn(ApiRequest request, String username, boolean userExists) {
-    SecurityLog.failedSignIn(request, username, userExists);
-    audit.add(request.actor(), Action.SIGN_IN_REFUSED, userExists ? username : "", clock.instant());
+  private ApiException rejectSignIn(ApiRequest request, String username) {
+    SecurityLog.failedSignIn(request, username, !username.isEmpty());
+    audit.add(request.actor(), Action.SIGN_IN_REFUSED, username, clock.instant());
     return ApiException.of(Code.WRONG_CREDENTIALS, "Incorrect username or password.");
   }
 
@@ -104,12 +112,13 @@ public record AuthRoutes(
     String password = RequestFields.newPassword(body.password(), "password");
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     return switch (accounts.resetPassword(code, password, origin(request, device))) {
-      case PasswordResetResult.Done(SignInResult signIn) -> toResponse(request, "", signIn);
+      case PasswordResetResult.Done(SignInResult signIn) -> toResponse(request, signIn);
       case PasswordResetResult.Rejected() ->
           throw ApiException.of(
               Code.RESET_INVALID,
               "This password reset link is invalid, has expired or was already used. Request a new"
                   + " one.");
+      case PasswordResetResult.Managed() -> throw managedPassword();
       case PasswordResetResult.CommonPassword() -> throw commonPassword();
       case PasswordResetResult.Busy() -> throw busy();
     };
@@ -142,6 +151,11 @@ public record AuthRoutes(
     return new SignInOrigin(device, request.client(), ClientAddress.network(request.address()));
   }
 
+  static ApiException managedPassword() {
+    return ApiException.of(
+        Code.MANAGED, "Your organization's directory manages this password. Change it there.");
+  }
+
   static ApiException commonPassword() {
     return ApiException.of(
         Code.COMMON_PASSWORD, "This password is too common. Choose a stronger password.");
@@ -155,6 +169,7 @@ public record AuthRoutes(
 
   static ApiException busy() {
     return ApiException.busy(
-        "The server is handling too many sign-ins. Try again later.", Duration.ofSeconds(2));
+        "The server is handling too many sign-ins or cannot reach the user directory. Try again later.",
+        Duration.ofSeconds(2));
   }
 }

@@ -5,6 +5,7 @@ import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.SignInOrigin;
 import io.kodama.core.auth.SignInTickets;
 import io.kodama.core.auth.SignInTickets.Purpose;
+import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.TokenStore;
@@ -21,6 +22,7 @@ import io.kodama.feature.signin.oidc.ExternalIdentityStore.LinkResult;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.PendingLink;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.UnlinkResult;
+import io.kodama.feature.signin.oidc.ScimLinkStore;
 import io.kodama.feature.signin.session.SessionService;
 import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.RoomId;
@@ -38,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Signs users in with external identities. An identity is linked to an account only by a user who
  * is signed in to both, by an administrator, or by registering a new account. A matching name or
- * email address is never sufficient. Thread-safe and blocking; call only on virtual threads.
+ * email address is never sufficient, except for accounts that SCIM manages. Thread-safe and
+ * blocking; call only on virtual threads.
  */
 final class ExternalIdentityService {
 
@@ -49,8 +52,13 @@ final class ExternalIdentityService {
   private static final String EMAIL = "email";
   private static final String ROOMS = "rooms";
   private static final String ADMIN = "admin";
+  private static final String GROUPS = "groups";
+
+  /** Keeps a ticket below its size limit. A longer list is applied at the next sign-in. */
+  private static final int MAX_GROUPS_BYTES = 8_000;
 
   private final ExternalIdentityStore store;
+  private final ScimLinkStore scimLinks;
   private final UserStore users;
   private final RegistrationStore registrations;
   private final SessionService sessions;
@@ -65,6 +73,7 @@ final class ExternalIdentityService {
       LongSupplier ids,
       InstantSource clock) {
     this.store = new ExternalIdentityStore(database);
+    this.scimLinks = new ScimLinkStore(database);
     this.registrations = new RegistrationStore(database);
     TokenStore tokens = new TokenStore(database);
     this.users = new UserStore(database);
@@ -90,6 +99,11 @@ final class ExternalIdentityService {
     if (groups != null) {
       claims.put(ROOMS, groups.rooms().stream().map(RoomId::toString).toList());
       claims.put(ADMIN, groups.admin());
+      // The groups of a linked user are stored before the ticket is issued.
+      List<String> names = groups.names();
+      if (owner == null && names != null && ApiJson.write(names).length <= MAX_GROUPS_BYTES) {
+        claims.put(GROUPS, names);
+      }
     }
     return owner == null
         ? tickets.issue(Purpose.IDENTITY, claims)
@@ -115,8 +129,12 @@ final class ExternalIdentityService {
                             rooms.stream()
                                 .flatMap(room -> RoomId.parse(String.valueOf(room)).stream())
                                 .toList(),
-                            Boolean.TRUE.equals(claims.get(ADMIN)))
-                        : null));
+                            Boolean.TRUE.equals(claims.get(ADMIN)),
+                            claims.get(GROUPS) instanceof List<?> names
+                                ? names.stream().map(String::valueOf).toList()
+                                : null)
+                        : null,
+                    null));
   }
 
   /** Consumes a ticket. Returns false if it was already used. */
@@ -129,14 +147,19 @@ final class ExternalIdentityService {
    * address is completed now. An address matches only if the identity provider has verified it.
    */
   Optional<Link> find(ExternalIdentity external) {
-    return store
-        .find(external.issuer(), external.subject())
-        .or(
-            () ->
-                store.claimPendingLink(
-                    toNewIdentity(external),
-                    new Actor(null, external.provider(), ""),
-                    clock.instant()));
+    Optional<Link> link =
+        store
+            .find(external.issuer(), external.subject())
+            .or(
+                () ->
+                    store.claimPendingLink(
+                        toNewIdentity(external),
+                        new Actor(null, external.provider(), ""),
+                        clock.instant()));
+    ExternalIdentity.ScimKey key = external.scimKey();
+    return key != null && scimLinks.link(toNewIdentity(external), key, clock.instant())
+        ? store.find(external.issuer(), external.subject())
+        : link;
   }
 
   /**

@@ -5,6 +5,8 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.core.store.RoomStore.RemoveMemberResult;
+import io.kodama.feature.groups.DirectoryGroups;
+import io.kodama.feature.signin.oidc.ExternalIdentity;
 import io.kodama.feature.signin.oidc.ExternalIdentity.Groups;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.GroupGrants;
 import io.kodama.feature.users.UserAdminService;
@@ -17,6 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +31,22 @@ record GroupSynchronizer(
     RoomStore rooms,
     UserAdminService userService,
     MembershipPublisher membershipPublisher,
+    DirectoryGroups userGroups,
     InstantSource clock) {
+
+  /** Mirrors the identity's groups as user groups. Each provider has its own groups. */
+  void mirror(UserId user, ExternalIdentity identity, Actor actor) {
+    Groups groups = identity.groups();
+    List<String> names = groups == null ? null : groups.names();
+    if (names != null) {
+      String prefix = identity.provider() + ":";
+      userGroups.replaceForUser(
+          user,
+          prefix,
+          names.stream().collect(Collectors.toMap(name -> prefix + name, name -> name)),
+          actor);
+    }
+  }
 
   /**
    * Synchronizes the user's access with the groups.
@@ -49,6 +67,7 @@ record GroupSynchronizer(
     }
     for (RoomId room : before.rooms()) {
       if (!groups.rooms().contains(room)
+          && !userGroups.store().takeOverMembership(room, user)
           && rooms.removeMember(room, user, clock.instant())
               instanceof RemoveMemberResult.Left left) {
         membershipPublisher.publishLeft(user, room, left);

@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
@@ -19,6 +20,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -83,8 +85,9 @@ public record RegistrationStore(ChatDatabase database) {
       Actor by,
       @Nullable InviteRedemption invite)
       throws SQLException {
-    Optional<User> created =
-        UserStore.insert(connection, user, identity != null || passkey != null);
+    boolean canSignIn = user.passwordHash() != null || identity != null || passkey != null;
+    boolean guest = invite != null && invite.guestTerms().guest();
+    Optional<User> created = UserStore.insert(connection, user, canSignIn && !guest);
     if (created.isEmpty()) {
       return new RegistrationGrant.Outcome.NameTaken();
     }
@@ -98,6 +101,8 @@ public record RegistrationStore(ChatDatabase database) {
     }
     List<RoomId> rooms = List.of();
     if (invite != null) {
+      AccountAccess.write(
+          connection, Map.of(user.userId(), invite.guestTerms().accessFrom(user.now())));
       rooms = invite.join(user.userId(), user.now());
       invite.recordUse(user.userId());
       if (invite.email() != null) {

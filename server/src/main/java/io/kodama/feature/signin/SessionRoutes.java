@@ -96,6 +96,9 @@ public record SessionRoutes(
     String next = RequestFields.newPassword(body.newPassword(), "new_password");
     limits.checkPasswordAttempt(request.userId());
     UserId user = request.userId();
+    if (accounts.isManaged(user)) {
+      throw AuthRoutes.managedPassword();
+    }
     Credential currentCredential = request.caller().credential();
     boolean isFirstPassword =
         password.isEmpty() && reauthenticator.isVerifiedWithoutPassword(request);

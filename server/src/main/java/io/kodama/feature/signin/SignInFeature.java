@@ -9,6 +9,10 @@ import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
 import io.kodama.core.user.UserStore;
+import io.kodama.feature.groups.DirectoryGroups;
+import io.kodama.feature.groups.GroupSource;
+import io.kodama.feature.groups.GroupStore;
+import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
@@ -32,13 +36,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Registration and sign-in: passwords, sessions, two-factor authentication, passkeys and single
  * sign-on.
  */
-@DependsOn({UsersFeature.class, InvitationsFeature.class})
+@DependsOn({UsersFeature.class, InvitationsFeature.class, GroupsFeature.class})
 public final class SignInFeature implements Feature {
 
   /** How long a sign-in waits for a free password hasher. */
@@ -52,6 +57,7 @@ public final class SignInFeature implements Feature {
   private final List<OpenIdProviderConfig> providerConfigs;
   private final PasswordHasher hasher;
   private final InstantSource twoFactorClock;
+  private volatile Optional<PasswordDirectory> directory = Optional.empty();
 
   /**
    * At most half of the cores hash passwords, so that after an outage existing sessions reconnect
@@ -87,7 +93,18 @@ public final class SignInFeature implements Feature {
         hasher,
         core.config().auth(),
         core.ids(),
-        core.clock());
+        core.clock(),
+        () -> directory);
+  }
+
+  /** Lets a directory verify the passwords of its accounts. Call it before the port opens. */
+  public void useDirectory(PasswordDirectory passwordDirectory) {
+    directory = Optional.of(passwordDirectory);
+  }
+
+  /** Returns the hasher that all sign-ins share, which bounds their CPU and memory use. */
+  public PasswordHasher hasher() {
+    return hasher;
   }
 
   public SignInRateLimits limits(ApiContext api) {
@@ -133,6 +150,7 @@ public final class SignInFeature implements Feature {
             core.stores().rooms(),
             usersFeature.administration(api),
             api.membershipPublisher(),
+            new DirectoryGroups(groupStore(api), GroupSource.OPENID, core.ids(), clock),
             clock);
 
     api.add(
@@ -164,6 +182,14 @@ public final class SignInFeature implements Feature {
             groups,
             api.urls()));
     api.add(new AdminExternalIdentityRoutes(identities, providers, users));
+  }
+
+  private static GroupStore groupStore(ApiContext api) {
+    return api.features().stream()
+        .filter(GroupsFeature.class::isInstance)
+        .map(feature -> ((GroupsFeature) feature).store())
+        .findFirst()
+        .orElseThrow();
   }
 
   @Override

@@ -49,6 +49,11 @@ public record SignInRateLimits(ApiRateLimits limits, Rate rate, AccountService a
     require(acquireForUsername(username, null, request), request);
   }
 
+  /** Counts a sign-in attempt that used another name of the account, such as its email address. */
+  void checkResolvedUsername(String username, @Nullable DeviceId device, ApiRequest request) {
+    require(acquireForUsername(username, device, request), request);
+  }
+
   /** Counts a sign-in attempt with an invalid username. */
   void checkInvalidUsername(ApiRequest request) {
     require(acquireForNetwork(request), request);

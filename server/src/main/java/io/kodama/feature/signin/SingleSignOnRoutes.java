@@ -158,7 +158,7 @@ public record SingleSignOnRoutes(
     limits.checkNetwork(request);
     return switch (provider.handleCallback(callback)) {
       case CallbackResult.Authenticated(ExternalIdentity externalIdentity) ->
-          ApiResponse.ok(toCallbackResponse(externalIdentity));
+          ApiResponse.ok(toCallbackResponse(request, externalIdentity));
       case CallbackResult.DomainNotAllowed() ->
           throw ApiException.of(
               Code.IDENTITY_REFUSED,
@@ -174,8 +174,11 @@ public record SingleSignOnRoutes(
     };
   }
 
-  private CallbackResponse toCallbackResponse(ExternalIdentity externalIdentity) {
+  private CallbackResponse toCallbackResponse(
+      ApiRequest request, ExternalIdentity externalIdentity) {
     Optional<User> linked = identities.find(externalIdentity).map(Link::user);
+    Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
+    linked.ifPresent(user -> groups.mirror(user.userId(), externalIdentity, actor));
     String identity =
         identities.issueTicket(externalIdentity, linked.map(User::userId).orElse(null));
     return linked
@@ -224,6 +227,7 @@ public record SingleSignOnRoutes(
                         Code.DEACTIVATED,
                         "This account has been deactivated. Contact an administrator."));
     Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
+    groups.mirror(user, externalIdentity, actor);
     GroupGrants granted = groups.apply(user, externalIdentity.groups(), link.given(), actor);
     identities.recordSignIn(link, externalIdentity, granted);
     return grant;

@@ -10,6 +10,8 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.MessageRange;
 import io.kodama.core.store.postgres.RemoteTier;
+import io.kodama.core.user.AccountAccess;
+import io.kodama.core.user.AccountDeactivation;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.Message;
@@ -36,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 public record UserAdminStore(ChatDatabase database) {
 
   private static final Sql LIST_USERS = Sql.of("list_users");
+  private static final Sql ERASE_REPORTED_MESSAGES = Sql.of("erase_reported_messages");
   private static final Sql FIND_EMAIL_STATUSES = Sql.of("find_email_statuses");
-  private static final Sql LOCK_ADMINS = Sql.of("lock_admins");
   private static final Sql LOCK_USER_DETAILS = Sql.of("lock_user_details");
   private static final Sql UPDATE_USER = Sql.of("update_user");
 
@@ -74,7 +76,8 @@ public record UserAdminStore(ChatDatabase database) {
         row.getString(6),
         row.getBoolean(7),
         SqlValues.instantOrNull(row, 8),
-        row.getBoolean(9));
+        row.getBoolean(9),
+        AccountAccess.read(row, 10));
   }
 
   /** Returns the status of each of these lowercase email addresses that is in use. */
@@ -94,39 +97,47 @@ public record UserAdminStore(ChatDatabase database) {
    */
   public UpdateResult update(UserId user, Update change, Actor by, Instant now) {
     return database.transact(
-        "change user " + user,
-        connection -> {
-          boolean affectsAccess = change.admin().isPresent() || change.deactivated().isPresent();
-          List<UserId> admins = affectsAccess ? lockAdmins(connection) : List.of();
-          Optional<UserDetails> found = lock(connection, user);
-          if (found.isEmpty()) {
-            return new UpdateResult.Unknown();
-          }
-          UserDetails before = found.get();
-          boolean admin = change.admin().orElse(before.user().admin());
-          boolean deactivated = change.deactivated().orElse(before.deactivated());
-          if (before.bot() && admin) {
-            return new UpdateResult.IsBot();
-          }
-          if (admins.equals(List.of(user)) && (!admin || deactivated)) {
-            return new UpdateResult.LastAdmin();
-          }
-          String email =
-              change.email().isEmpty()
-                  ? before.email()
-                  : change.email().filter(text -> !text.isEmpty()).orElse(null);
-          write(connection, user, email, admin, deactivated);
-          if (change.displayName().isPresent()) {
-            UserStore.rename(connection, user, change.displayName().get());
-          }
-          if (deactivated != before.deactivated()) {
-            // Also on reactivation, so that credentials issued in between do not become valid.
-            CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
-          }
-          UserDetails after = lock(connection, user).orElseThrow();
-          auditChanges(new AuditLogWriter(connection, by, now), before, after);
-          return new UpdateResult.Done(after, readStatus(connection, user));
-        });
+        "change user " + user, connection -> update(connection, user, change, by, now));
+  }
+
+  /** Updates a user in the caller's transaction. */
+  public static UpdateResult update(
+      Connection connection, UserId user, Update change, Actor by, Instant now)
+      throws SQLException {
+    boolean affectsAccess = change.admin().isPresent() || change.deactivated().isPresent();
+    List<UserId> admins = affectsAccess ? AccountDeactivation.lockAdmins(connection) : List.of();
+    Optional<UserDetails> found = lock(connection, user);
+    if (found.isEmpty()) {
+      return new UpdateResult.Unknown();
+    }
+    UserDetails before = found.get();
+    boolean admin = change.admin().orElse(before.user().admin());
+    boolean deactivated = change.deactivated().orElse(before.deactivated());
+    if (before.bot() && admin) {
+      return new UpdateResult.IsBot();
+    }
+    AccountAccess access = change.accessAfter(before, now);
+    if (access.guest() && admin) {
+      return new UpdateResult.IsGuest();
+    }
+    if (admins.equals(List.of(user)) && (!admin || deactivated)) {
+      return new UpdateResult.LastAdmin();
+    }
+    String email =
+        change.email().isEmpty()
+            ? before.email()
+            : change.email().filter(text -> !text.isEmpty()).orElse(null);
+    write(connection, user, email, admin, deactivated, access);
+    if (change.displayName().isPresent()) {
+      UserStore.rename(connection, user, change.displayName().get());
+    }
+    if (deactivated != before.deactivated()) {
+      // Also on reactivation, so that credentials issued in between do not become valid.
+      CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
+    }
+    UserDetails after = lock(connection, user).orElseThrow();
+    auditChanges(new AuditLogWriter(connection, by, now), before, after);
+    return new UpdateResult.Done(after, readStatus(connection, user));
   }
 
   /**
@@ -137,7 +148,7 @@ public record UserAdminStore(ChatDatabase database) {
     return database.transact(
         "remove user " + user,
         connection -> {
-          List<UserId> admins = lockAdmins(connection);
+          List<UserId> admins = AccountDeactivation.lockAdmins(connection);
           Optional<Boolean> alreadyDeleted =
               LOCK_USER.on(connection).set("user_id", user).one(row -> row.getBoolean(1));
           if (alreadyDeleted.isEmpty()) {
@@ -183,6 +194,7 @@ public record UserAdminStore(ChatDatabase database) {
         deleteRemote(remote, room, user, now);
       }
     }
+    database.write(ERASE_REPORTED_MESSAGES).set("user_id", user).update();
   }
 
   /** The external store has no index by author, so this scans the whole room. */
@@ -207,14 +219,6 @@ public record UserAdminStore(ChatDatabase database) {
     } while (query.messages().size() == SCAN_BATCH_SIZE);
   }
 
-  /**
-   * Returns the server's administrators and locks their rows, so that no concurrent transaction can
-   * demote them.
-   */
-  private static List<UserId> lockAdmins(Connection connection) throws SQLException {
-    return LOCK_ADMINS.on(connection).all(row -> new UserId(row.getLong(1)));
-  }
-
   private static AccountStatus readStatus(Connection connection, UserId user) throws SQLException {
     return UserStore.findStatuses(connection, List.of(user)).getFirst();
   }
@@ -232,13 +236,16 @@ public record UserAdminStore(ChatDatabase database) {
       UserId user,
       @Nullable String email,
       boolean admin,
-      boolean deactivated)
+      boolean deactivated,
+      AccountAccess access)
       throws SQLException {
     UPDATE_USER
         .on(connection)
         .set("email", email)
         .set("is_admin", admin)
         .set("deactivated", deactivated)
+        .set("is_guest", access.guest())
+        .set("expires_at", access.expiresAt())
         .set("user_id", user)
         .update();
   }
@@ -254,6 +261,15 @@ public record UserAdminStore(ChatDatabase database) {
     }
     if (!before.user().displayName().equals(after.user().displayName())) {
       log.add(Action.USER_CHANGED, user, "display_name: " + after.user().displayName());
+    }
+    if (before.access().guest() != after.access().guest()) {
+      log.add(Action.USER_CHANGED, user, "guest: " + after.access().guest());
+    }
+    if (!Objects.equals(before.access().expiresAt(), after.access().expiresAt())) {
+      log.add(
+          Action.USER_CHANGED,
+          user,
+          "expires_at: " + Objects.toString(after.access().expiresAt(), "never"));
     }
     if (!Objects.equals(before.email(), after.email())) {
       log.add(Action.USER_CHANGED, user, "email");
@@ -279,7 +295,8 @@ public record UserAdminStore(ChatDatabase database) {
       @Nullable String email,
       boolean deactivated,
       @Nullable Instant lastUsedAt,
-      boolean bot) {}
+      boolean bot,
+      AccountAccess access) {}
 
   /**
    * The fields to update.
@@ -290,7 +307,35 @@ public record UserAdminStore(ChatDatabase database) {
       Optional<String> displayName,
       Optional<String> email,
       Optional<Boolean> admin,
-      Optional<Boolean> deactivated) {}
+      Optional<Boolean> deactivated,
+      Optional<Boolean> guest,
+      Optional<Expiry> expiry) {
+    /** An update that keeps the account's restrictions. */
+    public Update(
+        Optional<String> displayName,
+        Optional<String> email,
+        Optional<Boolean> admin,
+        Optional<Boolean> deactivated) {
+      this(displayName, email, admin, deactivated, Optional.empty(), Optional.empty());
+    }
+
+    /** Reactivation removes a past expiry, which would deactivate the account again. */
+    private AccountAccess accessAfter(UserDetails before, Instant now) {
+      Instant expiresAt = before.access().expiresAt();
+      if (expiry.isPresent()) {
+        expiresAt = expiry.get().at();
+      } else if (before.deactivated()
+          && !deactivated.orElse(true)
+          && expiresAt != null
+          && !expiresAt.isAfter(now)) {
+        expiresAt = null;
+      }
+      return new AccountAccess(guest.orElse(before.access().guest()), expiresAt);
+    }
+  }
+
+  /** A new expiry time, or null to remove it. */
+  public record Expiry(@Nullable Instant at) {}
 
   /** The result of an update. */
   public sealed interface UpdateResult {
@@ -302,6 +347,9 @@ public record UserAdminStore(ChatDatabase database) {
 
     /** A bot cannot be an administrator; nothing was changed. */
     record IsBot() implements UpdateResult {}
+
+    /** A guest cannot be an administrator; nothing was changed. */
+    record IsGuest() implements UpdateResult {}
 
     record Unknown() implements UpdateResult {}
   }

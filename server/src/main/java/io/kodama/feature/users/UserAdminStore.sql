@@ -3,7 +3,7 @@
 -- the previous page, or the maximum value. Bots are returned only by a search.
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated,
   (SELECT max(greatest(f.created_at, (SELECT max(t.used_at) FROM refresh_tokens t WHERE t.family_id = f.family_id)))
-   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot
+   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot, u.is_guest, u.expires_at
 FROM users u
 WHERE u.user_id < :before AND NOT u.former AND (NOT u.is_bot OR :part <> '')
   AND (strpos(u.username_key, :part) > 0 OR strpos(u.display_key, :part) > 0 OR strpos(lower(u.email), :part) > 0
@@ -19,21 +19,23 @@ UNION ALL
 SELECT lower(email), true FROM users WHERE lower(email) = ANY (:emails) AND NOT former
 ORDER BY 2
 
--- name: lock_admins
--- Locks in a fixed order, so that two concurrent demotions are serialized and the second sees the result of the first.
-SELECT user_id FROM users WHERE is_admin AND NOT deactivated ORDER BY user_id FOR NO KEY UPDATE
-
 -- name: lock_user_details
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated,
   (SELECT max(greatest(f.created_at, (SELECT max(t.used_at) FROM refresh_tokens t WHERE t.family_id = f.family_id)))
-   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot
+   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot, u.is_guest, u.expires_at
 FROM users u WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
 
 -- name: update_user
--- A new shown_at makes the gateways publish the deactivation or reactivation in a `people` frame.
+-- A new shown_at makes the gateways publish the change in a `people` frame. A new standing_at makes every process load the status.
 UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated,
-  shown_at = CASE WHEN deactivated <> :deactivated THEN clock_timestamp() ELSE shown_at END
+  is_guest = :is_guest, expires_at = :expires_at,
+  standing_at = CASE WHEN is_guest <> :is_guest THEN clock_timestamp() ELSE standing_at END,
+  shown_at = CASE WHEN deactivated <> :deactivated OR is_guest <> :is_guest THEN clock_timestamp() ELSE shown_at END
 WHERE user_id = :user_id
 
 -- name: lock_user
 SELECT former FROM users WHERE user_id = :user_id FOR UPDATE
+
+-- name: erase_reported_messages
+-- The copies of a user's messages in reports.
+UPDATE reports SET content = NULL WHERE author_id = :user_id AND content IS NOT NULL

@@ -19,8 +19,7 @@ import io.kodama.core.rest.TimedWaits;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.Update;
 import io.kodama.core.user.ProfileStore.UserProfile;
-import io.kodama.core.user.UserStore;
-import io.kodama.core.user.UserStore.User;
+import io.kodama.core.user.UserVisibility;
 import io.kodama.feature.users.ProfileFields.HoursFields;
 import io.kodama.feature.users.ProfileFields.StatusFields;
 import io.kodama.model.UserId;
@@ -40,7 +39,7 @@ public final class UserRoutes implements Routes {
   /** An ID has at most 19 digits and is followed by a comma. */
   private static final int MAX_IDS_LENGTH = MAX_IDS * 20;
 
-  private final UserStore users;
+  private final UserVisibility visibility;
   private final ProfileStore profiles;
   private final Presence presence;
   private final RoomViews views;
@@ -53,7 +52,7 @@ public final class UserRoutes implements Routes {
       RoomViews views,
       ApiRateLimits limits,
       InstantSource clock) {
-    this.users = stores.users();
+    this.visibility = stores.visibility();
     this.profiles = stores.profiles();
     this.presence = presence;
     this.views = views;
@@ -98,7 +97,8 @@ public final class UserRoutes implements Routes {
 
   private ApiResponse getCurrentUser(ApiRequest request) {
     return ApiResponse.ok(
-        OwnUserView.of(findProfile(request.userId()).orElseThrow(ApiException::userDeleted)));
+        OwnUserView.of(
+            findProfile(request, request.userId()).orElseThrow(ApiException::userDeleted)));
   }
 
   private ApiResponse updateCurrentUser(ApiRequest request) {
@@ -121,39 +121,41 @@ public final class UserRoutes implements Routes {
     if (requested.size() > MAX_IDS) {
       throw ApiException.invalid("ids must contain at most " + MAX_IDS + " user IDs");
     }
-    List<UserProfile> found = profiles.findUserProfiles(RequestFields.users(requested, "ids"));
+    List<UserProfile> found =
+        visibility.findProfiles(request.userId(), RequestFields.users(requested, "ids"));
     return ApiResponse.ok(new UserList(found.stream().map(UserView::of).toList()));
   }
 
   private ApiResponse search(ApiRequest request) {
     String text = request.queryText("query");
     int limit = request.limit(100, 20);
-    return ApiResponse.ok(new UserList(views.users(users.search(text == null ? "" : text, limit))));
+    return ApiResponse.ok(
+        new UserList(
+            views.users(visibility.search(request.userId(), text == null ? "" : text, limit))));
   }
 
   private ApiResponse get(ApiRequest request) {
     return ApiResponse.ok(
         UserView.of(
-            findProfile(request.userInPath()).orElseThrow(() -> ApiException.notFound("user"))));
+            findProfile(request, request.userInPath())
+                .orElseThrow(() -> ApiException.notFound("user"))));
   }
 
-  private Optional<UserProfile> findProfile(UserId user) {
-    return profiles.findUserProfiles(List.of(user)).stream().findFirst();
+  private Optional<UserProfile> findProfile(ApiRequest request, UserId user) {
+    return visibility.findProfiles(request.userId(), List.of(user)).stream().findFirst();
   }
 
   private ApiResponse getPresence(ApiRequest request) {
-    User user = requireUser(request);
-    return TimedWaits.await(
-            presence.statuses(List.of(user.userId())), PRESENCE_TIMEOUT, "reading presence")
+    UserId user = request.userInPath();
+    if (!visibility.canSee(request.userId(), user)) {
+      throw ApiException.notFound("user");
+    }
+    return TimedWaits.await(presence.statuses(List.of(user)), PRESENCE_TIMEOUT, "reading presence")
         .map(statuses -> ApiResponse.ok(PresenceView.of(statuses.getFirst())))
         .orElseThrow(
             () ->
                 ApiException.busy(
                     "Presence is temporarily unavailable. Try again later.",
                     Duration.ofSeconds(1)));
-  }
-
-  private User requireUser(ApiRequest request) {
-    return users.find(request.userInPath()).orElseThrow(() -> ApiException.notFound("user"));
   }
 }

@@ -2,7 +2,8 @@
 
 -- name: details
 -- The columns of a message_changes row "c", in the order that Rows reads them.
-c.seq, c.rev, c.edited_at, c.pinned_at, c.reactions, c.quote_seq, c.thread_seq, c.in_room, c.quiet, c.mentions, c.replies, c.files, c.buttons
+c.seq, c.rev, c.edited_at, c.pinned_at, c.reactions, c.quote_seq, c.thread_seq, c.in_room, c.quiet, c.mentions, c.replies, c.files, c.buttons,
+c.extras
 
 -- name: file
 -- The columns of a file row "f", in the order that AttachmentColumns reads them.
@@ -19,3 +20,26 @@ CASE WHEN r.has_details AND m.read_seq < r.last_seq THEN
   + (SELECT count(*) FROM message_changes
      WHERE room_id = r.room_id AND deleted AND seq > greatest(m.read_seq, r.expired_seq) AND skipped IS NULL)
 ELSE 0 END
+
+-- name: profile
+-- The profile of a users row "u" and its profiles row "p", in the order that ProfileStore reads it. An expired status is omitted.
+u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
+CASE WHEN p.status_until IS NULL OR p.status_until > now() THEN p.status_emoji END,
+CASE WHEN p.status_until IS NULL OR p.status_until > now() THEN p.status_text END,
+p.status_until, u.is_bot, u.deactivated AND NOT u.former, u.is_guest AND NOT u.former
+
+-- name: user_visible
+-- Whether :viewer may see the users row "u". See UserVisibility.
+(NOT EXISTS (SELECT FROM users WHERE user_id = :viewer AND is_guest)
+  OR EXISTS (SELECT FROM room_peers WHERE viewer_id = :viewer AND user_id = u.user_id))
+
+-- name: user_is_author
+-- Whether the users row "u" wrote in one of the rooms of :viewer. OFFSET keeps the subqueries index lookups.
+EXISTS (SELECT FROM room_members own WHERE own.user_id = :viewer AND own.left_at IS NULL AND (
+  EXISTS (SELECT FROM messages WHERE room_id = own.room_id AND user_id = u.user_id OFFSET 0)
+  OR EXISTS (SELECT FROM remote_authors WHERE room_id = own.room_id AND user_id = u.user_id OFFSET 0)))
+
+-- name: channel_visible
+-- Whether :viewer may see the channel "r". See UserVisibility.
+(NOT EXISTS (SELECT FROM users WHERE user_id = :viewer AND is_guest)
+  OR r.room_id IN (SELECT room_id FROM room_members WHERE user_id = :viewer AND left_at IS NULL))

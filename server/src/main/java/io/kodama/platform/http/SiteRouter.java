@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpServerRequest;
 public final class SiteRouter implements Handler<HttpServerRequest> {
 
   private static final String API = "/api";
+  private static final String SCIM = "/scim/";
   private static final String API_DESCRIPTION = "/openapi.yaml";
 
   private final Handler<HttpServerRequest> api;
@@ -36,6 +37,9 @@ public final class SiteRouter implements Handler<HttpServerRequest> {
   }
 
   private static boolean isApi(String path) {
-    return path.equals(API) || path.startsWith(API + "/") || path.equals(API_DESCRIPTION);
+    return path.equals(API)
+        || path.startsWith(API + "/")
+        || path.equals(API_DESCRIPTION)
+        || path.startsWith(SCIM);
   }
 }

@@ -24,6 +24,7 @@ import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.live.memory.MemoryLiveEventBus;
+import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.memory.MemoryPresence;
 import io.kodama.core.receipts.DeliveryReceipts;
@@ -252,6 +253,7 @@ public final class ApiFixture {
             new SingleWorkerRegistry(),
             new WorkerConfig(500, 32, Duration.ofSeconds(1)),
             metrics);
+    database.usePresence(OnlineFilter.of(presence, TIMEOUT));
     worker.start();
     samples.start();
     revocations.start(tokenStore, users);
@@ -714,5 +716,11 @@ public final class ApiFixture {
   public void updateUser(ApiUser user, String field, Object value) {
     TestResponse reply = admin.patch("/admin/users/" + user.id(), Map.of(field, value));
     assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+  }
+
+  public ApiUser createGuest() {
+    ApiUser guest = createUser();
+    updateUser(guest, "guest", true);
+    return guest;
   }
 }

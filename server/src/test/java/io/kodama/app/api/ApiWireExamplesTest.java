@@ -20,16 +20,21 @@ import io.kodama.feature.admin.AdminRoomRoutes;
 import io.kodama.feature.admin.AdminRoutes;
 import io.kodama.feature.admin.AdminUserRoutes;
 import io.kodama.feature.admin.ProvisioningRoutes;
+import io.kodama.feature.admin.ServerSettingsRoutes;
 import io.kodama.feature.attachments.FileRoutes;
 import io.kodama.feature.compliance.LegalHoldRoutes;
 import io.kodama.feature.compliance.RetentionRoutes;
 import io.kodama.feature.email.EmailRoutes;
+import io.kodama.feature.groups.AdminGroupRoutes;
 import io.kodama.feature.integrations.BotInteractionRoutes;
 import io.kodama.feature.integrations.bots.BotRoutes;
 import io.kodama.feature.integrations.incoming.IncomingWebhookRoutes;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
 import io.kodama.feature.invitations.InvitationRoutes;
+import io.kodama.feature.ldap.LdapRoutes;
 import io.kodama.feature.mcp.McpRoutes;
+import io.kodama.feature.moderation.BanRoutes;
+import io.kodama.feature.moderation.ReportRoutes;
 import io.kodama.feature.notifications.DeviceRoutes;
 import io.kodama.feature.notifications.NotificationSettingsRoutes;
 import io.kodama.feature.rooms.MemberRoutes;
@@ -136,6 +141,12 @@ class ApiWireExamplesTest {
           entry("createRooms", AdminRoomRoutes.CreateRoomsRequest.class),
           entry("nameAdmins", AdminRoutes.AppointAdminsRequest.class),
           entry("sendEvents", LiveEventRoutes.PublishEventsRequest.class),
+          entry("createGroup", AdminGroupRoutes.GroupRequest.class),
+          entry("updateGroup", AdminGroupRoutes.GroupRequest.class),
+          entry("startLdapSync", LdapRoutes.SyncRequest.class),
+          entry("banUser", BanRoutes.BanRequest.class),
+          entry("reportMessage", ReportRoutes.ReportRequest.class),
+          entry("updateReport", ReportRoutes.ReportUpdate.class),
           entry("addAssistant", McpRoutes.CreateMcpClientRequest.class),
           entry("askAsAssistant", JsonNode.class),
           entry("addBot", BotRoutes.CreateBotRequest.class),
@@ -176,7 +187,11 @@ class ApiWireExamplesTest {
   @MethodSource("requests")
   void shouldParseEachExampleRequest(JsonNode example) throws IOException {
     JsonNode request = example.get("request");
-    Class<?> type = Objects.requireNonNull(REQUEST_TYPES.get(example.get("operation").textValue()));
+    // The settings route parses the blocked words separately.
+    Class<?> type =
+        request.has("blocked_words")
+            ? ServerSettingsRoutes.BlockedWordsUpdate.class
+            : Objects.requireNonNull(REQUEST_TYPES.get(example.get("operation").textValue()));
 
     Object read = ApiJson.read(request.toString().getBytes(StandardCharsets.UTF_8), type);
 

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -290,6 +291,12 @@ public class AuthorizationIT {
 
   @TestFactory
   Stream<DynamicTest> shouldMatchNonRoomTable() {
+    return nonRoomTests(
+        (row, operation) -> assertThat(elsewhere(operation)).containsExactly(expected(row)));
+  }
+
+  /** Returns one test for each row, with the row's query added to its operation. */
+  private Stream<DynamicTest> nonRoomTests(BiConsumer<String, Operation> test) {
     Map<String, Operation> byName =
         operations(false).stream()
             .collect(Collectors.toMap(o -> o.name().replace(Api.BASE, ""), o -> o));
@@ -302,17 +309,21 @@ public class AuthorizationIT {
                     () -> {
                       Operation operation = Objects.requireNonNull(byName.get(name(row)));
                       String query = row.replaceFirst("[^?|]*([?][^ ]*)?.*", "$1");
-                      assertThat(elsewhere(operation, query)).containsExactly(expected(row));
+                      test.accept(
+                          row,
+                          new Operation(
+                              operation.method(),
+                              operation.path() + query,
+                              operation.pointer(),
+                              operation.form()));
                     }));
   }
 
-  private int[] elsewhere(Operation operation, String query) {
+  private int[] elsewhere(Operation operation) {
     ApiUser self = api.registerUser();
     RoomId room = api.createGroup(self, person(TestCaller.MEMBER));
     String sessionId = self.get("/auth/sign-ins").json().at("/sign_ins/0/sign_in_id").textValue();
-    Operation asked =
-        new Operation(
-            operation.method(), operation.path() + query, operation.pointer(), operation.form());
+
     List<String> tokens =
         List.of(
             self.token(),
@@ -324,7 +335,7 @@ public class AuthorizationIT {
     int[] statuses = new int[tokens.size()];
     for (int turn = 0; turn < tokens.size(); turn++) {
       int column = (first + turn) % tokens.size();
-      statuses[column] = call(asked, self, room, sessionId, tokens.get(column)).status();
+      statuses[column] = call(operation, self, room, sessionId, tokens.get(column)).status();
     }
     return statuses;
   }
@@ -360,6 +371,8 @@ public class AuthorizationIT {
             .replace("{identity_id}", "1")
             .replace("{passkey_id}", "1")
             .replace("{hold_id}", "0")
+            .replace("{group_id}", "0")
+            .replace("{report_id}", "0")
             .replace("{import_id}", "1")
             .replace("{export_id}", "1")
             .replace("{assistant_id}", "1")
@@ -421,6 +434,51 @@ public class AuthorizationIT {
     return rows(DIRECT, () -> room);
   }
 
+  /**
+   * A channel does not exist for a guest outside it, and a guest who administers it has fewer
+   * rights.
+   */
+  @TestFactory
+  Stream<DynamicTest> shouldRestrictGuestsInChannel() {
+    ApiUser outsider = api.createGuest();
+    ApiUser roomAdmin = person(TestCaller.ADMIN);
+    api.updateUser(roomAdmin, "guest", true);
+    return CHANNEL
+        .lines()
+        .map(
+            row -> {
+              List<String> call = callOf(row);
+              int expected =
+                  AuthorizationTables.forGuest(
+                      String.join(" ", call),
+                      expected(row)[List.of(TestCaller.values()).indexOf(TestCaller.ADMIN)]);
+              return dynamicTest(
+                  String.join(" ", call),
+                  () -> {
+                    RoomId room =
+                        fill(api.createChannel("channel", person(TestCaller.OWNER), insiders()));
+                    assertThat(status(call, outsider, room)).isEqualTo(404);
+                    assertThat(status(call, roomAdmin, room)).isEqualTo(expected);
+                  });
+            });
+  }
+
+  /** The user, the room and the message in each request are hidden from the guest. */
+  @TestFactory
+  Stream<DynamicTest> shouldRestrictGuestsOutsideRooms() {
+    ApiUser hidden = api.createUser();
+    String secret = "0 hidden from guests";
+    hidden.patch("/users/me", Map.of("display_name", secret));
+    RoomId room = api.createChannel(secret, hidden, person(TestCaller.MEMBER));
+    return nonRoomTests(
+        (row, operation) -> {
+          TestResponse response = call(operation, hidden, room, "1", api.createGuest().token());
+          assertThat(response.status())
+              .isEqualTo(AuthorizationTables.forGuest(name(row), expected(row)[1]));
+          assertThat(response.body()).doesNotContain(secret, MESSAGE_TEXT);
+        });
+  }
+
   private ApiUser[] insiders() {
     return Stream.of(
             TestCaller.ADMIN,
@@ -445,9 +503,13 @@ public class AuthorizationIT {
         .lines()
         .map(
             row -> {
-              List<String> call = List.of(row.split("[|]", 2)[0].strip().split(" +"));
+              List<String> call = callOf(row);
               return dynamicTest(String.join(" ", call), () -> check(call, expected(row), rooms));
             });
+  }
+
+  private static List<String> callOf(String row) {
+    return List.of(row.split("[|]", 2)[0].strip().split(" +"));
   }
 
   private static int[] expected(String row) {
@@ -458,19 +520,21 @@ public class AuthorizationIT {
   private void check(List<String> call, int[] expected, Supplier<RoomId> rooms) {
     int[] actual = new int[expected.length];
     for (int column = 0; column < expected.length; column++) {
-      RoomId room = rooms.get();
-      ApiUser caller = person(TestCaller.values()[column]);
-      String path = "/rooms/" + room + (call.get(1).equals("/") ? "" : call.get(1));
-      for (TestCaller who : TestCaller.values()) {
-        path = path.replaceFirst("/" + who.name() + "$", "/" + person(who).id());
-      }
-      if (path.contains("{seq}")) {
-        path = path.replace("{seq}", "" + appendMessage(room).seq()).replace("{reaction}", "x");
-      }
-      path = path.replaceAll("\\{(upload|webhook|listener|button)_id}", "1");
-      actual[column] = caller.client().call(caller.token(), call.get(0), path, body(call)).status();
+      actual[column] = status(call, person(TestCaller.values()[column]), rooms.get());
     }
     assertThat(actual).containsExactly(expected);
+  }
+
+  private int status(List<String> call, ApiUser caller, RoomId room) {
+    String path = "/rooms/" + room + (call.get(1).equals("/") ? "" : call.get(1));
+    for (TestCaller who : TestCaller.values()) {
+      path = path.replaceFirst("/" + who.name() + "$", "/" + person(who).id());
+    }
+    if (path.contains("{seq}")) {
+      path = path.replace("{seq}", "" + appendMessage(room).seq()).replace("{reaction}", "x");
+    }
+    path = path.replaceAll("\\{(upload|webhook|listener|button)_id}", "1");
+    return caller.client().call(caller.token(), call.get(0), path, body(call)).status();
   }
 
   /** Appends a message from the member. */
@@ -495,6 +559,8 @@ public class AuthorizationIT {
       case "POST/messages" -> ApiFixture.newMessage("hello");
       case "POST/read", "POST/unread", "POST/messages/{seq}/thread/read" -> Map.of("seq", 0);
       case "POST/mentions/read" -> Map.of("all", true);
+      case "POST/messages/{seq}/report" -> Map.of("reason", "spam");
+      case "PUT/bans/OTHER_MEMBER", "PUT/bans/OTHER_ADMIN", "PUT/bans/STRANGER" -> Map.of();
       case "POST/webhooks" -> Map.of("name", "Builds");
       case "POST/commands" -> Map.of("name", "deploy", "text", "staging");
       case "POST/outgoing-webhooks", "POST/listeners" ->

@@ -112,6 +112,25 @@ final class AuthorizationTables {
       POST    /admin/holds                   | 403 403 201 201
       DELETE  /admin/holds/{hold_id}         | 403 403 404 404
       GET     /admin/holds/{hold_id}/archive | 403 403 404 404
+      GET     /groups                        | 200 200 200 403
+      GET     /groups/{group_id}/members     | 404 404 404 403
+      GET     /users/me/groups               | 200 200 200 403
+      GET     /admin/groups                  | 403 403 200 200
+      POST    /admin/groups                  | 403 403 201 409
+      PATCH   /admin/groups/{group_id}       | 403 403 404 404
+      DELETE  /admin/groups/{group_id}       | 403 403 404 404
+      GET     /admin/groups/{group_id}/members | 403 403 404 404
+      PUT     /admin/groups/{group_id}/members/{user_id} | 403 403 404 404
+      DELETE  /admin/groups/{group_id}/members/{user_id} | 403 403 404 404
+      GET     /admin/ldap                    | 403 403 200 200
+      POST    /admin/ldap/test               | 403 403 409 409
+      POST    /admin/ldap/sync               | 403 403 409 409
+      GET     /blocks                        | 200 200 200 403
+      PUT     /blocks/{user_id}              | 422 204 204 403
+      DELETE  /blocks/{user_id}              | 422 204 204 403
+      GET     /admin/reports                 | 403 403 200 200
+      PATCH   /admin/reports/{report_id}     | 403 403 404 404
+      DELETE  /admin/reports/{report_id}/message | 403 403 404 404
       """);
 
   static final String GROUP =
@@ -184,6 +203,12 @@ final class AuthorizationTables {
       DELETE  /retention                 | 403 403 403 404 404 200
       GET     /notifications             | 200 200 200 404 404 404
       PUT     /notifications             | 204 204 204 404 404 404
+      POST    /messages/{seq}/report     | 201 201 201 404 404 404
+      GET     /bans                      | 200 200 403 404 404 404
+      PUT     /bans/OTHER_MEMBER         | 204 204 403 404 404 404
+      PUT     /bans/OTHER_ADMIN          | 204 403 403 404 404 404
+      PUT     /bans/STRANGER             | 204 204 403 404 404 404
+      DELETE  /bans/OTHER_MEMBER         | 204 204 403 404 404 404
       """);
 
   /**
@@ -261,9 +286,47 @@ final class AuthorizationTables {
       DELETE  /retention                 | 404 404 403 404 404 200
       GET     /notifications             | 404 404 200 404 404 404
       PUT     /notifications             | 404 404 204 404 404 404
+      POST    /messages/{seq}/report     | 404 404 201 404 404 404
+      GET     /bans                      | 404 404 403 404 404 404
+      PUT     /bans/OTHER_MEMBER         | 404 404 403 404 404 404
+      DELETE  /bans/OTHER_MEMBER         | 404 404 403 404 404 404
+      """);
+
+  /** The calls whose status differs for a guest, who is a room admin in those of a room. */
+  private static final String GUEST =
+      withDeprecatedAliases(
+          """
+      POST /rooms | 422
+      POST /invites | 403
+      POST /invites/emails | 403
+      PUT /emoji/{name} | 403
+      DELETE /emoji/{name} | 403
+      GET /groups | 403
+      GET /groups/{group_id}/members | 403
+      GET /users/{user_id} | 404
+      GET /users/{user_id}/presence | 404
+      PUT /blocks/{user_id} | 404
+      DELETE /blocks/{user_id} | 404
+      PUT /members/STRANGER member | 403
+      PUT /members/FORMER member | 403
+      PUT /bans/STRANGER | 404
+      POST /webhooks | 403
+      POST /outgoing-webhooks | 403
+      POST /outgoing-webhooks/{listener_id}/confirm | 403
       """);
 
   private AuthorizationTables() {}
+
+  /** Returns the status of a call for a guest, given its status for a regular user. */
+  static int forGuest(String call, int regular) {
+    String prefix = call + " | ";
+    return GUEST
+        .lines()
+        .filter(row -> row.startsWith(prefix))
+        .mapToInt(row -> Integer.parseInt(row.substring(prefix.length())))
+        .findAny()
+        .orElse(regular);
+  }
 
   /**
    * Repeats each row whose path has a deprecated alias, so both names must give the same statuses.

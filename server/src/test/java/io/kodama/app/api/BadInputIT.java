@@ -32,6 +32,7 @@ class BadInputIT {
         operation
             .path()
             .replace("{room_id}", room.toString())
+            .replace("/bans/{user_id}", "/bans/" + api.admin().id()) // The owner cannot be banned.
             .replace("{user_id}", ann.id())
             .replace("{device_id}", "phone")
             .replace("{provider_id}", "none")
@@ -105,6 +106,9 @@ class BadInputIT {
     assertThat(operations).hasSizeGreaterThan(12);
     for (Operation operation : operations) {
       for (Object body : bodies) {
+        if (body.equals("") && !api.description().requiresBody(operation)) {
+          continue;
+        }
         TestResponse reply = call(operation, body);
         assertThat(reply.status()).as(operation.name() + " " + body).isEqualTo(422);
       }

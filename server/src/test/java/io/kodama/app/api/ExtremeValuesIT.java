@@ -177,6 +177,14 @@ class ExtremeValuesIT {
                 "/users/me/notifications",
                 "{'level':'all','quiet_hours':{'days':[#],'from':'22:00','to':'07:00','time_zone':'UTC'}}"),
             List.of("POST", "/invites", "{'expires_in':#}"),
+            List.of(
+                "POST",
+                "/invites",
+                "{'guest':true,'room_ids':['" + room + "'],'guest_expires_in':#}"),
+            List.of("PATCH", at, "{'slow_mode_s':#}"),
+            List.of("PUT", at + "/bans/" + api.createUser().id(), "{'until':#}"),
+            List.of("PATCH", "/admin/users/" + api.createUser().id(), "{'expires_at':#}"),
+            List.of("POST", "/admin/users", "{'users':[{'username':'ID','expires_at':#}]}"),
             List.of("POST", "/invites", "{'uses':#}"),
             List.of("POST", "/admin/tokens", "{'user_ids':['" + ann.id() + "'],'expires_in':#}"));
     List<String> values =

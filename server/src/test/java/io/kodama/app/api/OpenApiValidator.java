@@ -108,6 +108,10 @@ public final class OpenApiValidator {
         : requests.resolve(examples.iterator().next()).get("value").toString();
   }
 
+  boolean requiresBody(Operation operation) {
+    return requests.at(operation.pointer() + "/requestBody/required").asBoolean();
+  }
+
   public boolean hasRequestBody(Operation operation) {
     return !responses.at(operation.pointer() + "/requestBody").isMissingNode();
   }

@@ -28,6 +28,11 @@ public final class ValidatingApiClient {
   private final URI base;
   private final OpenApiValidator description;
 
+  /** Creates a client for a server other than the {@link ApiFixture}. */
+  public ValidatingApiClient(URI base) {
+    this(base, new OpenApiValidator());
+  }
+
   ValidatingApiClient(URI base, OpenApiValidator description) {
     this.base = base;
     this.description = description;

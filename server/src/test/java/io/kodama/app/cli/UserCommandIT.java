@@ -1,6 +1,8 @@
 package io.kodama.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
@@ -76,6 +78,7 @@ class UserCommandIT {
       assertThat(link.out()).startsWith("https://chat.example.com/reset/");
       assertThat(link.err()).isEmpty();
 
+      manageGuest(open);
       sayWhatIsWrong();
 
       open.resetPassword(code("reset", kodama("user", "reset", "BOSS")), "another one", null);
@@ -86,6 +89,25 @@ class UserCommandIT {
       assertThat(TestServers.api(server).resetPassword(code, PASSWORD, null).user().username())
           .isEqualTo("boss");
     }
+  }
+
+  private void manageGuest(KodamaApi open) {
+    assertThat(kodama("invite", "create", "boss", "--guest").err()).contains("--channel");
+    String invite =
+        code(
+            "invite",
+            kodama("invite", "create", "boss", "--channel=Client", "--guest", "--guest-days=1"));
+    KodamaApi guest = open.as(open.register("ken", PASSWORD, null, null, invite).accessToken());
+    assertThat(kodama("user", "set", "ken", "--expires=never").out())
+        .isEqualTo("ken: guest=true expires=never\n");
+    assertThat(kodama("user", "set", "ken", "--expires=soon").err()).contains("must be a time");
+    assertThat(kodama("user", "set", "boss", "--guest=true").err()).contains("is an administrator");
+
+    kodama("user", "set", "ken", "--expires=2001-01-01T00:00:00Z");
+
+    await()
+        .untilAsserted(
+            () -> assertThatThrownBy(() -> guest.rooms(null, null)).hasMessageContaining("401"));
   }
 
   private void sayWhatIsWrong() throws IOException {

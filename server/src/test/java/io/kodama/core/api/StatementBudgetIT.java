@@ -13,10 +13,12 @@ import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Query;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
@@ -100,5 +102,22 @@ class StatementBudgetIT {
 
     assertThat(status).isEqualTo(200);
     assertThat(STATEMENTS).hasSize(budget);
+  }
+
+  @Test
+  void shouldAddNoStatementToSendingForModerationRules() {
+    ApiFixture api = ApiFixture.shared();
+    ApiUser admin = api.admin().withClient(reader.client());
+    ApiUser sender = api.createUser().withClient(reader.client());
+    ApiUser owner = users.getFirst().withClient(reader.client());
+    RoomId slow = api.createGroup(owner, sender);
+    assertThat(owner.patch("/rooms/" + slow, Map.of("slow_mode_s", 60)).status()).isEqualTo(200);
+    assertThat(admin.patch("/admin/settings", Map.of("blocked_words", List.of("plonk"))).status())
+        .isEqualTo(200);
+    STATEMENTS.clear();
+
+    ApiFixture.sendMessages(sender, slow, 1);
+
+    assertThat(STATEMENTS).as("the membership check").hasSize(1);
   }
 }

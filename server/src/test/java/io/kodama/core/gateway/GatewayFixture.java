@@ -1,5 +1,7 @@
 package io.kodama.core.gateway;
 
+import static org.awaitility.Awaitility.await;
+
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
@@ -17,6 +19,8 @@ import io.kodama.core.live.memory.MemoryLiveEventBus;
 import io.kodama.core.presence.memory.MemoryPresence;
 import io.kodama.core.receipts.memory.MemoryDeliveryReceipts;
 import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.rules.SendingRuleStore;
+import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
@@ -32,6 +36,7 @@ import io.kodama.core.user.TokenStore.NewSession;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.core.user.UserVisibility;
 import io.kodama.core.worker.Worker;
 import io.kodama.core.worker.WorkerConfig;
 import io.kodama.feature.integrations.bots.BotService;
@@ -112,6 +117,7 @@ final class GatewayFixture implements AutoCloseable {
   final BotService bots;
   final AccessTokens tokens;
   final Gateway gateway;
+  final SendingRules rules;
   final URI url;
   private final MemoryIngestLog ingest;
   private final MemoryPresence presence;
@@ -166,6 +172,7 @@ final class GatewayFixture implements AutoCloseable {
             metrics);
     worker.start();
     revocations.start(sessions, users);
+    rules = new SendingRules(new SendingRuleStore(database));
     gateway =
         new Gateway(
             new GatewayPorts(
@@ -178,7 +185,9 @@ final class GatewayFixture implements AutoCloseable {
                 gatewayRooms.store(),
                 gatewayMessages.store(),
                 new PostgresMessageChangeStore(database),
-                new ProfileStore(database)),
+                new ProfileStore(database),
+                new UserVisibility(database),
+                rules),
             tokens,
             config,
             LIVE,

@@ -22,6 +22,7 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -306,6 +307,30 @@ class LiveEventsGatewayIT {
       await().until(() -> hasPrice(slow, last));
       assertThat(received(slow)).hasSizeLessThan(last / 4);
       assertThat(slow.isClosed()).isFalse();
+    }
+  }
+
+  @Test
+  void shouldEndWatchOfBannedUserEvenIfTheHintIsLost() throws IOException {
+    RoomId room = channel(fixture.user());
+    UserId user = fixture.user();
+    try (GatewayFixture polling = fixture.polling(GatewayFixture.defaults());
+        RawConnection connection = polling.connect(user)) {
+      watch(connection, room);
+      awaitReceived(connection, "watchers=1");
+
+      fixture.database.transact(
+          "ban",
+          sql -> {
+            try (Statement statement = sql.createStatement()) {
+              return statement.execute(
+                  "INSERT INTO room_bans VALUES (%s, %s)".formatted(room, user));
+            }
+          });
+
+      awaitReceived(connection, "watchers=1", "not_allowed ");
+      watch(connection, room);
+      awaitReceived(connection, "watchers=1", "not_allowed ", "not_allowed ");
     }
   }
 }

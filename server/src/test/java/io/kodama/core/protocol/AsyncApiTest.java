@@ -16,6 +16,8 @@ import io.kodama.docs.ApiSpecification;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.GroupMention;
 import io.kodama.model.MessageId;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
@@ -72,6 +74,10 @@ class AsyncApiTest {
             .with(
                 new Placement(2L, 1L, true, true),
                 List.of(new Mention(0, 4, USER), new Mention(5, 9, null)))
+            .with(
+                MessageExtras.NONE.withGroupMentions(
+                    List.of(
+                        new GroupMention(10, 14, 7), new GroupMention(15, 20, GroupMention.HERE))))
             .withRev(4);
     Room direct = new Room(ROOM, RoomType.DIRECT, null, 2, 0, 0, TIME);
     Room group = new Room(ROOM, RoomType.GROUP, "Hanami", 3, 12, 0, TIME);

@@ -24,6 +24,8 @@ import io.kodama.model.DeviceId;
 import io.kodama.model.FileId;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.GroupMention;
 import io.kodama.model.Placement;
 import io.kodama.model.Revision;
 import io.kodama.model.Role;
@@ -164,7 +166,17 @@ class FrameWireExamplesTest {
     return message
         .with(WireJson.read(json, Placement.class), mentions)
         .with(files(json))
+        .with(extras(json))
         .with(json.has("rev") ? WireJson.read(revision(json), Revision.class) : Revision.NONE);
+  }
+
+  private static MessageExtras extras(JsonNode message) {
+    List<GroupMention> mentions = new ArrayList<>();
+    for (JsonNode mention : message.path("group_mentions")) {
+      long group = mention.path("group_id").asLong(GroupMention.HERE);
+      mentions.add(new GroupMention(mention.get("from").asInt(), mention.get("to").asInt(), group));
+    }
+    return MessageExtras.NONE.withGroupMentions(mentions);
   }
 
   private static List<Attachment> files(JsonNode message) {
@@ -244,7 +256,8 @@ class FrameWireExamplesTest {
                 ZoneId.of(text(hours, "time_zone"))),
         user.has("picture_url") ? text(user, "picture_url").replaceFirst(".*/", "") : null,
         user.has("bot"),
-        user.has("deactivated"));
+        user.has("deactivated"),
+        user.has("guest"));
   }
 
   private static byte[] event(JsonNode frame) {
@@ -283,6 +296,7 @@ class FrameWireExamplesTest {
   private static Room roomData(JsonNode frame) throws JsonProcessingException {
     ObjectNode room = frame.deepCopy();
     room.set("type", frame.get("room_type")); // The name of the record component.
+    room.put("slow_mode_seconds", frame.path("slow_mode_s").asInt());
     room.put("created_at", "2026-05-01T12:00:00.123Z");
     return WireJson.read(room, Room.class);
   }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +63,10 @@ class RequestDispatcherIT {
             ApiFixture.TIMEOUT);
     Router router = Router.router(vertx);
     for (Endpoint endpoint : endpoints) {
-      router.get(endpoint.path()).handler(routing -> front.dispatch(routing, endpoint, Map.of()));
+      router
+          .get(endpoint.path())
+          .handler(
+              routing -> front.dispatch(routing, endpoint, Map.of(), UnaryOperator.identity()));
     }
     int port =
         vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();

@@ -230,13 +230,13 @@ class PostgresRoomStoreIT {
     }
     store.rooms.create(new NewRoom(newId(), RoomType.GROUP, "zebra secret", ann, List.of(), NOW));
 
-    assertThat(store.rooms.searchChannels("ZEB", 10).stream().map(Room::name))
+    assertThat(store.rooms.searchChannels(new UserId(1), "ZEB", 10).stream().map(Room::name))
         .containsExactly("zebra", "Zebra 100%", "zebra_10", "A Zebra", "Unzebra");
-    assertThat(store.rooms.searchChannels("zebra_", 10)).hasSize(1);
-    assertThat(store.rooms.searchChannels("z", 2)).hasSize(2);
-    assertThat(store.rooms.searchChannels("ぶら", 10).stream().map(Room::name))
+    assertThat(store.rooms.searchChannels(new UserId(1), "zebra_", 10)).hasSize(1);
+    assertThat(store.rooms.searchChannels(new UserId(1), "z", 2)).hasSize(2);
+    assertThat(store.rooms.searchChannels(new UserId(1), "ぶら", 10).stream().map(Room::name))
         .containsExactly("ｾﾞﾌﾞﾗ");
-    assertThat(store.rooms.searchChannels("", 200)).hasSizeGreaterThanOrEqualTo(7);
+    assertThat(store.rooms.searchChannels(new UserId(1), "", 200)).hasSizeGreaterThanOrEqualTo(7);
   }
 
   @Test
@@ -519,14 +519,17 @@ class PostgresRoomStoreIT {
 
     Optional<LiveEventAccess> ofBob =
         Optional.of(
-            new LiveEventAccess(RoomType.GROUP, false, EventPublishers.BACKEND, Role.MEMBER));
+            new LiveEventAccess(
+                RoomType.GROUP, false, EventPublishers.BACKEND, Role.MEMBER, false));
     assertThat(store.rooms.findLiveEventAccess(visits))
         .containsExactly(
-            Optional.of(new LiveEventAccess(RoomType.CHANNEL, false, EventPublishers.ADMINS, null)),
+            Optional.of(
+                new LiveEventAccess(RoomType.CHANNEL, false, EventPublishers.ADMINS, null, false)),
             Optional.empty(),
             ofBob,
             Optional.of(
-                new LiveEventAccess(RoomType.CHANNEL, false, EventPublishers.ADMINS, Role.OWNER)),
+                new LiveEventAccess(
+                    RoomType.CHANNEL, false, EventPublishers.ADMINS, Role.OWNER, false)),
             ofBob);
   }
 }

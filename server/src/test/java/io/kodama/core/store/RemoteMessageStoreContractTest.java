@@ -8,6 +8,7 @@ import io.kodama.model.Button;
 import io.kodama.model.FileId;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageId;
 import io.kodama.model.MessageKey;
 import io.kodama.model.Placement;
@@ -70,6 +71,11 @@ public abstract class RemoteMessageStoreContractTest {
     return text.with(
             new Placement(1L, 2L, true, true),
             List.of(new Mention(0, 4, BOB), new Mention(5, 9, null)))
+        .with(
+            MessageExtras.NONE.withGroupMentions(
+                List.of(
+                    new MessageExtras.GroupMention(10, 14, 7),
+                    new MessageExtras.GroupMention(15, 20, MessageExtras.GroupMention.HERE))))
         .with(
             List.of(
                 new Attachment(

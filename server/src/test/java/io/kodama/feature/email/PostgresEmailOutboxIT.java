@@ -8,6 +8,7 @@ import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.feature.email.EmailOutbox.EnqueueResult;
 import io.kodama.feature.email.EmailOutbox.Purpose;
 import io.kodama.feature.email.EmailOutbox.QueuedEmail;
+import io.kodama.feature.invitations.GuestTerms;
 import io.kodama.feature.invitations.InviteStore;
 import io.kodama.feature.invitations.InviteStore.Invite;
 import io.kodama.model.UserId;
@@ -58,7 +59,16 @@ class PostgresEmailOutboxIT {
             .limit(count)
             .map(
                 id ->
-                    new Invite(id, ann, List.of(), 1, now, now.plus(DAY), id + "@a.example", null))
+                    new Invite(
+                        id,
+                        ann,
+                        List.of(),
+                        1,
+                        now,
+                        now.plus(DAY),
+                        id + "@a.example",
+                        null,
+                        GuestTerms.NONE))
             .toList();
     return queue.enqueueInvitations(batch, "en", limited, Actor.OPERATOR);
   }

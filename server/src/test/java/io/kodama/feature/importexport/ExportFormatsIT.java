@@ -71,7 +71,7 @@ class ExportFormatsIT {
     team.change(team.send(room, jo, "text", "mistyped"), jo, new Change.Edit("corrected", null));
 
     for (OutputFormat kind : OutputFormat.values()) {
-      assertThat(exportAsText(kind, Scope.MEMBER))
+      assertThat(TestZips.read(team.exportAs(kind, jo)).toString())
           .contains("corrected")
           .doesNotContain("private.example", "outsider", "regretted", "mistyped")
           .doesNotContain("\"admin\"", "\"active\":false", "delete_at", "\"settings\"");
@@ -146,7 +146,7 @@ class ExportFormatsIT {
                             room, jo, new UUID(0, i), "x.game", large, team.now(), null, reply))
                 .toList());
 
-    Map<String, String> zip = TestZips.read(team.export(OutputFormat.HTML, Scope.MEMBER));
+    Map<String, String> zip = TestZips.read(team.exportAs(OutputFormat.HTML, jo));
 
     assertThat(zip.values()).hasSize(4).allMatch(page -> page.length() < 3 << 20);
     String pages = String.join("", zip.values());

@@ -128,7 +128,7 @@ class ImportReportIT {
   }
 
   @Test
-  void shouldDeactivateGuestsAndKeepWebhooksApartFromUsers() throws Exception {
+  void shouldKeepGuestsAndKeepWebhooksApartFromUsers() throws Exception {
     Path export =
         Files.writeString(folder.resolve("utf16.jsonl"), MATTERMOST, StandardCharsets.UTF_16);
     Path people = folder.resolve("people.csv");
@@ -141,12 +141,12 @@ class ImportReportIT {
     assertThat(report.details())
         .isEqualTo(dryRun.details())
         .containsExactlyInAnyOrder(
-            "Guest ext is deactivated. Reactivating the account makes it a full member.",
             "the administrator role of mika is not imported",
             "user mika has an invalid email address",
             "the topic of #Ops (\"On call: Mika\") has no equivalent in Kodama",
             "#Ops: log.jsonl is not in the export");
-    assertThat(team.account("ext").active()).isFalse();
+    assertThat(team.account("ext").active()).isTrue();
+    assertThat(team.account("ext").access().guest()).isTrue();
     assertThat(team.account("mika").admin()).isFalse();
     Message alert = team.messages(room("Ops")).getFirst();
     assertThat(alert.userId()).isEqualTo(team.account("Grafana").userId());
@@ -159,16 +159,14 @@ class ImportReportIT {
   }
 
   @Test
-  void shouldDeactivateTheGuestsOfAUserList() throws Exception {
+  void shouldKeepTheGuestsOfAUserList() throws Exception {
     String list =
         "displayName,mail,userType\nExt,ext@vendor.example,Guest\nLou,lou@team.example,Member\n";
 
-    assertThat(team.importFrom(file(list)).notes())
-        .singleElement()
-        .asString()
-        .startsWith("Guest ext ");
-    assertThat(team.account("ext").active()).isFalse();
-    assertThat(team.account("lou").active()).isTrue();
+    assertThat(team.importFrom(file(list)).total(ImportReport.Kind.GUESTS)).isEqualTo(1);
+    assertThat(team.account("ext").active()).isTrue();
+    assertThat(team.account("ext").access().guest()).isTrue();
+    assertThat(team.account("lou").access().guest()).isFalse();
   }
 
   @Test

@@ -1,16 +1,18 @@
 package io.kodama.feature.importexport;
 
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.Right;
+import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.emoji.CustomEmojiService;
 import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.importexport.imports.AccountDetails;
 import io.kodama.feature.importexport.imports.ImportStore;
-import io.kodama.feature.importexport.imports.ImportStore.AccountDetails;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.rooms.RoomAdminStore;
 import io.kodama.feature.users.UserAdminStore;
@@ -95,6 +97,10 @@ final class RandomTeamGenerator {
 
   void generate() throws IOException {
     NAMES.forEach(this::user);
+    users.add(team.user("visitor", "", false));
+    Instant end = Instant.parse("2999-06-30T15:00:00.500Z");
+    team.restrict(users.getLast(), new AccountAccess(true, maybe(end).orElse(null)));
+    team.restrict(team.user("intern", "", false), new AccountAccess(false, end));
     team.user("in-no-room", "", false);
     for (RoomType type : List.of(RoomType.CHANNEL, RoomType.GROUP, RoomType.GROUP)) {
       Collections.shuffle(users, random);
@@ -105,7 +111,11 @@ final class RandomTeamGenerator {
     RoomId direct = new RoomId(TestTeam.id());
     stores.rooms().getOrCreateDirect(direct, users.get(0), users.get(1), team.now());
     history(direct, new ArrayList<>(users.subList(0, 2)), false);
-    team.room(RoomType.CHANNEL, "empty", List.of(any(users)));
+    RoomId empty = team.room(RoomType.CHANNEL, "empty", List.of(any(users)));
+    new RoomAdminStore(stores.database())
+        .setSlowMode(empty, 1 + random.nextInt(21_600), Actor.OPERATOR, team.now());
+    new SendingRuleStore(stores.database())
+        .setBlockedWords(List.of("hello", "予定"), Actor.OPERATOR, team.now());
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(8, 8, BufferedImage.TYPE_INT_ARGB), "png", png);
     for (String name : List.of("party", "了解")) {
@@ -130,7 +140,15 @@ final class RandomTeamGenerator {
     if (isBot) {
       new ImportStore(stores.database())
           .updateAccountDetails(
-              List.of(new AccountDetails(user, null, false, true, name.equals("bot"), team.now())));
+              List.of(
+                  new AccountDetails(
+                      user,
+                      null,
+                      false,
+                      AccountAccess.UNRESTRICTED,
+                      true,
+                      name.equals("bot"),
+                      team.now())));
       List<BotStore.Command> commands = List.of(new BotStore.Command("deploy", "target", null));
       Set<Right> rights = oneIn(2) ? Set.of(Right.READ) : Set.of(Right.READ, Right.WRITE);
       new BotStore(stores.database())

@@ -3,6 +3,7 @@ package io.kodama.feature.importexport;
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,7 +35,7 @@ public final class StubImportExportService implements ImportExportService {
   }
 
   @Override
-  public void exportRooms(OutputStream out, ExportFormat kind, List<RoomId> rooms)
+  public void exportRooms(OutputStream out, ExportFormat kind, UserId viewer, List<RoomId> rooms)
       throws IOException {
     out.write(rooms.toString().getBytes(StandardCharsets.UTF_8));
   }

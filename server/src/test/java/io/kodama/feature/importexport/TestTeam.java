@@ -3,6 +3,7 @@ package io.kodama.feature.importexport;
 import io.kodama.app.DatabaseStartup;
 import io.kodama.app.TestServers;
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.MessageChangeStore.Change;
@@ -13,6 +14,7 @@ import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.attachments.BlobStores;
@@ -116,6 +118,17 @@ final class TestTeam implements AutoCloseable {
     return user;
   }
 
+  void restrict(UserId user, AccountAccess access) {
+    stores
+        .database()
+        .transact(
+            "restrict an account",
+            connection -> {
+              AccountAccess.write(connection, Map.of(user, access));
+              return true;
+            });
+  }
+
   void deactivate(UserId user) {
     setAccountStatus(user, Optional.empty(), Optional.empty(), Optional.of(true));
   }
@@ -178,10 +191,25 @@ final class TestTeam implements AutoCloseable {
   }
 
   Path export(Exporter.OutputFormat kind, Exporter.Scope scope) throws IOException {
+    return export(kind, scope, null);
+  }
+
+  Path exportAs(Exporter.OutputFormat kind, UserId member) throws IOException {
+    return export(kind, Exporter.Scope.MEMBER, member);
+  }
+
+  private Path export(Exporter.OutputFormat kind, Exporter.Scope scope, @Nullable UserId member)
+      throws IOException {
     Path zip = folder.resolve(id() + ".zip");
-    List<RoomId> rooms = new ExportStore(stores.database()).listRooms(null);
+    List<RoomId> rooms = new ExportStore(stores.database()).listRooms(member);
     ExportRunner.write(
-        stores, config, blobStore, Files.newOutputStream(zip), kind, scope, rooms, _ -> {});
+        stores,
+        config,
+        blobStore,
+        Files.newOutputStream(zip),
+        kind,
+        new Exporter.Selection(scope, member, rooms),
+        _ -> {});
     return zip;
   }
 
@@ -217,6 +245,7 @@ final class TestTeam implements AutoCloseable {
   List<String> snapshot() {
     List<String> lines = new ArrayList<>();
     lines.add(stores.settings().read().toString());
+    lines.add(new SendingRuleStore(stores.database()).findBlockedWords().toString());
     new ExportStore(stores.database())
         .findAccounts(new ExportStore(stores.database()).listUsers())
         .forEach(one -> lines.add(describe(one)));
@@ -260,6 +289,7 @@ final class TestTeam implements AutoCloseable {
         account.email(),
         account.active(),
         account.admin(),
+        account.access(),
         account.createdAt(),
         profile.bot(),
         profile.reading(),
@@ -276,6 +306,7 @@ final class TestTeam implements AutoCloseable {
         room.type(),
         room.name(),
         room.archived(),
+        room.slowModeSeconds(),
         room.membersCount(),
         new PostgresRetentionStore(stores.database()).findRetentionDays(room.roomId()),
         stores.rooms().findPublishers(room),

@@ -47,7 +47,16 @@ class PostgresInviteStoreIT {
     UserId ann = store.user();
     RoomId room = store.group(List.of(ann));
     invites.add(
-        new Invite(1, ann, List.of(room), 3, NOW, NOW.plus(Duration.ofDays(1)), null, null),
+        new Invite(
+            1,
+            ann,
+            List.of(room),
+            3,
+            NOW,
+            NOW.plus(Duration.ofDays(1)),
+            null,
+            null,
+            GuestTerms.NONE),
         CODE,
         Actor.OPERATOR);
     List<Callable<Outcome>> calls = new ArrayList<>();

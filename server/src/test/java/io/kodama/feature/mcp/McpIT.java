@@ -20,6 +20,7 @@ import io.modelcontextprotocol.spec.McpSchema;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests the MCP endpoint with the official client library, in both protocol versions. */
@@ -84,6 +85,24 @@ public class McpIT {
   }
 
   @Test
+  void shouldFindOnlyVisibleUsersForGuest() {
+    ApiUser guest = api.createGuest();
+    ApiUser hidden = api.createUser();
+    api.createGroup(ann, guest);
+    McpSyncClient mcpClient = statelessClient(createMcpToken(guest));
+
+    for (ApiUser user : List.of(ann, hidden)) {
+      String found =
+          mcpClient
+              .tool("find_people")
+              .arguments(Map.of("query", user.username()))
+              .call()
+              .toString();
+      assertThat(found.contains(user.username())).as(found).isEqualTo(user.equals(ann));
+    }
+  }
+
+  @Test
   void shouldSupportClientsThatInitializeSession() {
     TestResponse added = createMcpToken(ann);
     URI url = URI.create(added.text("url"));
@@ -133,5 +152,25 @@ public class McpIT {
       assertThat(reply.status()).as(JSON.writeValueAsString(body)).isEqualTo(400);
     }
     assertThat(api.client.call(token, "GET", "/mcp").status()).isEqualTo(405);
+  }
+
+  @Test
+  void shouldApplySlowModeAndBlockedWords() {
+    ApiUser owner = api.createUser();
+    RoomId slow = api.createGroup(owner, ann);
+    owner.patch("/rooms/" + slow, Map.of("slow_mode_s", 3_600));
+    api.admin().patch("/admin/settings", Map.of("blocked_words", List.of("plonk")));
+    McpSyncClient mcpClient = statelessClient(createMcpToken(ann));
+    UnaryOperator<String> send =
+        content ->
+            mcpClient
+                .tool("send_message")
+                .arguments(Map.of("room_id", slow.toString(), "content", content))
+                .call()
+                .toString();
+
+    assertThat(send.apply("plonk")).contains("blocked_word");
+    assertThat(send.apply("first")).contains("accepted");
+    assertThat(send.apply("second")).contains("Slow mode");
   }
 }

@@ -2,6 +2,7 @@ package io.kodama.feature.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.feature.notifications.store.AuthorBlocks;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Member;
 import io.kodama.feature.notifications.store.PendingNotificationStore.ThreadKey;
 import io.kodama.model.Message;
@@ -49,7 +50,8 @@ class NotificationDigestTest {
   private static final MessageAddressees MENTIONED =
       new MessageAddressees(
           new ResolvedMentions(Map.of(new MessageId(2), Set.of("ann"))),
-          new ThreadFollowers(Map.of(new ThreadKey(new RoomId(5), 1), Map.of(ANN, 5L))));
+          new ThreadFollowers(Map.of(new ThreadKey(new RoomId(5), 1), Map.of(ANN, 5L))),
+          AuthorBlocks.NONE);
 
   @Test
   void shouldIncludeOnlyUnreadMessagesOfOthers() {

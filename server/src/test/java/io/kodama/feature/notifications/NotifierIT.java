@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.room.RoomNotificationSettings;
+import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore.ReadMarker;
+import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.store.DeviceStore.NotificationPreferences;
 import io.kodama.feature.notifications.store.DeviceStore.Payload;
@@ -212,6 +214,33 @@ class NotifierIT {
     assertThat(told.body()).endsWith("thank you");
     assertThat(told.count()).isEqualTo(1);
     fixture.send(room, writer, "@all come");
+    assertThat(awaitNotifications(other, 1).body()).endsWith("@all come");
+    assertThat(notificationsOf(other)).hasSize(1);
+  }
+
+  @Test
+  void shouldNotifyOnlyMembersOfMentionedGroup() {
+    List<UserId> users = fixture.createUsers(3);
+    UserId member = users.get(1);
+    UserId other = users.get(2);
+    RoomId room = fixture.room(RoomType.GROUP, users);
+    users.forEach(
+        user ->
+            fixture.devices.setPreferences(
+                user, new NotificationPreferences(NotificationLevel.MENTIONS, null)));
+    String handle = name(other) + "-team"; // starts with a member's name
+    new GroupStore(fixture.database)
+        .change(
+            Actor.OPERATOR,
+            fixture.now(),
+            writer ->
+                writer.addMembers(
+                    writer.createLocal(1, handle, "Team").orElseThrow(), List.of(member)));
+
+    fixture.send(room, users.getFirst(), "@" + handle);
+
+    assertThat(awaitNotifications(member, 1).body()).endsWith("@" + handle);
+    fixture.send(room, users.getFirst(), "@all come");
     assertThat(awaitNotifications(other, 1).body()).endsWith("@all come");
     assertThat(notificationsOf(other)).hasSize(1);
   }

@@ -127,7 +127,7 @@ final class MemorySearchStore implements SearchStore {
   }
 
   @Override
-  public Set<UserId> findUsersByName(String name) {
+  public Set<UserId> findUsersByName(UserId viewer, String name) {
     return name.equals("ann") ? Set.of(ANN) : Set.of();
   }
 

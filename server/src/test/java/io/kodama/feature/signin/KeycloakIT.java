@@ -66,7 +66,9 @@ class KeycloakIT {
                 List.of("morino.example"),
                 "groups",
                 Map.of("garden", List.of(garden.value())),
-                ""));
+                "",
+                List.of("*"),
+                "email"));
     Process keycloak = start(port, server.base());
     try {
       Awaitility.await()

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.store.MemberReaction;
+import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.model.Attachment;
 import io.kodama.model.Attachment.Dimensions;
 import io.kodama.model.Button;
@@ -49,7 +50,8 @@ final class MessageDetailsCodec {
             .put("quote", placement.quoteSeq())
             .put("thread", placement.threadSeq())
             .put("in_room", placement.inRoom())
-            .put("quiet", placement.quiet());
+            .put("quiet", placement.quiet())
+            .put("extras", MessageExtrasJson.write(message.extras()));
     json.removeIf(value -> value.isNull() || (value.isBoolean() && !value.booleanValue()));
     ThreadSummary replies = revision.replies();
     if (replies != null) {
@@ -91,7 +93,8 @@ final class MessageDetailsCodec {
             time(json.path("edited")),
             time(json.path("pinned")),
             list(json.path("reactions"), MessageDetailsCodec::reaction),
-            json.has("replies") ? replies(json.path("replies")) : null));
+            json.has("replies") ? replies(json.path("replies")) : null),
+        MessageExtrasJson.read(json.path("extras").textValue()));
   }
 
   static List<MemberReaction> reactions(String details) {

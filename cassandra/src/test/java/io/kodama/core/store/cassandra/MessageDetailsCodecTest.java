@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.RemoteMessageStoreContractTest;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.RoomId;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,8 @@ class MessageDetailsCodecTest {
       "buttons":[["ok","了解",1],["no","No",0]],"reactions":[["👍",1,[2]]],"given":[[2,"👍",8,true],[1,"承知",9,false]]}""";
 
   private final Message text = CassandraRemoteMessageStoreIT.message(new RoomId(1), 3);
-  private final Message whole = RemoteMessageStoreContractTest.withAllFields(text, 9);
+  private final Message withExtras = RemoteMessageStoreContractTest.withAllFields(text, 9);
+  private final Message whole = withExtras.with(MessageExtras.NONE);
 
   @Test
   void shouldRoundTripStoredFormat() {
@@ -30,6 +32,14 @@ class MessageDetailsCodecTest {
     assertThat(MessageDetailsCodec.read(text, STORED_JSON)).isEqualTo(whole);
     assertThat(MessageDetailsCodec.reactions(STORED_JSON))
         .isEqualTo(RemoteMessageStoreContractTest.REACTIONS);
+  }
+
+  @Test
+  void shouldRoundTripExtras() {
+    String json = MessageDetailsCodec.write(withExtras, RemoteMessageStoreContractTest.REACTIONS);
+
+    assertThat(json).contains("\"extras\":\"{\\\"groups\\\":[[10,14,7],[15,20,0]]}\"");
+    assertThat(MessageDetailsCodec.read(text, json)).isEqualTo(withExtras);
   }
 
   @Test

@@ -49,14 +49,16 @@ final class HintDecoder {
           new ReceivedHint.Direct(
               new ConnectionDirective.DraftRejected(
                   in.fixed(), room(in), in.uuid(), DraftRejection.valueOf(in.text())));
-      case STATE_CHANGED ->
-          new ReceivedHint.State(
-              new StateChange(
-                  user(in),
-                  StateChange.Topic.valueOf(in.text()),
-                  in.octet() == 1 ? room(in) : null));
+      case STATE_CHANGED -> new ReceivedHint.State(stateChange(in));
       case REPLACED -> new ReceivedHint.Direct(new ConnectionDirective.Replaced(in.fixed()));
     };
+  }
+
+  private static StateChange stateChange(WireReader in) {
+    UserId user = user(in);
+    String topic = in.text();
+    RoomId room = in.octet() == 1 ? room(in) : null;
+    return new StateChange(user, StateChange.Topic.valueOf(in.hasMore() ? in.text() : topic), room);
   }
 
   private static ReceivedHint committed(WireReader in) {
@@ -126,7 +128,8 @@ final class HintDecoder {
             room.lastSeq(),
             in.varint(),
             room.createdAt(),
-            in.hasMore() && in.octet() == 1)
+            in.hasMore() && in.octet() == 1,
+            in.hasMore() ? (int) in.varint() : 0)
         : room;
   }
 

@@ -45,6 +45,7 @@ final class HintEncoder {
   private static void addRuns(RoomId room, List<Message> messages, List<MessageRun> runs) {
     WireWriter out = new WireWriter(MESSAGE_BYTES);
     WireWriter extension = new WireWriter(0);
+    WireWriter extras = new WireWriter(0);
     int count = 0;
     for (Message message : messages) {
       write(out, message);
@@ -54,23 +55,26 @@ final class HintEncoder {
           || !message.buttons().isEmpty()) {
         MessageExtensionCodec.write(extension, count, message);
       }
+      MessageExtensionCodec.writeExtras(extras, count, message);
       count++;
-      if (out.size() >= MAX_RUN_BYTES) {
-        runs.add(run(room, count, out, extension));
+      if (out.size() + extras.size() >= MAX_RUN_BYTES) {
+        runs.add(run(room, count, out, extension, extras));
         out = new WireWriter(MESSAGE_BYTES);
         extension = new WireWriter(0);
+        extras = new WireWriter(0);
         count = 0;
       }
     }
     if (count > 0) {
-      runs.add(run(room, count, out, extension));
+      runs.add(run(room, count, out, extension, extras));
     }
   }
 
-  private static MessageRun run(RoomId room, int count, WireWriter messages, WireWriter extension) {
+  private static MessageRun run(
+      RoomId room, int count, WireWriter messages, WireWriter extension, WireWriter extras) {
     WireWriter out = new WireWriter(messages.size() + 20);
     out.fixed(room.value()).varint(count).raw(messages.toBytes());
-    MessageExtensionCodec.append(out, extension);
+    MessageExtensionCodec.append(out, extension, extras);
     return new MessageRun(room, new EncodedBytes(out));
   }
 
@@ -133,10 +137,16 @@ final class HintEncoder {
   }
 
   static EncodedBytes stateChanged(StateChange change) {
-    WireWriter body = new WireWriter(32).fixed(change.userId().value()).text(change.topic().name());
+    // Earlier versions fail on a topic that they do not know. They read ALL and ignore the rest.
+    boolean isNewTopic = change.topic() == StateChange.Topic.BLOCKS;
+    StateChange.Topic known = isNewTopic ? StateChange.Topic.ALL : change.topic();
+    WireWriter body = new WireWriter(32).fixed(change.userId().value()).text(known.name());
     RoomId room = change.roomId();
-    return item(
-        HintType.STATE_CHANGED, room == null ? body.octet(0) : body.octet(1).fixed(room.value()));
+    body.octet(room == null ? 0 : 1);
+    if (room != null) {
+      body.fixed(room.value());
+    }
+    return item(HintType.STATE_CHANGED, isNewTopic ? body.text(change.topic().name()) : body);
   }
 
   static EncodedBytes direct(ConnectionDirective directive) {
@@ -165,7 +175,7 @@ final class HintEncoder {
 
   /** Writes the fields that earlier versions do not read, which must come last. */
   private static WireWriter writeTrailingFields(WireWriter out, Room room) {
-    return out.varint(room.lastRev()).octet(room.archived() ? 1 : 0);
+    return out.varint(room.lastRev()).octet(room.archived() ? 1 : 0).varint(room.slowModeSeconds());
   }
 
   private static void write(WireWriter out, List<UserId> users) {

@@ -1,5 +1,6 @@
 package io.kodama.core.delivery.redis;
 
+import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Mention;
@@ -62,6 +63,14 @@ final class MessageExtensionCodec {
     }
   }
 
+  /** Writes a message's extras, if it has any. */
+  static void writeExtras(WireWriter out, int index, Message message) {
+    String json = MessageExtrasJson.write(message.extras());
+    if (json != null) {
+      out.varint(index + 1L).text(json);
+    }
+  }
+
   private static void writeButtons(WireWriter out, List<Button> buttons) {
     out.varint(buttons.size());
     for (Button button : buttons) {
@@ -79,8 +88,14 @@ final class MessageExtensionCodec {
     return List.copyOf(buttons);
   }
 
-  /** Appends the written extension data to a run. */
-  static void append(WireWriter run, WireWriter extension) {
+  /**
+   * Appends the written extension data to a run. The extras follow a zero, at which servers of the
+   * previous version stop reading.
+   */
+  static void append(WireWriter run, WireWriter extension, WireWriter extras) {
+    if (extras.size() > 0) {
+      extension.varint(0).raw(extras.toBytes());
+    }
     byte[] bytes = extension.toBytes();
     for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
       long chunk = 0;
@@ -105,14 +120,18 @@ final class MessageExtensionCodec {
     }
     List<Message> messages = new ArrayList<>(run);
     WireReader in = new WireReader(collected.toBytes());
-    while (in.hasMore()) {
-      int index = (int) in.varint() - 1;
-      if (index < 0) {
-        break; // the rest is padding of the last chunk
-      }
+    for (int index = nextIndex(in); index >= 0; index = nextIndex(in)) {
       messages.set(index, readFields(messages.get(index), in));
     }
+    for (int index = nextIndex(in); index >= 0; index = nextIndex(in)) {
+      messages.set(index, messages.get(index).with(MessageExtrasJson.read(in.text())));
+    }
     return messages;
+  }
+
+  /** Returns -1 at the end of a section, which is a zero or the padding of the last chunk. */
+  private static int nextIndex(WireReader in) {
+    return in.hasMore() ? (int) in.varint() - 1 : -1;
   }
 
   private static Message readFields(Message message, WireReader in) {

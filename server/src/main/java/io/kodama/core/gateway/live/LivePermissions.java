@@ -28,6 +28,8 @@ public final class LivePermissions {
     YES,
     /** The user can see the room, but the action is not allowed. */
     NOT_ALLOWED,
+    /** The user is banned from the channel. */
+    BANNED,
     /** The room does not exist or is hidden from the user. */
     NOT_FOUND
   }
@@ -70,7 +72,14 @@ public final class LivePermissions {
 
   /** Checks whether a non-member may subscribe to a room. */
   PermissionResult checkSubscribe(RoomId room, UserId user) throws InterruptedException {
-    return query(room, user, terms -> isOpen(terms) ? Access.YES : Access.NOT_FOUND);
+    return query(room, user, LivePermissions::checkSubscribe);
+  }
+
+  private static Access checkSubscribe(LiveEventAccess terms) {
+    if (!isOpen(terms)) {
+      return Access.NOT_FOUND;
+    }
+    return terms.denied() ? Access.BANNED : Access.YES;
   }
 
   PermissionResult checkPublish(RoomId room, UserId user) throws InterruptedException {
@@ -98,6 +107,6 @@ public final class LivePermissions {
           case ADMINS -> terms.role() != Role.MEMBER;
           case BACKEND -> false;
         };
-    return allowed && !terms.archived() ? Access.YES : Access.NOT_ALLOWED;
+    return allowed && !terms.archived() && !terms.denied() ? Access.YES : Access.NOT_ALLOWED;
   }
 }

@@ -145,8 +145,23 @@ public final class LiveSession {
       events.checkPermission(
           permissions -> permissions.checkSubscribe(room, userId),
           loop,
-          permission -> completeSubscription(room, permission, () -> {}));
+          permission -> completeSubscription(room, permission, () -> reportBan(room, permission)));
     }
+  }
+
+  private void reportBan(RoomId room, @Nullable PermissionResult permission) {
+    if (permission != null && permission.access() == Access.BANNED) {
+      reject(new ClientFrame.Watch(List.of(room.toString())), room.toString(), permission);
+    }
+  }
+
+  /** Checks again whether the user may watch the channels of which they are not a member. */
+  public void recheckChannels() {
+    permissions.clear();
+    watched.keySet().stream()
+        .filter(room -> !connection.isMember(room))
+        .toList()
+        .forEach(this::removedFrom);
   }
 
   /** Publishes an event, preserving the order of this connection's events. */
@@ -313,6 +328,8 @@ public final class LiveSession {
           ErrorCode.BUSY,
           "The database is unavailable. Try again later.",
           Duration.ofSeconds(1));
+    } else if (permission.access() == Access.BANNED) {
+      reject(frame, room, ErrorCode.NOT_ALLOWED, "You are banned from this channel.");
     } else if (permission.access() == Access.NOT_ALLOWED) {
       reject(
           frame,

@@ -1,5 +1,6 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
@@ -55,6 +56,7 @@ final class AppendBatch {
 
   private final Connection connection;
   private final LongSupplier ids;
+  private final OnlineFilter presence;
   private final boolean waitForLocks;
   private final Map<MessageKey, AppendOutcome> outcomesByKey = new HashMap<>();
 
@@ -63,9 +65,11 @@ final class AppendBatch {
    *
    * @param waitForLocks whether to wait for a room that another transaction has locked
    */
-  AppendBatch(Connection connection, LongSupplier ids, boolean waitForLocks) {
+  AppendBatch(
+      Connection connection, LongSupplier ids, OnlineFilter presence, boolean waitForLocks) {
     this.connection = connection;
     this.ids = ids;
+    this.presence = presence;
     this.waitForLocks = waitForLocks;
   }
 
@@ -109,7 +113,7 @@ final class AppendBatch {
    * Stores distinct drafts and records their outcomes. Records none if the sender was not a member.
    */
   private void store(List<Draft> drafts) throws SQLException {
-    MessageDetailBatch details = new MessageDetailBatch(drafts);
+    MessageDetailBatch details = new MessageDetailBatch(drafts, presence);
     List<MessageId> newIds = drafts.stream().map(_ -> new MessageId(ids.getAsLong())).toList();
     List<Inserted> inserted = new ArrayList<>(drafts.size());
     List<MessageRowKey> duplicates = new ArrayList<>(0);

@@ -4,11 +4,11 @@
 -- index lookup, regardless of the planner's estimate of the table size. Returns, for each draft that is now a message,
 -- its index in the batch, its seq and whether it is a duplicate.
 WITH draft AS (
-  SELECT d.*, r.last_seq, known.seq AS known_seq
+  SELECT d.*, r.last_seq, r.slow_mode_s, known.seq AS known_seq
   FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[], :accepted::timestamptz[], :message_ids::bigint[],
               :types::text[], :contents::text[]) WITH ORDINALITY
     AS d (room_id, user_id, client_id, accepted_at, message_id, message_type, content, place)
-  CROSS JOIN LATERAL (SELECT last_seq FROM rooms WHERE room_id = d.room_id LIMIT 1) r
+  CROSS JOIN LATERAL (SELECT last_seq, slow_mode_s FROM rooms WHERE room_id = d.room_id LIMIT 1) r
   LEFT JOIN LATERAL (
     SELECT seq FROM messages WHERE room_id = d.room_id AND user_id = d.user_id AND client_id = d.client_id LIMIT 1) known ON true
 ), fresh AS (
@@ -19,6 +19,13 @@ WITH draft AS (
 ), stored AS (
   INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
   SELECT room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at FROM fresh
+), slowed AS (
+  INSERT INTO slow_mode_posts (room_id, user_id, client_id, accepted_at)
+  SELECT DISTINCT ON (room_id, user_id) room_id, user_id, client_id, accepted_at FROM fresh WHERE slow_mode_s > 0
+  ORDER BY room_id, user_id, accepted_at DESC
+  ON CONFLICT (room_id, user_id) DO UPDATE
+  SET client_id = excluded.client_id, accepted_at = excluded.accepted_at, stored_at = excluded.stored_at
+  WHERE slow_mode_posts.accepted_at <= excluded.accepted_at
 ), advanced AS (
   UPDATE rooms SET last_seq = newest.seq, last_message_at = newest.accepted_at
   FROM (SELECT DISTINCT ON (room_id) room_id, seq, accepted_at FROM fresh ORDER BY room_id, seq DESC) newest

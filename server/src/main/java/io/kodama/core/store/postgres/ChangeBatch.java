@@ -1,11 +1,13 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.store.MessageChangeRules.Verdict;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
+import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Reaction;
@@ -75,7 +77,7 @@ public final class ChangeBatch {
   private final Map<RoomId, Long> revs = new HashMap<>();
   private final Map<MessageRowKey, Message> messages = new HashMap<>();
   private final Map<RoomId, Integer> pins = new HashMap<>();
-  private MentionResolver mentionResolver = new MentionResolver();
+  private final MentionResolver mentionResolver;
   private final Set<ReactionKey> activeReactions = new HashSet<>();
 
   private final Set<RoomId> changedRooms = new HashSet<>();
@@ -87,11 +89,16 @@ public final class ChangeBatch {
   private final Map<MessageRowKey, Set<Long>> deletedReplies = new HashMap<>();
 
   /**
-   * Creates a batch.
+   * Creates a batch without edits.
    *
    * @param remote null if all messages are in the database
    */
   public ChangeBatch(Connection connection, @Nullable RemoteTier remote) {
+    this(connection, remote, OnlineFilter.NONE);
+  }
+
+  ChangeBatch(Connection connection, @Nullable RemoteTier remote, OnlineFilter presence) {
+    this.mentionResolver = new MentionResolver(presence);
     this.connection = connection;
     this.remote = remote;
   }
@@ -154,6 +161,9 @@ public final class ChangeBatch {
         }
         long rev = revs.merge(request.roomId(), 1L, Long::sum);
         Message state = next.withRev(rev);
+        if (content != null) {
+          state = mentionResolver.withGroupMentions(state, content);
+        }
         recordChange(message, state);
         if (key != null) {
           toggles.put(key, new ReactionToggle(rev, !reacted));
@@ -218,7 +228,7 @@ public final class ChangeBatch {
 
   /** Locks and reads the messages. Returns the positions that have no message in the database. */
   private Set<MessageRowKey> read(List<ChangeRequest> requests) throws SQLException {
-    mentionResolver = new MentionResolver();
+
     Set<RoomId> rooms = new HashSet<>();
     Set<RoomId> pinnedRooms = new HashSet<>();
     Set<MessageRowKey> positions = new HashSet<>();
@@ -360,6 +370,7 @@ public final class ChangeBatch {
   }
 
   private void write() throws SQLException {
+    mentionResolver.writeGroupRecipients(connection);
     Collection<Message> states = changed.values();
     List<MessageRowKey> deleted =
         states.stream().filter(Message::isDeleted).map(MessageRowKey::of).toList();
@@ -379,6 +390,7 @@ public final class ChangeBatch {
     statement.setTexts("mentions", states, m -> MessageDetailsCodec.write(m.mentions()));
     statement.setTexts("replies", states, m -> MessageDetailsCodec.write(m.revision().replies()));
     statement.setTexts("buttons", states, m -> ButtonsJson.write(m.buttons()));
+    statement.setTexts("extras", states, m -> MessageExtrasJson.write(m.extras()));
     MessageRowKey.bind(statement, "text_rooms", "text_seqs", rewritten);
     statement.setTexts("types", rewritten, text(Message::messageType));
     statement.setTexts("contents", rewritten, text(Message::content));

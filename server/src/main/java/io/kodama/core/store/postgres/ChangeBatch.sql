@@ -27,17 +27,16 @@ WHERE rooms.room_id = d.room_id
 
 -- name: upsert_changes
 -- A message keeps its thread, and keeps its files until it is deleted (V25).
-INSERT INTO message_changes (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies,
-  buttons)
+INSERT INTO message_changes (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies, buttons, extras)
 SELECT room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions::bigint[], replies::bigint[],
-  buttons::jsonb
+  buttons::jsonb, extras::jsonb
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :revs::bigint[], :edited::timestamptz[], :pinned::timestamptz[],
             :deleted::boolean[], :summaries::jsonb[], :quotes::bigint[], :quiet::boolean[], :mentions::text[], :replies::text[],
-            :buttons::text[])
-  AS d (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies, buttons)
+            :buttons::text[], :extras::text[])
+  AS d (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies, buttons, extras)
 ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, edited_at = excluded.edited_at, pinned_at = excluded.pinned_at,
   deleted = excluded.deleted, reactions = excluded.reactions, quote_seq = excluded.quote_seq, quiet = excluded.quiet,
-  mentions = excluded.mentions, replies = excluded.replies, buttons = excluded.buttons
+  mentions = excluded.mentions, replies = excluded.replies, buttons = excluded.buttons, extras = excluded.extras
 
 -- name: update_contents
 UPDATE messages m SET message_type = d.message_type, content = d.content

@@ -1,5 +1,6 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.Database;
@@ -27,6 +28,7 @@ public final class ChatDatabase extends Database {
   private final Map<String, Work<Boolean>> cleanupTasks = new ConcurrentHashMap<>();
   private volatile @Nullable DatabaseSweeper sweeper;
   private volatile @Nullable RemoteTier remote;
+  private volatile OnlineFilter presence = OnlineFilter.NONE;
 
   /** Opens the pool. The database does not have to be reachable yet. */
   public ChatDatabase(DbConfig config) {
@@ -68,6 +70,15 @@ public final class ChatDatabase extends Database {
    */
   public boolean needsRemoteStore() {
     return query(Sql.of("is_store_used")).single(row -> row.getBoolean(1));
+  }
+
+  /** Sets how {@code @here} finds the online members. Call it before the first message. */
+  public void usePresence(OnlineFilter filter) {
+    presence = filter;
+  }
+
+  OnlineFilter presence() {
+    return presence;
   }
 
   /** Returns the external store, or null if all messages are in the database. */

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -38,7 +39,23 @@ public final class CredentialRevocation {
   public static void revokeAll(Connection connection, UserId user, Credential kept, Instant now)
       throws SQLException {
     requireValid(connection, kept);
-    REVOKE_ALL.on(connection).set("user_id", user).set("kept", kept.id()).set("now", now).run();
+    revokeAll(connection, List.of(user), kept.id(), now);
+  }
+
+  /** Revokes all credentials of several users. Must run in a transaction. */
+  public static void revokeAll(Connection connection, List<UserId> users, Instant now)
+      throws SQLException {
+    revokeAll(connection, users, Credential.NONE.id(), now);
+  }
+
+  private static void revokeAll(Connection connection, List<UserId> users, long kept, Instant now)
+      throws SQLException {
+    REVOKE_ALL
+        .on(connection)
+        .setLongs("user_ids", users, UserId::value)
+        .set("kept", kept)
+        .set("now", now)
+        .run();
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.MemberReaction;
+import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Message;
 import io.kodama.platform.db.Query;
@@ -41,6 +42,7 @@ final class MessageColumnBinder {
     statement.setTexts(
         "mentions", messages, message -> MessageDetailsCodec.write(message.mentions()));
     statement.setTexts("buttons", messages, message -> ButtonsJson.write(message.buttons()));
+    statement.setTexts("extras", messages, message -> MessageExtrasJson.write(message.extras()));
   }
 
   private record Row(MessagePosition position, MemberReaction reaction) {}

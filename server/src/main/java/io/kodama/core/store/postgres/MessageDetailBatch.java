@@ -1,6 +1,8 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.AppendOutcome.Stored;
+import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.model.Draft;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
@@ -64,7 +66,7 @@ final class MessageDetailBatch {
    */
   private record Row(Message message, @Nullable Long skipped, @Nullable Long shownSeq) {}
 
-  private final MentionResolver mentionResolver = new MentionResolver();
+  private final MentionResolver mentionResolver;
   private final AttachmentBatch files = new AttachmentBatch();
   private final Set<MessageRowKey> referenced = new HashSet<>();
   private final Set<RoomId> roomsNeedingTail = new HashSet<>();
@@ -82,7 +84,8 @@ final class MessageDetailBatch {
   private final Map<MessageRowKey, Long> threadRevs = new LinkedHashMap<>();
   private final Map<ThreadFollower, Long> followers = new LinkedHashMap<>();
 
-  MessageDetailBatch(Collection<Draft> drafts) {
+  MessageDetailBatch(Collection<Draft> drafts, OnlineFilter presence) {
+    mentionResolver = new MentionResolver(presence);
     for (Draft draft : drafts) {
       mentionResolver.add(draft.roomId(), draft.userId(), draft.content());
       files.add(draft);
@@ -183,7 +186,11 @@ final class MessageDetailBatch {
         mentionResolver.resolve(message.roomId(), message.userId(), message.content());
     Message completed =
         files.complete(
-            message.with(placement, mentions).withButtons(draft.buttons()), draft.fileIds());
+            mentionResolver
+                .withGroupMentions(message, message.content())
+                .with(placement, mentions)
+                .withButtons(draft.buttons()),
+            draft.fileIds());
     if (!referenced.isEmpty()) {
       recordReplyTarget(completed);
     }
@@ -277,6 +284,7 @@ final class MessageDetailBatch {
   /** Writes all details and commits the transaction. */
   void write(Connection connection) throws SQLException {
     files.write(connection);
+    mentionResolver.writeGroupRecipients(connection);
     Set<RoomId> changed = new HashSet<>();
     rows.stream().map(row -> row.message().roomId()).forEach(changed::add);
     changed.removeAll(roomsWithDetails);
@@ -310,6 +318,7 @@ final class MessageDetailBatch {
         "mentions", rows, row -> MessageDetailsCodec.write(row.message().mentions()));
     statement.setTexts("files", rows, row -> AttachmentColumns.write(row.message().files()));
     statement.setTexts("buttons", rows, row -> ButtonsJson.write(row.message().buttons()));
+    statement.setTexts("extras", rows, row -> MessageExtrasJson.write(row.message().extras()));
     statement.setLongs("skipped", rows, Row::skipped);
     statement.setLongs("shown_seqs", rows, Row::shownSeq);
   }

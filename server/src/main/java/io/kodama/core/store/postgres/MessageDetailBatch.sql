@@ -26,12 +26,13 @@ FROM rooms r WHERE r.room_id = ANY (:ending_rooms)
 
 -- name: insert_details
 -- The details of newly stored messages.
-INSERT INTO message_changes (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, skipped,
+INSERT INTO message_changes (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, extras, skipped,
   shown_seq)
-SELECT room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions::bigint[], files::jsonb, buttons::jsonb, skipped, shown_seq
+SELECT room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions::bigint[], files::jsonb, buttons::jsonb, extras::jsonb,
+  skipped, shown_seq
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :quotes::bigint[], :threads::bigint[], :in_rooms::boolean[], :quiet::boolean[],
-            :mentions::text[], :files::text[], :buttons::text[], :skipped::bigint[], :shown_seqs::bigint[])
-  AS d (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, skipped, shown_seq)
+            :mentions::text[], :files::text[], :buttons::text[], :extras::text[], :skipped::bigint[], :shown_seqs::bigint[])
+  AS d (room_id, seq, quote_seq, thread_seq, in_room, quiet, mentions, files, buttons, extras, skipped, shown_seq)
 
 -- name: upsert_thread_summaries
 -- A reply is a change of its thread's root message.

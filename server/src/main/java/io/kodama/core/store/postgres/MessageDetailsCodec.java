@@ -1,5 +1,6 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
@@ -55,6 +56,7 @@ public final class MessageDetailsCodec {
             decodeMentions(readLongArray(row, firstColumn + 9)))
         .with(AttachmentColumns.read(row.getString(firstColumn + 11)))
         .withButtons(ButtonsJson.read(row.getString(firstColumn + 12)))
+        .with(MessageExtrasJson.read(row.getString(firstColumn + 13)))
         .with(revision);
   }
 

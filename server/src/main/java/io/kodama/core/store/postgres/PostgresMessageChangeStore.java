@@ -40,7 +40,8 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
         : database.transact(
             "change " + changes.size() + " messages",
             connection ->
-                new ChangeBatch(connection, database.remoteInTransaction()).apply(changes));
+                new ChangeBatch(connection, database.remoteInTransaction(), database.presence())
+                    .apply(changes));
   }
 
   @Override

@@ -78,7 +78,8 @@ public final class PostgresMessageStore implements MessageStore {
     return remote == null
         ? database.transact(
             "append " + drafts.size() + " drafts",
-            connection -> new AppendBatch(connection, ids, waitForLocks).append(drafts))
+            connection ->
+                new AppendBatch(connection, ids, database.presence(), waitForLocks).append(drafts))
         : append(remote, drafts, waitForLocks);
   }
 
@@ -311,7 +312,7 @@ public final class PostgresMessageStore implements MessageStore {
 
   @Override
   public boolean exceedsMentionLimit(RoomId room, UserId author, String content) {
-    MentionResolver resolver = new MentionResolver();
+    MentionResolver resolver = new MentionResolver(database.presence());
     resolver.add(room, author, content);
     return !resolver.isEmpty()
         && database.autocommit(

@@ -48,7 +48,9 @@ final class RemoteAppendBatch {
   private static final Sql READ_WITH_DETAILS = Sql.combine(MessageDetailBatch.READ, STATES);
   private static final Sql READ_WITH_DETAILS_UNLESS_LOCKED =
       Sql.combine(SET_SHORT_LOCK_TIMEOUT, READ_WITH_DETAILS);
-  private static final Sql ADVANCE = Sql.of("advance_rooms");
+  private static final Sql ADVANCE =
+      Sql.combine(
+          Sql.of("advance_rooms"), Sql.of("record_authors"), Sql.of("record_slow_mode_posts"));
   private static final Sql STORE = Sql.combine(Sql.of("insert_messages"), ADVANCE);
   private static final Sql STORE_AND_SCHEDULE_OFFLOAD =
       Sql.combine(STORE, Sql.of("schedule_offload"));
@@ -99,7 +101,7 @@ final class RemoteAppendBatch {
   /** Returns one outcome per draft, in order. */
   List<AppendOutcome> append(List<Draft> all) throws SQLException {
     List<Draft> drafts = AppendBatch.distinct(all);
-    MessageDetailBatch details = new MessageDetailBatch(drafts);
+    MessageDetailBatch details = new MessageDetailBatch(drafts, remote.database().presence());
     List<DraftState> states = new ArrayList<>(drafts.size());
     List<WriteNumber> numbers = new ArrayList<>(1);
     Query statement = statements(details.isEmpty()).on(connection);
@@ -165,7 +167,7 @@ final class RemoteAppendBatch {
     if (!remote.loader().loadMissing(connection, details.missingReferences())) {
       return details;
     }
-    MessageDetailBatch reloaded = new MessageDetailBatch(drafts);
+    MessageDetailBatch reloaded = new MessageDetailBatch(drafts, remote.database().presence());
     Query statement =
         MessageDetailBatch.READ
             .on(connection)
@@ -241,6 +243,12 @@ final class RemoteAppendBatch {
       MessageColumnBinder.bind(statement, local);
       statement.set("number", number.value());
     }
+    statement.setLongs("author_rooms", external, message -> message.roomId().value());
+    statement.setLongs("authors", external, message -> message.userId().value());
+    statement.setLongs("post_rooms", messages, message -> message.roomId().value());
+    statement.setLongs("post_users", messages, message -> message.userId().value());
+    statement.setUuids("post_clients", messages, Message::clientId);
+    statement.setTimes("post_times", messages, Message::timestamp);
     statement.setLongs("advanced_rooms", first.keySet(), RoomId::value);
     statement.setLongs("last_seqs", first.keySet(), lastSeqs::get);
     statement.setTimes("oldest", first.values(), Message::timestamp);

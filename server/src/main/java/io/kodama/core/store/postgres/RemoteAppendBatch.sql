@@ -49,3 +49,17 @@ INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type
 -- name: schedule_offload
 INSERT INTO remote_departures (room_id, seq) SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 ON CONFLICT DO NOTHING
+
+-- name: record_authors
+INSERT INTO remote_authors (room_id, user_id) SELECT DISTINCT * FROM unnest(:author_rooms::bigint[], :authors::bigint[])
+ON CONFLICT DO NOTHING
+
+-- name: record_slow_mode_posts
+INSERT INTO slow_mode_posts (room_id, user_id, client_id, accepted_at)
+SELECT DISTINCT ON (room_id, user_id) d.*
+FROM unnest(:post_rooms::bigint[], :post_users::bigint[], :post_clients::uuid[], :post_times::timestamptz[])
+  AS d (room_id, user_id, client_id, accepted_at)
+WHERE (SELECT slow_mode_s FROM rooms WHERE room_id = d.room_id) > 0 ORDER BY room_id, user_id, accepted_at DESC
+ON CONFLICT (room_id, user_id) DO UPDATE
+SET client_id = excluded.client_id, accepted_at = excluded.accepted_at, stored_at = excluded.stored_at
+WHERE slow_mode_posts.accepted_at <= excluded.accepted_at

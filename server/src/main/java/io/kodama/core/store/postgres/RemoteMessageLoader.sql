@@ -12,9 +12,9 @@ WHERE w.seq BETWEEN 1 AND r.last_seq AND m.seq IS NULL
 
 -- name: insert_details
 -- Keeps a row that delete_details retained.
-INSERT INTO message_changes (room_id, seq, rev, edited_at, deleted, reactions, quote_seq, mentions, buttons)
-SELECT room_id, seq, nullif(rev, 0), edited_at, deleted, reactions, quote_seq, mentions::bigint[], buttons::jsonb
+INSERT INTO message_changes (room_id, seq, rev, edited_at, deleted, reactions, quote_seq, mentions, buttons, extras)
+SELECT room_id, seq, nullif(rev, 0), edited_at, deleted, reactions, quote_seq, mentions::bigint[], buttons::jsonb, extras::jsonb
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :revs::bigint[], :edited::timestamptz[], :deleted::boolean[], :summaries::jsonb[],
-            :quotes::bigint[], :mentions::text[], :buttons::text[])
-  AS d (room_id, seq, rev, edited_at, deleted, reactions, quote_seq, mentions, buttons)
+            :quotes::bigint[], :mentions::text[], :buttons::text[], :extras::text[])
+  AS d (room_id, seq, rev, edited_at, deleted, reactions, quote_seq, mentions, buttons, extras)
 ON CONFLICT (room_id, seq) DO NOTHING

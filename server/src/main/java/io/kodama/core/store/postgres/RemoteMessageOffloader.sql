@@ -61,8 +61,9 @@ WHERE c.room_id = d.room_id AND c.seq = d.seq AND num_nonnulls(c.thread_seq, c.r
 -- name: delete_moved_messages
 WITH d AS (SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)),
   reactions_gone AS (DELETE FROM reactions r USING d WHERE r.room_id = d.room_id AND r.seq = d.seq),
-  departed AS (DELETE FROM remote_departures x USING d WHERE x.room_id = d.room_id AND x.seq = d.seq)
-DELETE FROM messages m USING d WHERE m.room_id = d.room_id AND m.seq = d.seq
+  departed AS (DELETE FROM remote_departures x USING d WHERE x.room_id = d.room_id AND x.seq = d.seq),
+  moved AS (DELETE FROM messages m USING d WHERE m.room_id = d.room_id AND m.seq = d.seq RETURNING m.room_id, m.user_id)
+INSERT INTO remote_authors (room_id, user_id) SELECT DISTINCT room_id, user_id FROM moved ON CONFLICT DO NOTHING
 
 -- name: postpone_offload
 -- Handles messages that did not move: unschedules those that are no longer in the database, and rechecks those that

@@ -29,7 +29,7 @@ public final class Rows {
   /** The number of a message's basic columns, and of its detail columns. */
   public static final int MESSAGE_COLUMNS = 8;
 
-  public static final int DETAIL_COLUMNS = 13;
+  public static final int DETAIL_COLUMNS = 14;
 
   private Rows() {}
 
@@ -81,7 +81,8 @@ public final class Rows {
         row.getLong(5),
         row.getLong(6),
         SqlValues.instant(row, 7),
-        row.getBoolean(8));
+        row.getBoolean(8),
+        row.getInt("slow_mode_s"));
   }
 
   public static AccountStatus accountStatus(ResultSet row) throws SQLException {
@@ -93,7 +94,8 @@ public final class Rows {
         SqlValues.instant(row, 5),
         row.getBoolean(6),
         row.getLong(7),
-        row.getLong(8));
+        row.getLong(8),
+        row.getBoolean(9));
   }
 
   public static Role role(String value) {

@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport.exports;
 
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.AccountAccess;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -56,7 +57,8 @@ public record ExportStore(ChatDatabase database) {
                     row.getString(4),
                     row.getBoolean(5),
                     row.getBoolean(6),
-                    SqlValues.instant(row, 7)));
+                    SqlValues.instant(row, 7),
+                    AccountAccess.read(row, 8)));
   }
 
   /**
@@ -70,5 +72,6 @@ public record ExportStore(ChatDatabase database) {
       @Nullable String email,
       boolean active,
       boolean admin,
-      @Nullable Instant createdAt) {}
+      @Nullable Instant createdAt,
+      AccountAccess access) {}
 }

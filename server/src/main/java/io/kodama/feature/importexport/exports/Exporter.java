@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.exports;
 
+import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageSelection;
@@ -9,6 +10,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.UserVisibility;
 import io.kodama.feature.compliance.RetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
@@ -58,9 +60,11 @@ public final class Exporter {
       MessageChangeStore changes,
       CustomEmojiStore emoji,
       ProfileStore profiles,
+      UserVisibility visibility,
       BotStore bots,
       RetentionStore retention,
       TeamOverrides settings,
+      SendingRuleStore sendingRules,
       @Nullable BlobStore blobStore) {}
 
   /** The export format. */
@@ -81,6 +85,21 @@ public final class Exporter {
     ROOMS,
     /** An administrator who migrates the whole server: also all other users, and the settings. */
     SERVER
+  }
+
+  /**
+   * What to export.
+   *
+   * @param viewer the member of a {@link Scope#MEMBER} export; otherwise null
+   */
+  public record Selection(Scope scope, @Nullable UserId viewer, List<RoomId> rooms) {
+
+    public Selection {
+      if ((scope == Scope.MEMBER) != (viewer != null)) {
+        throw new IllegalArgumentException(
+            "a viewer is required for scope MEMBER, and only for it");
+      }
+    }
   }
 
   /** The progress of an export. */
@@ -111,12 +130,14 @@ public final class Exporter {
   /**
    * Writes a ZIP archive and closes the stream. After a failure the stream holds no valid archive.
    */
-  public Summary write(OutputStream out, OutputFormat outputFormat, Scope scope, List<RoomId> rooms)
+  public Summary write(OutputStream out, OutputFormat outputFormat, Selection selection)
       throws IOException {
+    Scope scope = selection.scope();
+    List<RoomId> rooms = selection.rooms();
     String team = TeamConfig.DEFAULT.with(ports.settings()).name();
     String folder =
         outputFormat == OutputFormat.HTML ? "files/" : MattermostExportWriter.DATA_DIRECTORY;
-    ExportedUsers exportedUsers = new ExportedUsers(ports.exports(), scope);
+    ExportedUsers exportedUsers = new ExportedUsers(ports, selection.viewer());
     ExportOmissions omissions = new ExportOmissions();
     try (ExportArchive archive =
             new ExportArchive(out, ports.blobStore(), ports.emoji(), folder, omissions);

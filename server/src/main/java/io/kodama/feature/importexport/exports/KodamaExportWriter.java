@@ -39,7 +39,9 @@ final class KodamaExportWriter implements ExportWriter {
     Map<String, Object> header = new LinkedHashMap<>();
     header.put("version", 1);
     if (scope == Scope.SERVER) {
-      header.put("settings", settings(ports.settings()));
+      Map<String, Object> settings = settings(ports.settings());
+      settings.put("blocked_words", ports.sendingRules().findBlockedWords());
+      header.put("settings", settings);
     }
     lines.write("kodama", header);
   }
@@ -82,6 +84,7 @@ final class KodamaExportWriter implements ExportWriter {
     line.put("room_type", wireName(room.type()));
     line.put("name", room.name());
     line.put("archived", room.archived());
+    line.put("slow_mode_s", room.slowModeSeconds());
     line.put("created", epochMillis(room.createdAt()));
     ports
         .retention()
@@ -183,7 +186,7 @@ final class KodamaExportWriter implements ExportWriter {
 
   @Override
   public void finish() throws IOException {
-    new KodamaUserWriter(archive, ports, scope).write(exportedUsers.all(), lines);
+    new KodamaUserWriter(archive, ports, scope).write(exportedUsers, lines);
     lines.flush();
   }
 }

@@ -9,9 +9,9 @@ import io.kodama.model.UserId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -32,15 +32,19 @@ final class KodamaUserWriter {
     }
   }
 
-  void write(List<Account> accounts, JsonLinesWriter lines) throws IOException {
-    Map<UserId, Profile> profilesById =
-        profiles.findProfiles(accounts.stream().map(Account::userId).toList());
-    for (Account account : accounts) {
+  void write(ExportedUsers users, JsonLinesWriter lines) throws IOException {
+    Map<UserId, Profile> profilesById = users.profiles();
+    for (Account account : users.all()) {
       Map<String, Object> line = new LinkedHashMap<>();
       line.put("id", account.userId().toString());
       line.put("username", account.username());
       line.put("name", account.displayName());
       line.put("active", account.active());
+      line.put("guest", account.access().guest());
+      Instant expiresAt = account.access().expiresAt();
+      if (expiresAt != null) {
+        line.put("expires_at", expiresAt.toEpochMilli());
+      }
       if (scope != Scope.MEMBER) {
         line.put("email", account.email());
         line.put("admin", account.admin());

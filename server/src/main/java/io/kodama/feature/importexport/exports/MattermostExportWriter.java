@@ -228,13 +228,15 @@ final class MattermostExportWriter implements ExportWriter {
     if (!account.username().isEmpty() && !account.username().equalsIgnoreCase(username)) {
       omissions.add(Reason.USERNAME, account.username() + " is now " + username);
     }
+    // Mattermost requires a guest to have the guest role in the system, the team and every channel.
+    boolean isGuest = account.access().guest();
     List<Map<String, String>> memberships = new ArrayList<>();
     channelsOf
         .getOrDefault(account.userId(), Map.of())
         .forEach(
             (name, role) -> {
               String roles = role == Role.MEMBER ? "channel_user" : "channel_user channel_admin";
-              memberships.add(Map.of("name", name, "roles", roles));
+              memberships.add(Map.of("name", name, "roles", isGuest ? "channel_guest" : roles));
             });
     Map<String, Object> user = new LinkedHashMap<>();
     user.put("username", username);
@@ -242,8 +244,9 @@ final class MattermostExportWriter implements ExportWriter {
     user.put("nickname", account.displayName());
     user.put("first_name", "");
     user.put("last_name", "");
-    user.put("roles", "system_user");
-    user.put("teams", List.of(Map.of("name", TEAM, "roles", "team_user", "channels", memberships)));
+    user.put("roles", isGuest ? "system_guest" : "system_user");
+    String teamRole = isGuest ? "team_guest" : "team_user";
+    user.put("teams", List.of(Map.of("name", TEAM, "roles", teamRole, "channels", memberships)));
     if (!account.active()) {
       user.put("delete_at", 1);
     }

@@ -2,12 +2,12 @@ package io.kodama.feature.importexport.imports;
 
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.store.Actor;
+import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
-import io.kodama.feature.importexport.imports.ImportStore.AccountDetails;
 import io.kodama.feature.importexport.imports.SourceUser.KodamaFields;
 import io.kodama.model.CodePoints;
 import io.kodama.model.UserId;
@@ -85,11 +85,6 @@ final class ImportAccountCreator {
   }
 
   private void reportNotes(SourceUser sourceUser, String username) {
-    if (sourceUser.type() == SourceUser.Type.GUEST) {
-      report.note(
-          "Guest %s is deactivated. Reactivating the account makes it a full member."
-              .formatted(username));
-    }
     if (sourceUser.isAdmin()) {
       report.note("The new account %s is an administrator, as in the export.".formatted(username));
     }
@@ -106,7 +101,8 @@ final class ImportAccountCreator {
     return new AccountDetails(
         user,
         sourceUser.validEmail().orElse(null),
-        !sourceUser.isActive() || sourceUser.type() == SourceUser.Type.GUEST,
+        !sourceUser.isActive(),
+        new AccountAccess(sourceUser.isGuest(), own == null ? null : own.expiresAt()),
         sourceUser.type() == SourceUser.Type.BOT,
         own != null && own.bot() != null,
         own != null && ImportContents.isValidTime(own.createdMillis())

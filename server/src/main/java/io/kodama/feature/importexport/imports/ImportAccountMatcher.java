@@ -78,6 +78,12 @@ final class ImportAccountMatcher {
     List<SourceUser> rest = all.stream().filter(one -> !matched.containsKey(one.id())).toList();
     report.add(Kind.PEOPLE, Result.THERE_ALREADY, matched.size());
     report.add(Kind.PEOPLE, Result.IMPORTED, rest.size());
+    for (SourceUser user : all) {
+      if (user.isGuest()) {
+        report.add(
+            Kind.GUESTS, matched.containsKey(user.id()) ? Result.THERE_ALREADY : Result.IMPORTED);
+      }
+    }
     recordMappings(matched);
     matched.keySet().forEach(this::reportDifferences);
     for (int from = 0; from < rest.size(); from += BATCH_SIZE) {
@@ -146,9 +152,9 @@ final class ImportAccountMatcher {
   private void reportDifferences(String id) {
     SourceUser sourceUser = Objects.requireNonNull(sourceUsers.get(id));
     User user = Objects.requireNonNull(found.get(id));
-    if (sourceUser.type() == SourceUser.Type.GUEST) {
+    if (sourceUser.isGuest() && !ports.profiles().getProfile(user.userId()).guest()) {
       report.note(
-          "Guest %s already has the account %s, which is not changed."
+          "%s is a guest in the export. The existing account %s stays a full member."
               .formatted(sourceUser.username(), user.username()));
     }
     if (sourceUser.isAdmin() && !user.admin()) {

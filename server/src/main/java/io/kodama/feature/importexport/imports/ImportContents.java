@@ -37,6 +37,7 @@ final class ImportContents implements ImportSource.Sink {
   private final ImportReport report;
   private final Runnable onMessage;
   private TeamOverrides settings = TeamOverrides.NONE;
+  private List<String> blockedWords = List.of();
   private boolean hasUnreadableMessages;
 
   ImportContents(MessageSpool spool, ImportReport report, Runnable onMessage) {
@@ -91,6 +92,11 @@ final class ImportContents implements ImportSource.Sink {
   @Override
   public void settings(TeamOverrides chosen) {
     settings = chosen;
+  }
+
+  @Override
+  public void blockedWords(List<String> words) {
+    blockedWords = words;
   }
 
   @Override
@@ -157,6 +163,10 @@ final class ImportContents implements ImportSource.Sink {
 
   Iterable<CustomEmoji> customEmoji() {
     return emoji.values();
+  }
+
+  List<String> chosenBlockedWords() {
+    return blockedWords;
   }
 
   TeamOverrides chosenSettings() {

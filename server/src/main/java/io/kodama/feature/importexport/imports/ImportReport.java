@@ -22,6 +22,8 @@ public final class ImportReport {
   /** The kinds of records that are counted. */
   public enum Kind {
     PEOPLE,
+    /** The guests among {@link #PEOPLE}. */
+    GUESTS,
     ROOMS,
     MESSAGES,
     FILES,
@@ -98,7 +100,7 @@ public final class ImportReport {
     addDetail(FAILED, printable(location) + ": " + printable(reason));
   }
 
-  /** Reports a decision that the administrator should review, such as a deactivated guest. */
+  /** Reports a decision that the administrator should review, such as a changed username. */
   void note(String sentence) {
     notes.add(printable(sentence));
   }

@@ -4,6 +4,7 @@ import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.platform.config.TeamOverrides;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,9 @@ public interface ImportSource extends AutoCloseable {
 
     /** The team settings of another Kodama server. */
     default void settings(TeamOverrides chosen) {}
+
+    /** The blocked words of another Kodama server. */
+    default void blockedWords(List<String> words) {}
 
     /**
      * Counts and names a record that is not imported.

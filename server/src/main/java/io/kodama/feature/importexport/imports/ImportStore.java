@@ -6,7 +6,7 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.MessageDetailsCodec;
 import io.kodama.core.store.postgres.MessageRowKey;
 import io.kodama.core.store.postgres.RemoteTier;
-import io.kodama.core.user.UserStore;
+import io.kodama.core.user.Usernames;
 import io.kodama.model.FileId;
 import io.kodama.model.Mention;
 import io.kodama.model.Role;
@@ -44,6 +44,7 @@ public record ImportStore(ChatDatabase database) {
   private static final Sql FIND_USERS_BY_USERNAME = Sql.of("find_users_by_username");
   private static final Sql UPDATE_IMPORTED_ACCOUNTS = Sql.of("update_imported_accounts");
   private static final Sql INSERT_EMPTY_ROOM = Sql.of("insert_empty_room");
+  private static final Sql SET_SLOW_MODE = Sql.of("set_imported_slow_mode");
   private static final Sql FIND_DIRECT_ROOM = Sql.of("find_direct_room");
   private static final Sql INSERT_AUTHORS = Sql.of("insert_authors");
   private static final Sql UPSERT_IMPORTED_MEMBERS = Sql.of("upsert_imported_members");
@@ -185,6 +186,12 @@ public record ImportStore(ChatDatabase database) {
         FIND_USERS_BY_USERNAME, "names", usernames.stream().map(SqlValues::nameKey).toList());
   }
 
+  /** Returns the normalized names that are in use as a username or as a group handle. */
+  Set<String> findTakenNames(Collection<String> names) {
+    return database.transact(
+        "find taken names", connection -> Usernames.findTaken(connection, names));
+  }
+
   private Map<String, UserId> findUsers(Sql sql, String parameter, Collection<String> texts) {
     return database
         .query(sql)
@@ -199,6 +206,8 @@ public record ImportStore(ChatDatabase database) {
         .setLongs("ids", accounts, account -> account.userId().value())
         .setTexts("emails", accounts, AccountDetails::email)
         .setFlags("deactivated", accounts, AccountDetails::deactivated)
+        .setFlags("guests", accounts, account -> account.access().guest())
+        .setTimes("expiries", accounts, account -> account.access().expiresAt())
         .setFlags("bots", accounts, AccountDetails::isBot)
         .setFlags("managed", accounts, AccountDetails::isManagedBot)
         .setTimes("created", accounts, AccountDetails::createdAt)
@@ -248,6 +257,10 @@ public record ImportStore(ChatDatabase database) {
         .set("low", pair.getFirst())
         .set("high", pair.getLast())
         .single(row -> new RoomId(row.getLong(1)));
+  }
+
+  void setSlowMode(RoomId room, int seconds) {
+    database.write(SET_SLOW_MODE).set("room_id", room).set("seconds", seconds).update();
   }
 
   /** Returns whether an import of the room has ever completed. */
@@ -367,20 +380,6 @@ public record ImportStore(ChatDatabase database) {
     USER,
     ROOM
   }
-
-  /**
-   * The fields of a new account that {@link UserStore#createAll} does not set.
-   *
-   * @param isManagedBot whether administrators can list the bot and issue its token; false for the
-   *     account of a webhook
-   */
-  public record AccountDetails(
-      UserId userId,
-      @Nullable String email,
-      boolean deactivated,
-      boolean isBot,
-      boolean isManagedBot,
-      Instant createdAt) {}
 
   /**
    * A membership.

@@ -24,10 +24,12 @@ SELECT username_key, user_id FROM users WHERE username_key = ANY (:names::text[]
 -- An imported bot has no token and no URL until an administrator sets them.
 WITH d AS (
   SELECT * FROM unnest(:ids::bigint[], :emails::text[], :deactivated::boolean[], :bots::boolean[], :managed::boolean[],
-    :created::timestamptz[]) AS d (id, email, deactivated, is_bot, is_managed, created_at)),
+    :created::timestamptz[], :guests::boolean[], :expiries::timestamptz[])
+    AS d (id, email, deactivated, is_bot, is_managed, created_at, is_guest, expires_at)),
   managed AS (
     INSERT INTO bots (user_id, rights, commands, created_at) SELECT id, '{}', '[]', created_at FROM d WHERE is_managed)
-UPDATE users u SET email = d.email, deactivated = d.deactivated, is_bot = d.is_bot, created_at = d.created_at
+UPDATE users u SET email = d.email, deactivated = d.deactivated, is_bot = d.is_bot, created_at = d.created_at,
+  is_guest = d.is_guest, expires_at = d.expires_at
 FROM d WHERE u.user_id = d.id
 
 -- name: has_messages_outside
@@ -38,6 +40,9 @@ SELECT EXISTS (SELECT FROM rooms WHERE last_seq > 0 AND room_id NOT IN (SELECT u
 INSERT INTO rooms (room_id, room_type, name, name_key, search_key, direct_low, direct_high, members_count, created_at)
 VALUES (:room_id, :type, :name, :name_key, :search_key, :low, :high, 0, :now)
 ON CONFLICT (direct_low, direct_high) WHERE room_type = 'direct' DO NOTHING
+
+-- name: set_imported_slow_mode
+UPDATE rooms SET slow_mode_s = :seconds WHERE room_id = :room_id AND room_type <> 'direct'
 
 -- name: find_direct_room
 SELECT room_id FROM rooms WHERE room_type = 'direct' AND direct_low = :low AND direct_high = :high
@@ -70,10 +75,10 @@ ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = NULL, role = excluded.rol
 WHERE room_members.left_at IS NOT NULL
 
 -- name: insert_new_members
--- Users who have left are not added again.
+-- Users who have left or are banned are not added.
 INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
 SELECT r.room_id, d.user_id, 'member', r.created_at, r.last_seq
-FROM rooms r, unnest(:user_ids::bigint[]) AS d (user_id) WHERE r.room_id = :room_id
+FROM rooms r, unnest(:user_ids::bigint[]) AS d (user_id) WHERE r.room_id = :room_id AND NOT is_banned(r.room_id, d.user_id)
 ON CONFLICT (room_id, user_id) DO NOTHING
 
 -- name: update_member_count

@@ -38,7 +38,7 @@ final class ImportUsernames {
   Map<String, String> choose(List<SourceUser> sourceUsers) {
     Map<String, String> names = new LinkedHashMap<>();
     sourceUsers.forEach(sourceUser -> names.put(sourceUser.id(), preferredName(sourceUser)));
-    taken.addAll(imports.findUsersByUsername(names.values()).keySet());
+    taken.addAll(imports.findTakenNames(names.values()));
     List<SourceUser> colliding =
         sourceUsers.stream()
             .filter(sourceUser -> !taken.add(key(preferredName(sourceUser))))
@@ -58,7 +58,7 @@ final class ImportUsernames {
     String name;
     do {
       name = stem + "-" + (suffixes.merge(key(stem), 1, Integer::sum) + 1);
-    } while (!taken.add(key(name)) || !imports.findUsersByUsername(List.of(name)).isEmpty());
+    } while (!taken.add(key(name)) || !imports.findTakenNames(List.of(name)).isEmpty());
     return name;
   }
 

@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport.imports;
 
 import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
@@ -55,6 +56,7 @@ public final class Importer {
       RoomStore rooms,
       RetentionStore retention,
       TeamSettingsStore settings,
+      SendingRuleStore sendingRules,
       TeamSettingsService teamSettings,
       LongSupplier ids,
       InstantSource clock,
@@ -118,7 +120,7 @@ public final class Importer {
               .imports()
               .findMappings(ImportStore.Kind.ROOM, List.copyOf(contents.rooms().keySet()));
       TeamSettingsImporter settings =
-          new TeamSettingsImporter(ports, contents.chosenSettings(), known.values(), report);
+          new TeamSettingsImporter(ports, contents, known.values(), report);
       accounts.resolveAll(confirmed);
       contents
           .customEmoji()

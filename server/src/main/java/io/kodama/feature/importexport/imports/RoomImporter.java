@@ -110,6 +110,9 @@ record RoomImporter(
           .retention()
           .setRetentionDays(id, OptionalInt.of(days), Actor.OPERATOR, ports.clock().instant());
     }
+    if (own.slowModeSeconds() > 0) {
+      ports.imports().setSlowMode(id, own.slowModeSeconds());
+    }
     if (own.eventsFrom() != null) {
       ports.rooms().setPublishers(id, own.eventsFrom());
     }

@@ -34,12 +34,14 @@ public record SourceRoom(
    * @param joinedMillis by member id
    * @param retentionDays null if the team's setting applies
    * @param eventsFrom null for the default
+   * @param slowModeSeconds 0 if slow mode is off
    */
   public record KodamaFields(
       long createdMillis,
       Map<String, Long> joinedMillis,
       @Nullable Integer retentionDays,
-      @Nullable EventPublishers eventsFrom) {}
+      @Nullable EventPublishers eventsFrom,
+      int slowModeSeconds) {}
 
   /** Returns this room with room admins, who must also be members. */
   public SourceRoom withAdmins(Set<String> ids) {

@@ -3,6 +3,7 @@ package io.kodama.feature.importexport.imports;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.integrations.bots.BotStore;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +28,13 @@ public record SourceUser(
    * The fields that only a Kodama export has.
    *
    * @param createdMillis 0 if unknown
+   * @param expiresAt when the account is deactivated; null for never
    * @param bot the permissions and commands of a bot; null for users and webhook accounts
    */
   public record KodamaFields(
       boolean isAdmin,
       long createdMillis,
+      @Nullable Instant expiresAt,
       ProfileStore.@Nullable Update profile,
       @Nullable Avatar picture,
       BotStore.@Nullable Update bot) {}
@@ -42,7 +45,7 @@ public record SourceUser(
   /** The type of account. */
   public enum Type {
     MEMBER,
-    /** Restricted to some rooms. Kodama has no such accounts, so a guest arrives deactivated. */
+    /** Restricted to their own rooms. Never an administrator. */
     GUEST,
     /** A bot, an app or the account of a webhook. */
     BOT
@@ -62,6 +65,10 @@ public record SourceUser(
   /** Returns this user with another type of account. */
   public SourceUser withType(Type other) {
     return new SourceUser(id, username, name, email, isActive, other, own);
+  }
+
+  boolean isGuest() {
+    return type == Type.GUEST;
   }
 
   boolean isAdmin() {

@@ -4,6 +4,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,19 +16,23 @@ final class TeamSettingsImporter {
 
   private final Importer.Dependencies ports;
   private final TeamOverrides planned;
+  private final List<String> plannedWords;
 
   /**
    * @param importedRooms the rooms that earlier runs of this import created
    */
   TeamSettingsImporter(
       Importer.Dependencies ports,
-      TeamOverrides exported,
+      ImportContents contents,
       Collection<Long> importedRooms,
       ImportReport report) {
     this.ports = ports;
+    TeamOverrides exported = contents.chosenSettings();
+    List<String> words = contents.chosenBlockedWords();
     TeamOverrides before = ports.teamSettings().fixed().or(ports.settings().read());
     boolean mayApply =
-        !exported.equals(TeamOverrides.NONE) && !ports.imports().hasMessagesOutside(importedRooms);
+        (!exported.equals(TeamOverrides.NONE) || !words.isEmpty())
+            && !ports.imports().hasMessagesOutside(importedRooms);
     planned = mayApply ? onlyUnset(exported, before) : TeamOverrides.NONE;
     if (!planned.equals(TeamOverrides.NONE)) {
       report.note(
@@ -39,6 +44,20 @@ final class TeamSettingsImporter {
           "Team settings not applied, because this server %s: %s"
               .formatted(mayApply ? "already has its own settings" : "already has messages", kept));
     }
+    plannedWords = planBlockedWords(words, mayApply, report);
+  }
+
+  private List<String> planBlockedWords(List<String> words, boolean mayApply, ImportReport report) {
+    List<String> current = ports.sendingRules().findBlockedWords();
+    if (words.isEmpty() || words.equals(current)) {
+      return List.of();
+    }
+    if (!mayApply || !current.isEmpty()) {
+      report.note("Blocked words not applied, because this server has messages or its own list.");
+      return List.of();
+    }
+    report.note("Blocked words from the export: " + words.size());
+    return words;
   }
 
   private static TeamOverrides onlyUnset(TeamOverrides exported, TeamOverrides current) {
@@ -68,6 +87,9 @@ final class TeamSettingsImporter {
 
   /** Called last, so that imported quotas do not reject files that the other server held. */
   void apply() {
+    if (!ports.isDryRun() && !plannedWords.isEmpty()) {
+      ports.sendingRules().setBlockedWords(plannedWords, Actor.OPERATOR, ports.clock().instant());
+    }
     if (!ports.isDryRun() && !planned.equals(TeamOverrides.NONE)) {
       ports.teamSettings().update(onlyUnset(planned, ports.settings().read()), Actor.OPERATOR);
     }

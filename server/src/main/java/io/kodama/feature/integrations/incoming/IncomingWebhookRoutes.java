@@ -129,6 +129,7 @@ public final class IncomingWebhookRoutes implements Routes {
   private ApiResponse create(ApiRequest request) {
     RoomId room = request.roomInPath();
     access.requireAdmin(room, request.userId());
+    access.requireNonGuest(request.userId());
     CreateWebhookRequest body = request.body(CreateWebhookRequest.class);
     String name = RequestFields.displayName(RequestFields.required(body.name(), "name"));
     String url = body.url();
@@ -169,12 +170,14 @@ public final class IncomingWebhookRoutes implements Routes {
     if (texts.isEmpty()) {
       throw ApiException.invalid("no_text");
     }
+    // Before any part is posted or an account is created.
+    texts.forEach(submitter::requireNoBlockedWord);
     int count = texts.size();
     UserId sender = senders.resolve(webhook, senderName(webhook, payload), texts);
     List<UUID> clientIds = splitIds.clientIds(webhook.roomId(), sender, body, count);
     for (int part = 0; part < count; part++) {
       boolean isLast = part == count - 1;
-      submitter.send(
+      submitter.sendAsWebhook(
           new MessageSubmission(
               webhook.roomId(),
               clientIds.get(part),

@@ -8,6 +8,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
 import io.kodama.model.Mentions;
 import io.kodama.model.MessageText;
@@ -56,7 +57,10 @@ public record WebhookSenderResolver(
         webhooks
             .getOrCreateSender(webhook, name)
             .orElseThrow(() -> ApiException.notFound("webhook"));
-    rooms.putMember(id, sender, Role.MEMBER, webhook.madeBy(), clock.instant());
+    if (rooms.putMember(id, sender, Role.MEMBER, webhook.madeBy(), clock.instant())
+        == PutMemberResult.BANNED) {
+      throw RoomAccess.banned();
+    }
     rooms
         .find(id)
         .map(found -> RoomChangePublisher.membersAdded(found, List.of(sender)))

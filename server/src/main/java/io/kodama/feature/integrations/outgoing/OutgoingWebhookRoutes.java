@@ -133,6 +133,7 @@ public record OutgoingWebhookRoutes(
 
   private ApiResponse create(ApiRequest request) {
     RoomId room = requireAdministeredRoom(request);
+    access.requireNonGuest(request.userId());
     String url =
         RequestFields.url(
             RequestFields.required(request.body(CreateOutgoingWebhookRequest.class).url(), "url"));
@@ -152,6 +153,7 @@ public record OutgoingWebhookRoutes(
 
   private ApiResponse confirm(ApiRequest request) {
     RoomId room = requireAdministeredRoom(request);
+    access.requireNonGuest(request.userId());
     long id = request.idInPath("listener_id");
     return switch (listeners.confirm(
         id, room, request.userId(), request.actor(), clock.instant())) {

@@ -10,6 +10,7 @@ import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Mentions;
 import io.kodama.model.Message;
+import io.kodama.model.MessageId;
 import io.kodama.model.NotificationLevel;
 import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
@@ -43,6 +44,7 @@ public record PendingNotificationStore(ChatDatabase database) {
   private static final Sql LIST_NEWEST_MESSAGES = Sql.of("list_newest_messages");
   private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
   private static final Sql LIST_THREAD_FOLLOWERS = Sql.of("list_thread_followers");
+  private static final Sql FIND_GROUP_RECIPIENTS = Sql.of("find_group_recipients");
   private static final Sql FIND_KNOWN_NAMES = Sql.of("find_known_names");
   private static final Sql UPSERT_NOTIFICATIONS = Sql.of("upsert_notifications");
   private static final Sql UPSERT_MENTION_NOTIFICATIONS = Sql.of("upsert_mention_notifications");
@@ -127,6 +129,24 @@ public record PendingNotificationStore(ChatDatabase database) {
             .setTexts("names", queried, MentionName::name)
             .set("max_mentioned", MessageChangeRules.MAX_MENTIONED_USERS)
             .all(row -> queried.get(row.getInt(1) - 1)));
+  }
+
+  /** Returns the normalized usernames that messages mention through groups, as mutable sets. */
+  public Map<MessageId, Set<String>> findGroupRecipients(Collection<Message> messages) {
+    List<Message> queried =
+        messages.stream()
+            .filter(message -> !message.extras().groupMentions().isEmpty())
+            .distinct()
+            .toList();
+    return queried.isEmpty()
+        ? Map.of()
+        : database
+            .query(FIND_GROUP_RECIPIENTS)
+            .setLongs("room_ids", queried, message -> message.roomId().value())
+            .setLongs("seqs", queried, Message::seq)
+            .toMap(
+                row -> new MessageId(row.getLong(1)),
+                row -> new HashSet<>(List.of((String[]) row.getArray(2).getArray())));
   }
 
   /** Returns the followers of each thread and the last reply that each has read. */

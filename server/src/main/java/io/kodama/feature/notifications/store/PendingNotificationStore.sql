@@ -48,6 +48,11 @@ OR d.name = 'all' AND EXISTS (
   SELECT FROM rooms r JOIN room_members m ON m.room_id = r.room_id AND m.user_id = d.writer_id
   WHERE r.room_id = d.room_id AND (r.members_count - 1 <= :max_mentioned OR m.role <> 'member'))
 
+-- name: find_group_recipients
+SELECT n.message_id, array_agg(u.username_key) FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
+JOIN mentions n ON n.room_id = d.room_id AND n.seq = d.seq AND n.is_on JOIN users u ON u.user_id = n.user_id
+WHERE u.username_key <> 'all' GROUP BY n.message_id
+
 -- name: upsert_notifications
 -- A pending notification is extended to newer messages. One that was already sent stays due at the end of its cooldown.
 -- Messages that were already processed have no effect.
@@ -71,6 +76,7 @@ JOIN room_members p ON p.room_id = e.room_id AND p.user_id <> w.user_id AND p.le
 JOIN push_devices v ON v.user_id = p.user_id
 WHERE NOT EXISTS (
   SELECT FROM mentions b WHERE b.room_id = e.room_id AND b.seq = e.seq AND b.user_id IN (0, p.user_id) AND coalesce(b.rev, 0) < e.rev)
+  AND NOT EXISTS (SELECT FROM user_blocks k WHERE k.user_id = p.user_id AND k.blocked_id = w.user_id)
 ORDER BY p.room_id, p.user_id, v.device_id, e.seq DESC
 ON CONFLICT (room_id, user_id, device_id) DO UPDATE SET named_seq = excluded.named_seq
 
@@ -148,5 +154,6 @@ CROSS JOIN LATERAL (
     WHERE room_id = m.room_id AND seq > m.read_seq AND message_type <> 'deleted'
       AND NOT EXISTS (SELECT FROM message_changes c WHERE c.room_id = w.room_id AND c.seq = w.seq AND c.skipped IS NOT NULL)
     ORDER BY seq DESC LIMIT 100) newest
-  WHERE newest.user_id <> u.user_id AND newest.accepted_at >= greatest(m.joined_at, :not_before::timestamptz)) n
+  WHERE newest.user_id <> u.user_id AND newest.accepted_at >= greatest(m.joined_at, :not_before::timestamptz)
+    AND NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = u.user_id AND b.blocked_id = newest.user_id)) n
 WHERE n.messages > 0

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Reads the messages that notifications need if there is an external store. */
 public final class RemoteNotificationReader {
@@ -58,10 +59,13 @@ public final class RemoteNotificationReader {
    *
    * @param notBefore older messages are not counted
    */
-  private record UnreadRange(UserId user, Request request, Instant notBefore) {
+  private record UnreadRange(
+      UserId user, Request request, Instant notBefore, Set<Long> blockedUsers) {
 
     boolean counts(Message message) {
-      return !message.userId().equals(user) && !message.timestamp().isBefore(notBefore);
+      return !message.userId().equals(user)
+          && !message.timestamp().isBefore(notBefore)
+          && !blockedUsers.contains(message.userId().value());
     }
   }
 
@@ -83,7 +87,8 @@ public final class RemoteNotificationReader {
                             row.getLong(3),
                             Long.MAX_VALUE,
                             MAX_COUNTED),
-                        SqlValues.instant(row, 4)));
+                        SqlValues.instant(row, 4),
+                        Set.of((Long[]) row.getArray(5).getArray())));
     Map<Request, List<Message>> messages =
         findNewestMessages(rooms.stream().map(UnreadRange::request).distinct().toList());
     Map<UserId, Map<RoomId, Integer>> unread = new HashMap<>();

@@ -1,7 +1,8 @@
 -- name: list_unread_rooms
 -- As in count_unread: the rooms with unread messages that each user is notified of, and the time from which messages
 -- count.
-SELECT u.user_id, m.room_id, m.read_seq, greatest(m.joined_at, :not_before::timestamptz)
+SELECT u.user_id, m.room_id, m.read_seq, greatest(m.joined_at, :not_before::timestamptz),
+  ARRAY(SELECT blocked_id FROM user_blocks WHERE user_id = u.user_id)
 FROM unnest(:user_ids::bigint[]) AS u (user_id)
 CROSS JOIN LATERAL (
   SELECT m.room_id, m.read_seq, m.joined_at

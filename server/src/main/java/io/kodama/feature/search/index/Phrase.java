@@ -2,6 +2,7 @@ package io.kodama.feature.search.index;
 
 import io.kodama.model.FoldedText;
 import io.kodama.model.FoldedText.Span;
+import io.kodama.model.text.SearchCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -84,12 +85,12 @@ public record Phrase(String text, Mode mode) {
 
   private static boolean isInsideWord(String text, int at) {
     return at < text.length()
-        && CharacterClasses.isWordCharacter(text.codePointAt(at))
-        && CharacterClasses.followsWord(text, at);
+        && SearchCharacters.isWordCharacter(text.codePointAt(at))
+        && SearchCharacters.followsWord(text, at);
   }
 
   /** The query {@code -mail} excludes {@code e-mail}; it is not a quotation from it. */
   private static boolean isHyphen(String text, int at) {
-    return text.charAt(at) == '-' && CharacterClasses.followsWord(text, at);
+    return text.charAt(at) == '-' && SearchCharacters.followsWord(text, at);
   }
 }

@@ -6,6 +6,7 @@ import io.kodama.feature.search.index.SearchQuery.Filter;
 import io.kodama.feature.search.index.SearchQuery.Kind;
 import io.kodama.feature.search.index.VerbatimQueries.Part;
 import io.kodama.model.FoldedText;
+import io.kodama.model.text.SearchCharacters;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -179,7 +180,7 @@ public final class SearchQueryParser {
   private static String stripSeparators(String phrase) {
     int start = 0;
     int end = phrase.length();
-    while (start < end && !CharacterClasses.isSearchable(phrase.codePointAt(start))) {
+    while (start < end && !SearchCharacters.isSearchable(phrase.codePointAt(start))) {
       start += Character.charCount(phrase.codePointAt(start));
     }
     while (end > start && !canEndPhrase(phrase.codePointBefore(end))) {
@@ -193,7 +194,7 @@ public final class SearchQueryParser {
    * character.
    */
   private static boolean canEndPhrase(int c) {
-    return CharacterClasses.isSearchable(c) || c == 0xFF9E || c == 0xFF9F || c == 0xFE0F;
+    return SearchCharacters.isSearchable(c) || c == 0xFF9E || c == 0xFF9F || c == 0xFE0F;
   }
 
   private static boolean isBlank(char c) {

@@ -1,6 +1,7 @@
 package io.kodama.feature.search.index;
 
 import io.kodama.model.FoldedText;
+import io.kodama.model.text.SearchCharacters;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,7 +56,7 @@ public final class TextSegmenter {
     for (int i = start; i < end && i + 1 < text.length(); i++) {
       boolean isSign =
           text.charAt(i) == ':'
-              || (text.charAt(i) == '-' && !CharacterClasses.followsWord(text, i));
+              || (text.charAt(i) == '-' && !SearchCharacters.followsWord(text, i));
       if (isSign && text.charAt(i + 1) != ' ') {
         return true;
       }
@@ -69,10 +70,10 @@ public final class TextSegmenter {
     CLOSE;
 
     static Kind of(int c) {
-      if (CharacterClasses.isUnsegmented(c)) {
+      if (SearchCharacters.isUnsegmented(c)) {
         return CLOSE;
       }
-      return CharacterClasses.isWordCharacter(c) ? WORD : GAP;
+      return SearchCharacters.isWordCharacter(c) ? WORD : GAP;
     }
   }
 }

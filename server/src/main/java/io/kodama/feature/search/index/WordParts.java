@@ -1,6 +1,7 @@
 package io.kodama.feature.search.index;
 
 import io.kodama.model.FoldedText;
+import io.kodama.model.text.SearchCharacters;
 import java.util.BitSet;
 
 /**
@@ -26,7 +27,7 @@ final class WordParts {
     int[] text = original.codePoints().toArray();
     int from = 0;
     for (int i = 0; i <= text.length; i++) {
-      if (i == text.length || !CharacterClasses.isWordCharacter(text[i])) {
+      if (i == text.length || !SearchCharacters.isWordCharacter(text[i])) {
         split(text, from, i);
         from = i + 1;
       }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param email present only if the provider has verified it
  * @param groups the access that the user's groups grant; null if the provider does not report
  *     groups
+ * @param scimKey null if the identity must not be linked to a SCIM user
  */
 public record ExternalIdentity(
     String provider,
@@ -24,11 +25,16 @@ public record ExternalIdentity(
     String username,
     String displayName,
     @Nullable String email,
-    @Nullable Groups groups) {
+    @Nullable Groups groups,
+    @Nullable ScimKey scimKey) {
 
   /**
    * @param rooms the rooms that the groups grant
    * @param admin whether a group grants the administrator role
+   * @param names the groups to mirror as user groups; null to leave them unchanged
    */
-  public record Groups(List<RoomId> rooms, boolean admin) {}
+  public record Groups(List<RoomId> rooms, boolean admin, @Nullable List<String> names) {}
+
+  /** A verified email address or an external id by which to find a SCIM user. */
+  public record ScimKey(String value, boolean isEmail) {}
 }

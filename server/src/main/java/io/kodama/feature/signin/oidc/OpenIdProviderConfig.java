@@ -14,6 +14,8 @@ import java.util.Map;
  * @param groupsClaim the claim that lists a user's groups
  * @param rooms the room ids that each group grants
  * @param adminGroup the group that grants the administrator role; empty for none
+ * @param groups the groups that become user groups; a trailing {@code *} matches any text
+ * @param scimClaim the claim that identifies a SCIM user; {@code none} links no accounts
  */
 public record OpenIdProviderConfig(
     String id,
@@ -25,7 +27,18 @@ public record OpenIdProviderConfig(
     List<String> domains,
     String groupsClaim,
     Map<String, List<Long>> rooms,
-    String adminGroup) {
+    String adminGroup,
+    List<String> groups,
+    String scimClaim) {
+
+  boolean mirrorsGroup(String group) {
+    return groups.stream()
+        .anyMatch(
+            pattern ->
+                pattern.endsWith("*")
+                    ? group.startsWith(pattern.substring(0, pattern.length() - 1))
+                    : group.equals(pattern));
+  }
 
   /** Omits the secret. */
   @Override

@@ -39,6 +39,8 @@ public final class OpenIdProviderSettings {
   private final Setting<String> groupsClaim;
   private final Setting<Map<String, List<Long>>> rooms;
   private final Setting<String> adminGroup;
+  private final Setting<List<String>> groups;
+  private final Setting<String> scimClaim;
 
   private OpenIdProviderSettings(String id) {
     this.id = id;
@@ -105,6 +107,22 @@ public final class OpenIdProviderSettings {
             "",
             text(),
             "Group whose members become server administrators.");
+    groups =
+        section.add(
+            prefix + "groups",
+            "*",
+            stringList(),
+            "Groups in the groups claim that become user groups, which all users except guests can"
+                + " list. A trailing `*` matches any text. An empty list creates no groups.");
+    scimClaim =
+        section.add(
+            prefix + "scim-claim",
+            "email",
+            text(),
+            "Claim that links a first sign-in to a user provisioned with SCIM. `email` must be"
+                + " verified, and is compared with the `userName` and the email address. Any other"
+                + " claim, such as `sub` or `oid`, is compared with the `externalId`. `none` turns"
+                + " linking off.");
   }
 
   private OpenIdProviderConfig read(SettingValues v) {
@@ -124,7 +142,9 @@ public final class OpenIdProviderSettings {
         v.get(domains).stream().map(domain -> domain.toLowerCase(Locale.ROOT)).toList(),
         v.get(groupsClaim),
         v.get(rooms),
-        v.get(adminGroup));
+        v.get(adminGroup),
+        v.get(groups),
+        v.get(scimClaim));
   }
 
   private static SettingType<Map<String, List<Long>>> groupsAndRooms() {

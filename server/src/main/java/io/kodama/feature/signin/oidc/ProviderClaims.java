@@ -1,6 +1,8 @@
 package io.kodama.feature.signin.oidc;
 
 import io.kodama.core.auth.AccountRules;
+import io.kodama.core.user.Usernames;
+import io.kodama.feature.groups.Group;
 import io.kodama.feature.signin.oidc.ExternalIdentity.Groups;
 import io.kodama.model.CodePoints;
 import io.kodama.model.RoomId;
@@ -94,7 +96,10 @@ record ProviderClaims(Map<String, Object> all) {
             .distinct()
             .map(RoomId::new)
             .toList(),
-        !config.adminGroup().isEmpty() && names.contains(config.adminGroup()));
+        !config.adminGroup().isEmpty() && names.contains(config.adminGroup()),
+        names.stream()
+            .filter(name -> config.mirrorsGroup(name) && name.equals(Group.cleanName(name)))
+            .toList());
   }
 
   ExternalIdentity toExternalIdentity(OpenIdProviderConfig config, String issuer, String subject) {
@@ -111,18 +116,20 @@ record ProviderClaims(Map<String, Object> all) {
         issuer,
         subject,
         CodePoints.truncate(label, MAX_LABEL_LENGTH),
-        suggestUsername(loginName),
+        Usernames.suggest(loginName),
         AccountRules.displayName(text("name")).orElse(""),
         verifiedEmail().orElse(null),
-        groups(config));
+        groups(config),
+        scimKey(config.scimClaim()));
   }
 
-  /**
-   * Suggests a username, such as {@code sakura} for {@code sakura@example.com}. Empty if no valid
-   * name remains.
-   */
-  private static String suggestUsername(String loginName) {
-    String name = loginName.replaceFirst("@.*", "").replaceAll("[^\\p{L}\\p{M}\\p{N}._-]", "");
-    return AccountRules.newUsername(name.replaceFirst("^[._-]+", "")).orElse("");
+  private ExternalIdentity.@Nullable ScimKey scimKey(String claim) {
+    String value =
+        switch (claim) {
+          case "none" -> "";
+          case "email" -> verifiedEmail().orElse("");
+          default -> text(claim);
+        };
+    return value.isEmpty() ? null : new ExternalIdentity.ScimKey(value, claim.equals("email"));
   }
 }

@@ -15,6 +15,7 @@ import io.kodama.platform.config.AuthConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -116,6 +117,7 @@ public final class SessionService {
     Duration ttl = config.accessTtl();
     return new SessionTokens(
         user,
+        users.containsGuest(List.of(user.username())),
         device,
         accessTokens.issue(user.userId(), device, sessionId, user.admin(), ttl),
         refreshToken,

@@ -10,7 +10,12 @@ import java.time.Duration;
  * @param expiresIn the remaining lifetime of the access token
  */
 public record SessionTokens(
-    User user, DeviceId deviceId, String accessToken, String refreshToken, Duration expiresIn) {
+    User user,
+    boolean guest,
+    DeviceId deviceId,
+    String accessToken,
+    String refreshToken,
+    Duration expiresIn) {
 
   /** Omits the tokens. */
   @Override

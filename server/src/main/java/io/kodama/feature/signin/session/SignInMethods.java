@@ -5,7 +5,10 @@ import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Counts an account's sign-in methods: its password, external identities and passkeys. */
+/**
+ * Counts an account's sign-in methods: its local or directory password, external identities and
+ * passkeys.
+ */
 public final class SignInMethods {
 
   private static final Sql LOCK_SIGN_IN_METHODS = Sql.of("lock_sign_in_methods");

@@ -46,7 +46,7 @@ public enum CharsetDetector {
   }
 
   /** Returns the encoding that a byte order mark states, or else the first that fits. */
-  static Optional<CharsetDetector> of(byte[] bytes) {
+  public static Optional<CharsetDetector> of(byte[] bytes) {
     try {
       return detect(() -> new ByteArrayInputStream(bytes));
     } catch (IOException e) {

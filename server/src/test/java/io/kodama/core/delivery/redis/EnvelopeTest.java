@@ -9,10 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.delivery.StateChange;
 import io.kodama.core.delivery.TestHints;
 import io.kodama.model.Button;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import java.util.ArrayList;
@@ -94,7 +96,15 @@ class EnvelopeTest {
             .ints(random.nextInt(3), 0, 1000)
             .mapToObj(id -> new Button("" + id, "木", id % 2 == 0 ? null : Button.Style.DANGER))
             .toList();
-    return message.with(placement, mentions).withButtons(buttons);
+    return message
+        .with(placement, mentions)
+        .withButtons(buttons)
+        .with(
+            MessageExtras.NONE.withGroupMentions(
+                random
+                    .ints(random.nextInt(2), 0, 4000)
+                    .mapToObj(from -> new MessageExtras.GroupMention(from, from + 5, from % 3))
+                    .toList()));
   }
 
   /** The previous version reads only the room and the message count of each run. */
@@ -200,5 +210,21 @@ class EnvelopeTest {
     WireWriter out = new WireWriter(64);
     encoded.writeTo(out);
     return out.toBytes();
+  }
+
+  @Test
+  void shouldEncodeNewTopicSoThatEarlierVersionsReadAll() {
+    StateChange change = new StateChange(USER, StateChange.Topic.BLOCKS, null);
+    WireWriter out = new WireWriter(32);
+    HintEncoder.stateChanged(change).writeTo(out);
+    WireReader item = new WireReader(out.toBytes());
+    item.octet();
+    WireReader body = item.slice();
+    assertThat(List.<Object>of(body.fixed(), body.text(), body.octet()))
+        .containsExactly(USER.value(), "ALL", 0);
+
+    envelopes.add(HintEncoder.stateChanged(change));
+    assertThat(HintEnvelope.decode(envelopes.finish().getFirst()).orElseThrow().hints())
+        .containsExactly(new ReceivedHint.State(change));
   }
 }

@@ -104,7 +104,9 @@ public final class FakeIdentityProvider implements AutoCloseable {
         domains,
         "groups",
         rooms,
-        "admins");
+        "admins",
+        List.of("*"),
+        "email");
   }
 
   /** Replaces the signing key and discards the old one. */

@@ -1,6 +1,8 @@
 package io.kodama.feature.importexport.imports.own;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.rules.BlockedWords;
+import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.model.VisibleText;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
@@ -77,6 +79,16 @@ final class KodamaExportFields {
             : Optional.empty(),
         number(all.path("file_quota"), 0, 1L << 50),
         number(all.path("file_quota_per_person"), 0, 1L << 50));
+  }
+
+  static int slowModeSeconds(JsonNode room) {
+    long max = SlowModeTracker.MAX_INTERVAL.toSeconds();
+    return number(room.path("slow_mode_s"), 0, max).orElse(0L).intValue();
+  }
+
+  static List<String> blockedWords(JsonNode settings) {
+    return BlockedWords.validate(
+        settings.path("blocked_words").valueStream().map(word -> word.asText("")).toList());
   }
 
   private static List<String> domains(JsonNode list) {

@@ -82,6 +82,7 @@ public final class KodamaSource implements ImportSource {
     }
     try {
       sink.settings(KodamaExportFields.settings(header.path("settings")));
+      sink.blockedWords(KodamaExportFields.blockedWords(header.path("settings")));
     } catch (IllegalArgumentException e) {
       sink.skipped(ImportReport.Kind.OTHER, SkipReason.BROKEN, "the settings field in " + place);
     }
@@ -102,8 +103,10 @@ public final class KodamaSource implements ImportSource {
     }
     Integer retentionDays = null;
     EventPublishers eventsFrom = null;
+    int slowMode = 0;
     try {
       retentionDays = KodamaExportFields.retentionDays(room).orElse(null);
+      slowMode = KodamaExportFields.slowModeSeconds(room);
       eventsFrom =
           KodamaExportFields.enumValue(room.path("events_from"), EventPublishers.class)
               .orElse(null);
@@ -124,7 +127,7 @@ public final class KodamaSource implements ImportSource {
         "",
         admins,
         new SourceRoom.KodamaFields(
-            room.path("created").asLong(), joined, retentionDays, eventsFrom));
+            room.path("created").asLong(), joined, retentionDays, eventsFrom, slowMode));
   }
 
   private SourceMessage message(JsonNode message, String place, Sink sink) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class KodamaUserParser {
 
   private static final int MAX_COMMANDS = 50;
+  private static final long MAX_MILLIS = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
   private KodamaUserParser() {}
 
@@ -52,16 +53,34 @@ final class KodamaUserParser {
       sink.skipped(
           ImportReport.Kind.OTHER, SkipReason.FILE_GONE, "the profile picture of " + username);
     }
+    boolean isActive = person.path("active").asBoolean();
+    Instant expiresAt = null;
+    try {
+      expiresAt =
+          KodamaExportFields.number(person.path("expires_at"), 0, MAX_MILLIS)
+              .map(Instant::ofEpochMilli)
+              .orElse(null);
+    } catch (IllegalArgumentException e) {
+      // An unreadable end date must not grant unlimited access.
+      isActive = false;
+      sink.skipped(
+          ImportReport.Kind.OTHER,
+          SkipReason.BROKEN,
+          "the end date of the deactivated user " + username);
+    }
     return new SourceUser(
         KodamaSource.id(person.path("id")),
         username,
         person.path("name").asText(username),
         email.isEmpty() ? null : email,
-        person.path("active").asBoolean(),
-        isBot ? SourceUser.Type.BOT : SourceUser.Type.MEMBER,
+        isActive,
+        isBot
+            ? SourceUser.Type.BOT
+            : person.path("guest").asBoolean() ? SourceUser.Type.GUEST : SourceUser.Type.MEMBER,
         new SourceUser.KodamaFields(
             person.path("admin").asBoolean(),
             person.path("created").asLong(),
+            expiresAt,
             profile,
             picture,
             bot));

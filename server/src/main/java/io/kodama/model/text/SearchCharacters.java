@@ -1,4 +1,4 @@
-package io.kodama.feature.search.index;
+package io.kodama.model.text;
 
 import java.lang.Character.UnicodeScript;
 import java.util.EnumSet;
@@ -8,7 +8,7 @@ import java.util.Set;
  * Classifies characters for tokenization. Some scripts separate words with spaces and others do
  * not.
  */
-final class CharacterClasses {
+public final class SearchCharacters {
 
   /** Scripts in which a search term matches at any offset. */
   private static final Set<UnicodeScript> UNSEGMENTED_SCRIPTS =
@@ -26,10 +26,10 @@ final class CharacterClasses {
   /** Punctuation that is part of terms such as C++, C# and 100%. */
   private static final String SEARCHABLE_SYMBOLS = "+#%&";
 
-  private CharacterClasses() {}
+  private SearchCharacters() {}
 
   /** Returns whether the character matches at any offset, as kanji, kana and emoji do. */
-  static boolean isUnsegmented(int c) {
+  public static boolean isUnsegmented(int c) {
     if (c < 0x80) {
       return SEARCHABLE_SYMBOLS.indexOf(c) >= 0;
     }
@@ -46,19 +46,19 @@ final class CharacterClasses {
    * Returns whether the character belongs to a word that ends at the next space or punctuation
    * mark.
    */
-  static boolean isWordCharacter(int c) {
+  public static boolean isWordCharacter(int c) {
     return (Character.isLetterOrDigit(c) || isMark(c)) && !isUnsegmented(c);
   }
 
   /** Returns whether the character before an offset belongs to a word. */
-  static boolean followsWord(String text, int offset) {
+  public static boolean followsWord(String text, int offset) {
     return offset > 0 && isWordCharacter(text.codePointBefore(offset));
   }
 
   /**
    * Returns whether the character is searchable. Spaces, brackets and periods are only separators.
    */
-  static boolean isSearchable(int c) {
+  public static boolean isSearchable(int c) {
     // Folding turns ½, ² and Ⅳ into digits and letters.
     int type = Character.getType(c);
     return isUnsegmented(c)

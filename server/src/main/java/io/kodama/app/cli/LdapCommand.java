@@ -1,0 +1,125 @@
+package io.kodama.app.cli;
+
+import io.kodama.app.Installation;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.feature.groups.GroupStore;
+import io.kodama.feature.ldap.ConnectionCheck;
+import io.kodama.feature.ldap.DirectorySync;
+import io.kodama.feature.ldap.LdapConfig;
+import io.kodama.feature.ldap.LdapSettings;
+import io.kodama.feature.ldap.SyncReport;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartupException;
+import java.io.PrintWriter;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Tests the LDAP settings and syncs the directory, whether or not the server is running. */
+@Command(
+    name = "ldap",
+    description = "Test the LDAP connection and sync users and groups.",
+    subcommands = {LdapCommand.Check.class, LdapCommand.Sync.class})
+final class LdapCommand implements Runnable {
+  private static final InstantSource CLOCK = InstantSource.system();
+
+  @Spec private @Nullable CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: test or sync.");
+  }
+
+  private static LdapConfig ldap(Config config) throws StartupException {
+    return config
+        .get(LdapSettings.GROUP)
+        .orElseThrow(
+            () ->
+                new StartupException(
+                    "LDAP is not configured. Set ldap.url; see docs/admin/ldap.md."));
+  }
+
+  @Command(
+      name = "test",
+      description = {
+        "Test the connection, TLS, the service account and the searches.",
+        "Changes nothing and needs no database. Exits with 1 if a step fails."
+      },
+      sortOptions = false)
+  static final class Check implements Callable<Integer> {
+    @Spec private @Nullable CommandSpec spec;
+
+    @Override
+    public Integer call() throws StartupException {
+      var line = Objects.requireNonNull(spec).commandLine();
+      var result =
+          ConnectionCheck.run(
+              ldap(ConfigFlags.load(line.getParseResult(), System.getenv())), CLOCK.instant());
+      result
+          .steps()
+          .forEach(
+              step ->
+                  line.getOut()
+                      .printf(
+                          "%-6s  %-7s  %s%n",
+                          step.ok() ? "ok" : "FAILED", step.name(), step.detail()));
+      line.getOut().flush();
+      return result.ok() ? 0 : 1;
+    }
+  }
+
+  @Command(
+      name = "sync",
+      description = {
+        "Sync users and groups now, and print all changes and problems.",
+        "Exits with 1 if the sync fails or stops at the removal threshold."
+      },
+      sortOptions = false)
+  static final class Sync extends InstallationCommand {
+    @Option(
+        names = "--dry-run",
+        order = 1,
+        description = "Print the changes without applying them.")
+    private boolean dryRun;
+
+    @Option(
+        names = "--force",
+        order = 1,
+        description = "Apply the changes even if they exceed the removal threshold.")
+    private boolean force;
+
+    @Override
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      ChatDatabase database = installation.stores().database();
+      SyncReport report =
+          new DirectorySync(
+                  ldap(config), database, new GroupStore(database), installation.ids(), CLOCK)
+              .run(new DirectorySync.Options(dryRun, force, Actor.OPERATOR))
+              .orElseThrow(
+                  () ->
+                      new StartupException(
+                          "A sync is already running. Try again when it has finished."));
+      report.changes().forEach(out::println);
+      report
+          .problems()
+          .forEach(problem -> out.println("Problem: " + problem.dn() + ": " + problem.detail()));
+      String error = report.error();
+      if (error != null) {
+        throw new StartupException(error);
+      }
+      out.println(report.summary());
+      if (dryRun) {
+        out.println("This was a dry run. Nothing was changed.");
+      }
+      return 0;
+    }
+  }
+}

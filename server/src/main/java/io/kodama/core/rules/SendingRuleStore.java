@@ -1,0 +1,129 @@
+package io.kodama.core.rules;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.rules.SlowModeTracker.Post;
+import io.kodama.core.store.Actor;
+import io.kodama.model.MessageKey;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the sending rules. Triggers give each change a version, in commit order. */
+public record SendingRuleStore(Database database) {
+  public static final Sql ERASE_USER = Sql.of("erase_user");
+  private static final Sql FIND_RULES_VERSION = Sql.of("find_rules_version");
+  private static final Sql LIST_CHANGED_RULES = Sql.of("list_changed_rules");
+  private static final Sql LIST_SLOW_MODE_POSTS = Sql.of("list_slow_mode_posts");
+  private static final Sql FIND_SENDER = Sql.of("find_sender");
+  private static final Sql IS_BLOCKED_PAIR = Sql.of("is_blocked_pair");
+  private static final Sql FIND_BLOCKED_WORDS = Sql.of("find_blocked_words");
+  private static final Sql SET_BLOCKED_WORDS = Sql.of("set_blocked_words");
+
+  /**
+   * The latest version of all rules and of the blocked words, the database's time, and the handles
+   * of the groups that can exceed the mention limit.
+   */
+  record Version(long rules, Instant readAt, long words, List<String> largeGroups) {}
+
+  /** A member's room, with the member's last stored message if the room has slow mode. */
+  public record Sender(long newestSeq, boolean archived, @Nullable Post lastPost) {}
+
+  Version findVersion() {
+    return database
+        .query(FIND_RULES_VERSION)
+        .single(
+            row ->
+                new Version(
+                    row.getLong(1),
+                    SqlValues.instant(row, 2),
+                    row.getLong(3),
+                    List.of((String[]) row.getArray(4).getArray())));
+  }
+
+  Map<RoomId, RoomRules> listChangedAfter(long version) {
+    return database
+        .query(LIST_CHANGED_RULES)
+        .set("version", version)
+        .toMap(row -> new RoomId(row.getLong(1)), SendingRuleStore::readRules);
+  }
+
+  private static RoomRules readRules(ResultSet row) throws SQLException {
+    List<UserId> admins =
+        Arrays.stream((Long[]) row.getArray(4).getArray()).map(UserId::new).toList();
+    return new RoomRules(row.getBoolean(2), Duration.ofSeconds(row.getInt(3)), Set.copyOf(admins));
+  }
+
+  /** Returns the members' last messages that were stored after a time, oldest first. */
+  List<Post> listPostsSince(Instant time) {
+    return database
+        .query(LIST_SLOW_MODE_POSTS)
+        .set("since", time)
+        .set("limit", SlowModeTracker.CAPACITY)
+        .all(SendingRuleStore::readPost)
+        .reversed();
+  }
+
+  private static Post readPost(ResultSet row) throws SQLException {
+    return new Post(
+        new MessageKey(
+            new RoomId(row.getLong(1)), new UserId(row.getLong(2)), row.getObject(3, UUID.class)),
+        SqlValues.instant(row, 4));
+  }
+
+  /** Returns empty unless the user is a member of the room. */
+  public Optional<Sender> findSender(RoomId room, UserId user) {
+    return database
+        .query(FIND_SENDER)
+        .set("room_id", room)
+        .set("user_id", user)
+        .one(
+            row ->
+                new Sender(
+                    row.getLong(5),
+                    row.getBoolean(6),
+                    row.getObject(3) == null ? null : readPost(row)));
+  }
+
+  /** Returns whether either user has blocked the other. */
+  public boolean isBlockedPair(UserId one, UserId other) {
+    return database
+        .query(IS_BLOCKED_PAIR)
+        .set("one", one)
+        .set("other", other)
+        .single(row -> row.getBoolean(1));
+  }
+
+  public List<String> findBlockedWords() {
+    return database
+        .query(FIND_BLOCKED_WORDS)
+        .one(row -> List.of((String[]) row.getArray(1).getArray()))
+        .orElse(List.of());
+  }
+
+  /** Replaces the blocked words with a result of {@link BlockedWords#validate}. */
+  public void setBlockedWords(List<String> words, Actor by, Instant now) {
+    database.transact(
+        "set the blocked words",
+        connection -> {
+          if (SET_BLOCKED_WORDS.on(connection).setTexts("words", words, word -> word).updateAny()) {
+            new AuditLogWriter(connection, by, now)
+                .add(Action.SETTINGS_CHANGED, "", "blocked_words: " + words.size());
+          }
+          return true;
+        });
+  }
+}

@@ -1,0 +1,177 @@
+package io.kodama.core.rules;
+
+import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.rules.SendingRuleStore.Version;
+import io.kodama.model.Mentions;
+import io.kodama.model.Message;
+import io.kodama.model.MessageKey;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.PeriodicTask;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This process's copy of the sending rules, shared by the WebSocket and HTTP. It holds only rooms
+ * that have a rule. Thread-safe; only {@link #start} and the refresh methods block.
+ *
+ * <p>A poll reads one version number and loads only what changed. While the database is
+ * unavailable, the last known rules apply. If any room has slow mode, the poll also reads the
+ * messages that other nodes accepted there.
+ */
+public final class SendingRules implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /** Covers the time between writing a slow mode post and committing it. */
+  private static final Duration POST_OVERLAP = Duration.ofSeconds(3);
+
+  private final SendingRuleStore store;
+  private final Map<RoomId, RoomRules> rooms = new ConcurrentHashMap<>();
+  private final SlowModeTracker slowMode = new SlowModeTracker();
+  private final RecentMessages recent = new RecentMessages();
+  private volatile BlockedWords words = new BlockedWords(List.of());
+  private volatile List<String> largeGroups = List.of();
+  private volatile boolean storeAvailable = true;
+  private volatile @Nullable PeriodicTask pollTask;
+
+  // Guarded by this.
+  private Version loaded = new Version(0, Instant.EPOCH, 0, List.of());
+  private boolean slowModeUsed;
+  private @Nullable Instant postsReadAt;
+
+  public SendingRules(SendingRuleStore store) {
+    this.store = store;
+  }
+
+  /** Loads the rules and starts polling. Call before this process accepts messages. */
+  public void start() {
+    poll();
+    PeriodicTask task = new PeriodicTask("sending-rules", POLL_INTERVAL, this::poll);
+    pollTask = task;
+    task.startDelayed();
+  }
+
+  @Override
+  public void close() {
+    PeriodicTask task = pollTask;
+    if (task != null) {
+      task.close();
+    }
+  }
+
+  public RoomRules of(RoomId room) {
+    return rooms.getOrDefault(room, RoomRules.NONE);
+  }
+
+  public boolean hasBlockedWord(String content) {
+    return words.occurIn(content);
+  }
+
+  /** Returns false if a text cannot exceed the mention limit, and so needs no query. */
+  public boolean mayMentionTooMany(String content) {
+    return Mentions.mayMentionAll(content)
+        || Mentions.mayMentionHere(content)
+        || Mentions.mayMentionAny(content, largeGroups);
+  }
+
+  public SlowModeTracker slowMode() {
+    return slowMode;
+  }
+
+  public RecentMessages recentMessages() {
+    return recent;
+  }
+
+  public SendingRuleStore store() {
+    return store;
+  }
+
+  /** Returns false if the last poll failed. */
+  public boolean isStoreAvailable() {
+    return storeAvailable;
+  }
+
+  /** Counts a delivered message for slow mode, without waiting for the next poll. */
+  public void onStored(Message message) {
+    if (!of(message.roomId()).slowMode().isZero()) {
+      slowMode.record(new SlowModeTracker.Post(MessageKey.of(message), message.timestamp()));
+    }
+  }
+
+  /** Applies a change that this process has just committed. If that fails, the next poll does. */
+  public void refresh() {
+    try {
+      poll();
+    } catch (StoreUnavailableException e) {
+      PeriodicTask task = pollTask;
+      if (task != null) {
+        task.failed(e);
+      }
+    }
+  }
+
+  /** Refreshes the rules if one of these committed changes may affect them. */
+  public void refreshFor(List<RoomChange> changes) {
+    if (changes.stream().anyMatch(this::mayAffectRules)) {
+      refresh();
+    }
+  }
+
+  private boolean mayAffectRules(RoomChange change) {
+    return change instanceof RoomChange.Updated(Room room)
+        ? room.slowModeSeconds() != of(room.roomId()).slowMode().toSeconds()
+        : rooms.containsKey(change.roomId());
+  }
+
+  private synchronized void poll() {
+    try {
+      Version current = store.findVersion();
+      if (current.rules() != loaded.rules()) {
+        // A failover to an asynchronous standby can lose changes.
+        loadRooms(current.rules() < loaded.rules() ? 0 : loaded.rules());
+      }
+      if (current.words() != loaded.words()) {
+        words = new BlockedWords(store.findBlockedWords());
+      }
+      loaded = current;
+      largeGroups = current.largeGroups();
+      if (slowModeUsed) {
+        loadPosts(current.readAt());
+      }
+      storeAvailable = true;
+    } catch (StoreUnavailableException e) {
+      storeAvailable = false;
+      throw e;
+    }
+  }
+
+  private void loadRooms(long afterVersion) {
+    Map<RoomId, RoomRules> changed = store.listChangedAfter(afterVersion);
+    if (afterVersion == 0) {
+      rooms.keySet().retainAll(changed.keySet());
+    }
+    changed.forEach(
+        (room, rules) -> {
+          if (rules.equals(RoomRules.NONE)) {
+            rooms.remove(room);
+          } else {
+            rooms.put(room, rules);
+          }
+        });
+    slowModeUsed = rooms.values().stream().anyMatch(rules -> !rules.slowMode().isZero());
+  }
+
+  private void loadPosts(Instant now) {
+    Instant since =
+        postsReadAt == null
+            ? now.minus(SlowModeTracker.MAX_INTERVAL)
+            : postsReadAt.minus(POST_OVERLAP);
+    store.listPostsSince(since).forEach(slowMode::record);
+    postsReadAt = now;
+  }
+}

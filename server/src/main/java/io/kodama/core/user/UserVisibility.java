@@ -1,0 +1,100 @@
+package io.kodama.core.user;
+
+import io.kodama.core.store.Profile;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.ProfileStore.UserProfile;
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.PooledQuery;
+import io.kodama.platform.db.Sql;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The visibility rule: a guest sees only their own rooms and the current members of those rooms.
+ * All other users see every user and channel.
+ *
+ * <p>The view {@code room_peers} defines the rule, and statements apply it through the SQL
+ * fragments {@code user_visible} and {@code channel_visible}. Tokens do not record it, so a change
+ * applies to the next request. Thread-safe and blocking.
+ */
+public record UserVisibility(ChatDatabase database) {
+  private static final Sql FILTER_GUESTS = Sql.of("filter_guests");
+  private static final Sql FILTER_VISIBLE = Sql.of("filter_visible");
+  private static final Sql FIND_VISIBLE_PROFILES = Sql.of("find_visible_profiles");
+  private static final Sql FIND_PEERS = Sql.of("find_peers");
+  private static final Sql SEARCH_PEERS = Sql.of("search_peers");
+
+  public boolean isGuest(UserId user) {
+    return !filterGuests(List.of(user)).isEmpty();
+  }
+
+  /** Returns the given users that are guests. */
+  public Set<UserId> filterGuests(Collection<UserId> users) {
+    return select(database.query(FILTER_GUESTS), users);
+  }
+
+  /** Returns whether the user exists and the viewer may see them. */
+  public boolean canSee(UserId viewer, UserId user) {
+    return !filter(viewer, List.of(user)).isEmpty();
+  }
+
+  /** Returns the given users that exist and that the viewer may see. */
+  public Set<UserId> filter(UserId viewer, Collection<UserId> users) {
+    return select(database.query(FILTER_VISIBLE).set("viewer", viewer), users);
+  }
+
+  private static Set<UserId> select(PooledQuery query, Collection<UserId> users) {
+    return Set.copyOf(
+        query.setLongs("user_ids", users, UserId::value).all(row -> new UserId(row.getLong(1))));
+  }
+
+  /**
+   * Returns the given users that the viewer may see. A hidden user who wrote in one of the viewer's
+   * rooms is returned with an empty profile, so that their messages have an author.
+   */
+  public List<UserProfile> findProfiles(UserId viewer, Collection<UserId> users) {
+    return database
+        .query(FIND_VISIBLE_PROFILES)
+        .set("viewer", viewer)
+        .setLongs("user_ids", users, UserId::value)
+        .all(
+            row ->
+                new UserProfile(
+                    UserStore.readUser(row, 13),
+                    row.getBoolean(19) ? ProfileStore.readProfile(row) : Profile.EMPTY));
+  }
+
+  /** Returns the given users that each guest may see. Omits guests who see none of them. */
+  public Map<UserId, Set<UserId>> filterForGuests(
+      Collection<UserId> guests, Collection<UserId> users) {
+    return database
+        .query(FIND_PEERS)
+        .setLongs("guests", guests, UserId::value)
+        .setLongs("user_ids", users, UserId::value)
+        .toMap(
+            row -> new UserId(row.getLong(1)),
+            row ->
+                Arrays.stream((Long[]) row.getArray(2).getArray())
+                    .map(UserId::new)
+                    .collect(Collectors.toSet()));
+  }
+
+  /** Like {@link UserStore#search}, but among the users that the viewer may see. */
+  public List<User> search(UserId viewer, String text, int limit) {
+    if (!isGuest(viewer)) {
+      return new UserStore(database).search(text, limit);
+    }
+    return database
+        .query(SEARCH_PEERS)
+        .set("viewer", viewer)
+        .set("part", NameSearchKey.normalizeQuery(text))
+        .set("limit", limit)
+        .all(UserStore::readUser);
+  }
+}

@@ -1,0 +1,140 @@
+package io.kodama.core.user;
+
+import io.kodama.model.CodePoints;
+import io.kodama.model.UserId;
+import io.kodama.model.VisibleText;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.text.Normalizer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The namespace that usernames and group handles share, and names derived from external text. */
+public final class Usernames {
+
+  private static final Sql LOCK_NAMESPACE = Sql.of("lock_namespace");
+  private static final Sql FIND_TAKEN = Sql.of("find_taken");
+  private static final Sql SET_USERNAME = Sql.of("set_username");
+
+  private static final Set<String> RESERVED = Set.of("all", "here");
+
+  /** Leaves room for a numeric suffix. */
+  private static final int MAX_STEM_LENGTH = 56;
+
+  private static final int MAX_LENGTH = 64;
+
+  private Usernames() {}
+
+  /** Returns whether a mention of this name has a built-in meaning. */
+  public static boolean isReserved(String name) {
+    return RESERVED.contains(SqlValues.nameKey(name));
+  }
+
+  /**
+   * Suggests a username, such as {@code sakura} for {@code sakura@example.com}. Empty if no valid
+   * name remains.
+   */
+  public static String suggest(String login) {
+    String name =
+        Normalizer.normalize(CodePoints.truncate(login, 4 * MAX_LENGTH), Normalizer.Form.NFKC)
+            .replaceFirst("(?s)(?<=.)@.*", "")
+            .replaceAll("[^\\p{L}\\p{Mn}\\p{Mc}\\p{Nd}._-]", "")
+            .replaceFirst("^[^\\p{L}\\p{Nd}]+", "");
+    // Removing a character can make its neighbors composable.
+    name = CodePoints.truncate(Normalizer.normalize(name, Normalizer.Form.NFKC), MAX_LENGTH);
+    return VisibleText.isBlank(name) ? "" : name;
+  }
+
+  /** Converts any text to a valid display name. Returns the fallback if nothing visible remains. */
+  public static String displayName(String text, String fallback) {
+    String line =
+        VisibleText.normalizeName(text.replaceAll("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]+", " "));
+    String name = CodePoints.truncate(line, MAX_LENGTH).strip();
+    return VisibleText.isBlank(name) ? fallback : name;
+  }
+
+  /** Blocks other transactions from taking any name until this transaction ends. */
+  public static void lock(Connection connection) throws SQLException {
+    LOCK_NAMESPACE.on(connection).run();
+  }
+
+  /** Returns those of the names that a user or a group has, in lowercase. */
+  public static Set<String> findTaken(Connection connection, Collection<String> names)
+      throws SQLException {
+    return Set.copyOf(
+        FIND_TAKEN
+            .on(connection)
+            .setTexts("keys", names, SqlValues::nameKey)
+            .all(row -> row.getString(1)));
+  }
+
+  /**
+   * Derives a distinct free name from each login, such as {@code sakura} or {@code sakura-2}, and
+   * returns them in the same order. Takes the {@linkplain #lock lock}, so the names stay free.
+   */
+  public static List<String> allocate(Connection connection, List<String> logins)
+      throws SQLException {
+    if (logins.isEmpty()) {
+      return List.of();
+    }
+    lock(connection);
+    List<String> names = new ArrayList<>();
+    logins.stream()
+        .map(Usernames::suggest)
+        .forEach(name -> names.add(name.isEmpty() ? "user" : name));
+    Set<String> taken = new HashSet<>(findTaken(connection, names));
+    taken.addAll(RESERVED);
+    Map<String, Deque<Integer>> collisions = new LinkedHashMap<>();
+    for (int i = 0; i < names.size(); i++) {
+      if (!taken.add(SqlValues.nameKey(names.get(i)))) {
+        collisions
+            .computeIfAbsent(
+                CodePoints.truncate(names.get(i), MAX_STEM_LENGTH), _ -> new ArrayDeque<>())
+            .add(i);
+      }
+    }
+    // Each query tries twice as many suffixes as the previous one.
+    for (int from = 2; !collisions.isEmpty(); from *= 2) {
+      Map<String, Deque<Integer>> candidates = new LinkedHashMap<>();
+      for (var collision : collisions.entrySet()) {
+        for (int suffix = from; suffix < 2 * from; suffix++) {
+          candidates.put(collision.getKey() + "-" + suffix, collision.getValue());
+        }
+      }
+      taken.addAll(findTaken(connection, candidates.keySet()));
+      candidates.forEach(
+          (name, waiting) -> {
+            if (!waiting.isEmpty() && taken.add(SqlValues.nameKey(name))) {
+              names.set(waiting.remove(), name);
+            }
+          });
+      collisions.values().removeIf(Deque::isEmpty);
+    }
+    return names;
+  }
+
+  /** Changes a username to one that this transaction has {@linkplain #allocate allocated}. */
+  public static void rename(Connection connection, UserId user, String username)
+      throws SQLException {
+    Optional<String> displayName =
+        SET_USERNAME
+            .on(connection)
+            .set("user_id", user)
+            .set("username", username)
+            .set("username_key", SqlValues.nameKey(username))
+            .one(row -> row.getString(1));
+    if (displayName.isPresent()) {
+      UserStore.rename(connection, user, displayName.get()); // rebuilds the search key
+    }
+  }
+}

@@ -1,0 +1,31 @@
+-- name: find_groups
+SELECT g.group_id, g.handle, g.name, g.source, g.external_id,
+  (SELECT count(*) FROM group_members m WHERE m.group_id = g.group_id),
+  ARRAY(SELECT room_id FROM group_rooms r WHERE r.group_id = g.group_id ORDER BY room_id), g.created_at
+FROM unnest(:group_ids::bigint[]) WITH ORDINALITY AS wanted (group_id, position) JOIN user_groups g USING (group_id)
+ORDER BY wanted.position
+
+-- name: find_by_handle
+SELECT group_id FROM user_groups WHERE handle_key = :handle_key
+
+-- name: search_groups
+SELECT group_id FROM user_groups WHERE group_id < :before AND strpos(search_key, :part) > 0 ORDER BY group_id DESC LIMIT :limit
+
+-- name: list_by_member
+SELECT group_id FROM group_members WHERE user_id = :user_id ORDER BY group_id DESC
+
+-- name: list_members
+SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at
+FROM group_members m JOIN users u USING (user_id)
+WHERE m.group_id = :group_id AND m.user_id < :before ORDER BY m.user_id DESC LIMIT :limit
+
+-- name: find_linkable_rooms
+SELECT room_id FROM rooms WHERE room_id = ANY (:room_ids) AND room_type <> 'direct'
+
+-- name: take_over_membership
+UPDATE room_members SET via_group = true WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL AND EXISTS (
+  SELECT FROM group_members m JOIN group_rooms r USING (group_id) WHERE m.user_id = :user_id AND r.room_id = :room_id)
+
+-- name: erase_user
+WITH deleted_grants AS (DELETE FROM group_room_grants WHERE user_id = :user_id)
+DELETE FROM group_members WHERE user_id = :user_id

@@ -1,0 +1,22 @@
+package io.kodama.feature.guests;
+
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.runtime.PeriodicTask;
+import java.time.Duration;
+
+/** Expiry of guest accounts. The core enforces what guests see, in {@code UserVisibility}. */
+public record GuestsFeature(CoreServices core) implements Feature {
+  private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(2);
+
+  @Override
+  public void start() {
+    if (core.hasRole(ServerRole.API)) {
+      AccountExpiry expiry = new AccountExpiry(core.database(), core.revocations(), core.clock());
+      PeriodicTask task = new PeriodicTask("account-expiry", EXPIRY_INTERVAL, expiry::runOnce);
+      core.lifecycle().onStop("account expiry", task::close);
+      task.startDelayed();
+    }
+  }
+}

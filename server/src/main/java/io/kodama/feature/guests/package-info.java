@@ -1,0 +1,5 @@
+/** Expiry of guest accounts. */
+@NullMarked
+package io.kodama.feature.guests;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package io.kodama.feature.ldap;
+
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the accounts that are linked to directory entries, and the candidates for linking. */
+record LdapAccountStore(Database database) {
+  static final Sql ERASE_USER = Sql.of("erase_user");
+  private static final Sql LIST_LINKED = Sql.of("list_linked");
+  private static final Sql FIND_LINKED = Sql.of("find_linked");
+  private static final Sql FIND_UNLINKED = Sql.of("find_unlinked");
+  private static final Sql LIST_ADMINS = Sql.of("list_admins");
+  private static final Sql FIND_FALLBACK_ADMIN = Sql.of("find_fallback_admin");
+  private static final Sql SET_FALLBACK_HASH = Sql.of("set_fallback_hash");
+
+  /**
+   * @param emailKey the address in lowercase, or an empty string
+   */
+  record LocalAccount(UserId id, String username, String emailKey, boolean admin) {}
+
+  List<LinkedAccount> list() {
+    return database.query(LIST_LINKED).all(LdapAccountStore::read);
+  }
+
+  Optional<LinkedAccount> find(UserId user) {
+    return findLinked(user.value(), null, null);
+  }
+
+  Optional<LinkedAccount> findByExternalId(String id) {
+    return findLinked(null, id, null);
+  }
+
+  Optional<LinkedAccount> findByUsername(String username) {
+    return findLinked(null, null, SqlValues.nameKey(username));
+  }
+
+  /**
+   * Returns the unlinked accounts that share a username or address with an entry, except guests and
+   * bots.
+   */
+  List<LocalAccount> findUnlinked(List<DirectoryUser> entries) {
+    if (entries.isEmpty()) {
+      return List.of();
+    }
+    return database
+        .query(FIND_UNLINKED)
+        .setTexts("usernames", entries, DirectoryUser::usernameKey)
+        .setTexts("emails", entries, DirectoryUser::emailKey)
+        .all(
+            row ->
+                new LocalAccount(
+                    new UserId(row.getLong(1)),
+                    row.getString(2),
+                    row.getString(3).toLowerCase(Locale.ROOT),
+                    row.getBoolean(4)));
+  }
+
+  /** Returns the active administrators, oldest first. */
+  List<UserId> listAdmins() {
+    return database.query(LIST_ADMINS).all(row -> new UserId(row.getLong(1)));
+  }
+
+  /**
+   * Returns the administrator with this name, if the fallback hash may be used during an outage.
+   */
+  Optional<LinkedAccount> findFallbackAdmin(String name) {
+    return database
+        .query(FIND_FALLBACK_ADMIN)
+        .set("name", SqlValues.nameKey(name))
+        .one(row -> new UserId(row.getLong(1)))
+        .flatMap(this::find);
+  }
+
+  void setFallbackHash(UserId user, @Nullable String hash) {
+    database.query(SET_FALLBACK_HASH).set("user_id", user).set("hash", hash).update();
+  }
+
+  private Optional<LinkedAccount> findLinked(
+      @Nullable Long user, @Nullable String externalId, @Nullable String usernameKey) {
+    return database
+        .query(FIND_LINKED)
+        .setOrNull("user_id", user)
+        .set("external_id", externalId)
+        .set("username_key", usernameKey)
+        .one(LdapAccountStore::read);
+  }
+
+  private static LinkedAccount read(ResultSet row) throws SQLException {
+    return new LinkedAccount(
+        new UserId(row.getLong(1)),
+        row.getString(2),
+        row.getString(3),
+        row.getString(4),
+        row.getBoolean(5),
+        row.getBoolean(6),
+        SqlValues.instantOrNull(row, 7),
+        row.getString(8),
+        row.getString(9),
+        row.getBoolean(10),
+        row.getString(11));
+  }
+}

@@ -1,0 +1,76 @@
+package io.kodama.feature.ldap;
+
+import java.net.URI;
+import java.security.cert.Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The LDAP settings, with the defaults of the directory type applied. See {@link LdapSettings}. */
+public record LdapConfig(
+    Type type, Server server, Users users, Optional<Groups> groups, String idAttribute, Sync sync) {
+  /** The kind of directory, and its usual schema. */
+  enum Type {
+    OPENLDAP(
+        "entryUUID",
+        "uid",
+        "(objectClass=inetOrgPerson)",
+        "(|(objectClass=groupOfNames)(objectClass=groupOfUniqueNames)(objectClass=posixGroup))"),
+    AD(
+        "objectGUID",
+        "sAMAccountName",
+        "(&(objectCategory=person)(objectClass=user)(!(isCriticalSystemObject=TRUE)))",
+        "(&(objectCategory=group)(!(isCriticalSystemObject=TRUE)))");
+
+    final String idAttribute;
+    final String loginAttribute;
+    final String userFilter;
+    final String groupFilter;
+
+    Type(String idAttribute, String loginAttribute, String userFilter, String groupFilter) {
+      this.idAttribute = idAttribute;
+      this.loginAttribute = loginAttribute;
+      this.userFilter = userFilter;
+      this.groupFilter = groupFilter;
+    }
+  }
+
+  /** What a local account must share with an entry to be linked to it. */
+  enum LinkBy {
+    NONE,
+    EMAIL,
+    USERNAME
+  }
+
+  /**
+   * @param authorities the trusted CAs; empty for Java's trust store
+   */
+  record Server(
+      List<URI> urls,
+      boolean startTls,
+      List<Certificate> authorities,
+      String bindDn,
+      String bindPassword,
+      Duration timeout) {
+    /** Returns only the URLs. */
+    @Override
+    public String toString() {
+      return urls.stream().map(URI::toString).collect(Collectors.joining(", "));
+    }
+  }
+
+  record Users(
+      String baseDn,
+      String filter,
+      String loginAttribute,
+      String nameAttribute,
+      String emailAttribute) {}
+
+  record Groups(String baseDn, String filter) {}
+
+  /**
+   * @param interval zero if syncs are only started manually
+   */
+  record Sync(Duration interval, int pageSize, int maxRemovalPercent, LinkBy linkBy) {}
+}

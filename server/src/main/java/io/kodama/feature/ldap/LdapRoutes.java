@@ -1,0 +1,80 @@
+package io.kodama.feature.ldap;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Permission;
+import io.kodama.core.rest.Routes;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status, connection test and manual sync. The first two arguments are empty if LDAP is not
+ * configured.
+ */
+public record LdapRoutes(
+    Optional<LdapConfig> config, Optional<SyncScheduler> scheduler, InstantSource clock)
+    implements Routes {
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record StatusResponse(
+      boolean configured,
+      @Nullable String url,
+      @Nullable Boolean running,
+      @Nullable SyncReport lastSync,
+      @Nullable SyncReport lastDryRun) {}
+
+  public record SyncRequest(@Nullable Boolean dryRun, @Nullable Boolean force) {}
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/admin/ldap", Permission.ADMIN_READ, _ -> status()),
+        Endpoint.of("POST", "/admin/ldap/test", Permission.ADMIN_MANAGE, _ -> test()),
+        Endpoint.of("POST", "/admin/ldap/sync", Permission.ADMIN_MANAGE, this::sync));
+  }
+
+  private ApiResponse status() {
+    return ApiResponse.ok(
+        scheduler
+            .map(SyncScheduler::refresh)
+            .map(
+                state ->
+                    new StatusResponse(
+                        true,
+                        config.orElseThrow().server().toString(),
+                        state.running(),
+                        state.lastSync(),
+                        state.lastDryRun()))
+            .orElse(new StatusResponse(false, null, null, null, null)));
+  }
+
+  private ApiResponse test() {
+    return ApiResponse.ok(
+        ConnectionCheck.run(config.orElseThrow(LdapRoutes::notConfigured), clock.instant()));
+  }
+
+  private ApiResponse sync(ApiRequest request) {
+    SyncRequest body =
+        request.body().length() == 0
+            ? new SyncRequest(null, null)
+            : request.body(SyncRequest.class);
+    var options =
+        new DirectorySync.Options(
+            Boolean.TRUE.equals(body.dryRun()), Boolean.TRUE.equals(body.force()), request.actor());
+    if (!scheduler.orElseThrow(LdapRoutes::notConfigured).start(options)) {
+      throw ApiException.of(
+          Code.SYNC_RUNNING, "A sync is already running. Try again when it has finished.");
+    }
+    return new ApiResponse(202, null);
+  }
+
+  private static ApiException notConfigured() {
+    return ApiException.of(
+        Code.NOT_CONFIGURED, "LDAP is not configured. Set ldap.url and restart the server.");
+  }
+}

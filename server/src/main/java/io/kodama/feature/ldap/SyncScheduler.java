@@ -1,0 +1,100 @@
+package io.kodama.feature.ldap;
+
+import io.kodama.feature.ldap.DirectorySync.Options;
+import io.kodama.feature.ldap.SyncReport.State;
+import io.kodama.feature.ldap.SyncStateStore.SyncState;
+import io.kodama.platform.telemetry.Meter;
+import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts periodic and manual syncs, and publishes the latest result of any process as metrics.
+ * Thread-safe.
+ */
+final class SyncScheduler {
+  /** How often each API process checks whether a sync is due. */
+  static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
+
+  private static final Logger LOG = LoggerFactory.getLogger(SyncScheduler.class);
+  private static final Meter.Gauge STOPPED =
+      new Meter.Gauge(
+          "kodama.ldap.sync.stopped",
+          "1 if the latest LDAP sync stopped at the removal threshold, otherwise 0");
+  private static final Meter.Gauge FAILED =
+      new Meter.Gauge("kodama.ldap.sync.failed", "1 if the latest LDAP sync failed, otherwise 0");
+  private static final Meter.Gauge PROBLEMS =
+      new Meter.Gauge(
+          "kodama.ldap.sync.problems", "Problems with individual entries in the latest LDAP sync");
+
+  private final DirectorySync sync;
+  private final SyncStateStore store;
+  private final Duration interval;
+  private final InstantSource clock;
+  private volatile Optional<SyncReport> latest = Optional.empty();
+
+  SyncScheduler(DirectorySync sync, SyncStateStore store, Duration interval, InstantSource clock) {
+    this.sync = sync;
+    this.store = store;
+    this.interval = interval;
+    this.clock = clock;
+  }
+
+  void register(Metrics metrics) {
+    metrics.register(STOPPED, () -> indicator(State.STOPPED));
+    metrics.register(FAILED, () -> indicator(State.FAILED));
+    metrics.register(PROBLEMS, () -> latest.map(SyncReport::problemsCount).orElse(0));
+  }
+
+  /** Reads the shared state and updates the metrics. */
+  SyncState refresh() {
+    SyncState state = store.find();
+    latest = Optional.ofNullable(state.lastSync());
+    return state;
+  }
+
+  /** Runs a sync on this thread if one is due. */
+  void runOnce() {
+    Instant syncedAt = refresh().syncedAt();
+    Instant dueIfBefore = clock.instant().minus(interval);
+    if (!interval.isZero() && (syncedAt == null || !syncedAt.isAfter(dueIfBefore))) {
+      store
+          .acquire(dueIfBefore)
+          .ifPresent(lease -> run(lease, new Options(false, false, DirectorySync.ACTOR)));
+    }
+  }
+
+  /** Starts a sync on a new thread. Returns false if one is already running. */
+  boolean start(Options options) {
+    Optional<String> acquired = store.acquire(null);
+    acquired.ifPresent(
+        lease ->
+            Thread.ofVirtual()
+                .name("ldap-sync")
+                .uncaughtExceptionHandler(
+                    (_, e) -> LOG.error("Failed to store the result of the LDAP sync", e))
+                .start(() -> run(lease, options)));
+    return acquired.isPresent();
+  }
+
+  private void run(String lease, Options options) {
+    SyncReport report = sync.run(lease, options);
+    if (options.dryRun()) {
+      return;
+    }
+    latest = Optional.of(report);
+    if (report.state() != State.DONE) {
+      LOG.warn("The LDAP sync did not complete. {}", report.error());
+    } else if (!report.changes().isEmpty()) {
+      LOG.info("The LDAP sync completed. {}", report.summary());
+    }
+  }
+
+  private int indicator(State state) {
+    return latest.filter(report -> report.state() == state).isPresent() ? 1 : 0;
+  }
+}

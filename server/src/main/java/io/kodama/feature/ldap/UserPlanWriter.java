@@ -1,0 +1,171 @@
+package io.kodama.feature.ldap;
+
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.CredentialRevocation;
+import io.kodama.core.user.AccountDeactivation;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.NewUser;
+import io.kodama.core.user.Usernames;
+import io.kodama.feature.ldap.UserPlan.Match;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/** Applies a {@link UserPlan} in short transactions. The next sync completes an interrupted one. */
+record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, Actor by) {
+  private static final Sql FIND_KNOWN_IDS = Sql.of("find_known_ids");
+  private static final Sql LINK_USERS = Sql.of("link_users");
+  private static final Sql UPDATE_USER = Sql.of("update_user");
+  private static final Sql SET_SUSPENDED = Sql.of("set_suspended");
+  private static final Sql REACTIVATE_USERS = Sql.of("reactivate_users");
+
+  private static final int BATCH_SIZE = 250;
+  private static final String AUDIT_DETAIL = "ldap";
+
+  private interface Batch<T> {
+    void write(Connection connection, List<T> items) throws SQLException;
+  }
+
+  /** Deactivations are the most urgent. Renames precede creations, which may need the old names. */
+  void apply(UserPlan plan) {
+    plan.clearFallback.forEach(user -> new LdapAccountStore(database).setFallbackHash(user, null));
+    inBatches(plan.deactivate, this::deactivate);
+    inBatches(plan.reactivate, this::reactivate);
+    inBatches(plan.update, this::update);
+    inBatches(plan.link, this::link);
+    inBatches(plan.create, this::create);
+  }
+
+  private <T> void inBatches(List<T> items, Batch<T> batch) {
+    for (int from = 0; from < items.size(); from += BATCH_SIZE) {
+      List<T> part = items.subList(from, Math.min(items.size(), from + BATCH_SIZE));
+      database.transact(
+          "write LDAP users",
+          connection -> {
+            batch.write(connection, part);
+            return true;
+          });
+    }
+  }
+
+  private void deactivate(Connection connection, List<LinkedAccount> accounts) throws SQLException {
+    List<UserId> users =
+        AccountDeactivation.deactivateAll(
+            connection,
+            accounts.stream().map(LinkedAccount::id).toList(),
+            by,
+            AUDIT_DETAIL,
+            clock.instant());
+    SET_SUSPENDED
+        .on(connection)
+        .set("suspended", true)
+        .setLongs("user_ids", users, UserId::value)
+        .update();
+  }
+
+  private void reactivate(Connection connection, List<LinkedAccount> accounts) throws SQLException {
+    List<UserId> users =
+        REACTIVATE_USERS
+            .on(connection)
+            .setLongs("user_ids", accounts, account -> account.id().value())
+            .all(row -> new UserId(row.getLong(1)));
+    SET_SUSPENDED
+        .on(connection)
+        .set("suspended", false)
+        .setLongs("user_ids", users, UserId::value)
+        .update();
+    audit(connection, Action.USER_REACTIVATED, users);
+  }
+
+  private void update(Connection connection, List<Match> matches) throws SQLException {
+    if (matches.stream().anyMatch(Match::loginChanged)) {
+      Usernames.lock(connection); // before any row lock, to avoid deadlocks
+    }
+    List<UserId> updated = new ArrayList<>();
+    for (Match match : matches) {
+      DirectoryUser entry = match.entry();
+      if (UPDATE_USER
+          .on(connection)
+          .set("user_id", match.id())
+          .set("email", entry.email())
+          .set("login", entry.login())
+          .updateAny()) {
+        if (match.loginChanged()
+            && !entry.usernameKey().equals(SqlValues.nameKey(match.username()))) {
+          Usernames.rename(
+              connection,
+              match.id(),
+              Usernames.allocate(connection, List.of(entry.login())).getFirst());
+        }
+        UserStore.rename(connection, match.id(), entry.displayName());
+        updated.add(match.id());
+      }
+    }
+    audit(connection, Action.USER_CHANGED, updated);
+  }
+
+  private void link(Connection connection, List<Match> matches) throws SQLException {
+    List<UserId> linked = insertLinks(connection, matches);
+    CredentialRevocation.revokeAll(connection, linked, clock.instant());
+    for (Match match : matches) {
+      if (linked.contains(match.id())) {
+        UserStore.rename(connection, match.id(), match.entry().displayName());
+      }
+    }
+    audit(connection, Action.IDENTITY_LINKED, linked);
+  }
+
+  private void create(Connection connection, List<DirectoryUser> planned) throws SQLException {
+    Usernames.lock(connection); // a concurrent first sign-in may be creating one of these accounts
+    List<String> known =
+        FIND_KNOWN_IDS
+            .on(connection)
+            .setTexts("external_ids", planned, DirectoryUser::id)
+            .all(row -> row.getString(1));
+    List<DirectoryUser> entries =
+        planned.stream().filter(entry -> !known.contains(entry.id())).toList();
+    List<String> names =
+        Usernames.allocate(connection, entries.stream().map(DirectoryUser::login).toList());
+    List<Match> matches =
+        IntStream.range(0, entries.size())
+            .mapToObj(
+                i -> new Match(new UserId(ids.getAsLong()), names.get(i), entries.get(i), false))
+            .toList();
+    Instant now = clock.instant();
+    UserStore.insertAll(
+        connection,
+        matches.stream()
+            .map(
+                match ->
+                    new NewUser(
+                        match.id(), match.username(), match.entry().displayName(), null, now))
+            .toList());
+    audit(connection, Action.USER_CREATED, insertLinks(connection, matches));
+  }
+
+  private static List<UserId> insertLinks(Connection connection, List<Match> matches)
+      throws SQLException {
+    return LINK_USERS
+        .on(connection)
+        .setLongs("user_ids", matches, match -> match.id().value())
+        .setTexts("external_ids", matches, match -> match.entry().id())
+        .setTexts("logins", matches, match -> match.entry().login())
+        .setTexts("emails", matches, match -> match.entry().email())
+        .all(row -> new UserId(row.getLong(1)));
+  }
+
+  private void audit(Connection connection, Action action, List<UserId> users) throws SQLException {
+    new AuditLogWriter(connection, by, clock.instant()).addAll(action, users, AUDIT_DETAIL);
+  }
+}

@@ -1,0 +1,176 @@
+package io.kodama.feature.moderation;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.store.Actor;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.KeysetPagination;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reported messages. Each report has a copy of the text, wherever the message is stored. */
+public record ReportStore(Database database) {
+  static final Sql ERASE_USER = Sql.of("erase_user");
+  private static final Sql INSERT_REPORT = Sql.of("insert_report");
+  private static final Sql FIND_REPORT_ID = Sql.of("find_report_id");
+  private static final Sql FIND_REPORT = Sql.of("find_report");
+  private static final Sql LIST_REPORTS = Sql.of("list_reports");
+  private static final Sql LIST_USER_REPORTS = Sql.of("list_user_reports");
+  private static final Sql SET_REPORT_STATE = Sql.of("set_report_state");
+  private static final Sql COUNT_OPEN_REPORTS = Sql.of("count_open_reports");
+  private static final Sql EXPIRE_IN_DELETED_ROOMS = Sql.of("expire_in_deleted_rooms");
+
+  /**
+   * A report as administrators see it.
+   *
+   * @param roomName null for a direct or deleted room
+   * @param content the text when it was reported, or a dash once it is erased
+   */
+  public record Report(
+      String reportId,
+      RoomId roomId,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String roomName,
+      long seq,
+      String content,
+      UserId authorId,
+      UserId reporterId,
+      String reason,
+      String state,
+      Instant createdAt) {
+    /** For an API key without the read right. */
+    Report withoutText() {
+      return new Report(
+          reportId,
+          roomId,
+          roomName,
+          seq,
+          Message.DELETED_CONTENT,
+          authorId,
+          reporterId,
+          Message.DELETED_CONTENT,
+          state,
+          createdAt);
+    }
+  }
+
+  public enum State {
+    OPEN,
+    CLOSED
+  }
+
+  record ExportedReport(RoomId roomId, long seq, String reason, Instant createdAt) {}
+
+  /** Returns false if the user has already reported the message, or its room was deleted. */
+  boolean add(long id, Message message, UserId reporter, String reason, Actor by, Instant now) {
+    return database.transact(
+        "report a message",
+        connection -> {
+          boolean added =
+              INSERT_REPORT
+                  .on(connection)
+                  .set("report_id", id)
+                  .set("room_id", message.roomId())
+                  .set("seq", message.seq())
+                  .set("message_id", message.messageId())
+                  .set("author_id", message.userId())
+                  .set("type", message.messageType())
+                  .set("content", message.content())
+                  .set("accepted_at", message.timestamp())
+                  .set("reporter_id", reporter)
+                  .set("reason", reason)
+                  .set("now", now)
+                  .updateAny();
+          if (added) {
+            new AuditLogWriter(connection, by, now).add(Action.MESSAGE_REPORTED, Long.toString(id));
+          }
+          return added;
+        });
+  }
+
+  Optional<String> findId(Message message, UserId reporter) {
+    return database
+        .query(FIND_REPORT_ID)
+        .set("room_id", message.roomId())
+        .set("seq", message.seq())
+        .set("reporter_id", reporter)
+        .one(row -> row.getString(1));
+  }
+
+  public Optional<Report> find(long id) {
+    return database.query(FIND_REPORT).set("report_id", id).one(ReportStore::read);
+  }
+
+  /** Lists reports, newest first. */
+  public Slice<Report> list(State state, @Nullable String cursor, int limit) {
+    List<Report> rows =
+        database
+            .query(LIST_REPORTS)
+            .set("state", state)
+            .set("before", KeysetPagination.upperBound(cursor))
+            .set("limit", limit + 1)
+            .all(ReportStore::read);
+    return KeysetPagination.slice(rows, limit, report -> Long.parseLong(report.reportId()));
+  }
+
+  private static Report read(ResultSet row) throws SQLException {
+    return new Report(
+        row.getString(1),
+        new RoomId(row.getLong(2)),
+        row.getString(3),
+        row.getLong(4),
+        row.getString(5),
+        new UserId(row.getLong(6)),
+        new UserId(row.getLong(7)),
+        row.getString(8),
+        row.getString(9),
+        SqlValues.instant(row, 10));
+  }
+
+  /** Closes or reopens a report. Returns whether its state changed. */
+  public boolean setState(long id, State state, Actor by, Instant now) {
+    return database.transact(
+        "change report " + id,
+        connection -> {
+          boolean changed =
+              SET_REPORT_STATE.on(connection).set("report_id", id).set("state", state).updateAny();
+          if (changed) {
+            Action action = state == State.OPEN ? Action.REPORT_REOPENED : Action.REPORT_CLOSED;
+            new AuditLogWriter(connection, by, now).add(action, Long.toString(id));
+          }
+          return changed;
+        });
+  }
+
+  long countOpen() {
+    return database.query(COUNT_OPEN_REPORTS).single(row -> row.getLong(1));
+  }
+
+  /** Applies retention to the reports of deleted rooms. A trigger applies it to all others. */
+  void expireInDeletedRooms(int serverDays, Instant now) {
+    database.query(EXPIRE_IN_DELETED_ROOMS).set("days", serverDays).set("now", now).update();
+  }
+
+  List<ExportedReport> export(UserId reporter) {
+    return database
+        .query(LIST_USER_REPORTS)
+        .set("user_id", reporter)
+        .all(
+            row ->
+                new ExportedReport(
+                    new RoomId(row.getLong(1)),
+                    row.getLong(2),
+                    row.getString(3),
+                    SqlValues.instant(row, 4)));
+  }
+}

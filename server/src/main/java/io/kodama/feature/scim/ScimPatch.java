@@ -1,0 +1,155 @@
+package io.kodama.feature.scim;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.feature.scim.ScimParser.Step;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Applies a PATCH request to a resource (RFC 7644, 3.5.2). For Entra ID, it also accepts paths as
+ * the keys of a value, a value that lists the items to remove, and a filter for an item that does
+ * not exist yet.
+ */
+final class ScimPatch {
+
+  private static final int MAX_OPERATIONS = 1_000;
+
+  private enum Op {
+    ADD,
+    REPLACE,
+    REMOVE
+  }
+
+  private ScimPatch() {}
+
+  /** Returns a patched and normalized copy. */
+  static ObjectNode apply(ScimAttribute schema, ObjectNode resource, JsonNode request) {
+    JsonNode operations = ScimJson.field(request, "Operations");
+    if (!operations.isArray() || operations.isEmpty() || operations.size() > MAX_OPERATIONS) {
+      throw ScimException.invalidSyntax(
+          "Operations must be an array of 1 to " + MAX_OPERATIONS + " operations.");
+    }
+    ObjectNode result = schema.normalizeObject(resource);
+    for (JsonNode operation : operations) {
+      Op op = parseOp(ScimJson.field(operation, "op").asText());
+      String path = ScimJson.field(operation, "path").asText("");
+      JsonNode value = ScimJson.field(operation, "value");
+      if (!path.isEmpty()) {
+        edit(result, ScimParser.path(schema, path), op, value);
+      } else if (op == Op.REMOVE) {
+        throw new ScimException(400, "noTarget", "A remove operation requires a path.");
+      } else if (value.isObject()) {
+        value
+            .properties()
+            .forEach(
+                field ->
+                    edit(result, ScimParser.path(schema, field.getKey()), op, field.getValue()));
+      } else {
+        throw ScimException.invalidValue(
+            "An operation without a path requires an object as its value.");
+      }
+    }
+    return result;
+  }
+
+  private static Op parseOp(String name) {
+    return Stream.of(Op.values())
+        .filter(op -> op.name().equalsIgnoreCase(name))
+        .findFirst()
+        .orElseThrow(() -> ScimException.invalidSyntax("op must be add, replace or remove."));
+  }
+
+  private static void edit(ObjectNode parent, List<Step> path, Op requested, JsonNode value) {
+    if (path.isEmpty() || (requested == Op.ADD && value.isNull())) {
+      return;
+    }
+    Op op = value.isNull() ? Op.REMOVE : requested;
+    ScimAttribute attribute = path.getFirst().attribute();
+    String name = attribute.name();
+    List<Step> rest = path.subList(1, path.size());
+    if (attribute.multiValued()) {
+      List<JsonNode> items = new ArrayList<>();
+      parent.path(name).forEach(items::add);
+      List<JsonNode> primaries = items.stream().filter(ScimPatch::isPrimary).toList();
+      if (rest.isEmpty() && path.getFirst().selector().isEmpty()) {
+        editList(items, attribute, op, value);
+      } else {
+        editSelected(items, path.getFirst(), rest, op, value);
+      }
+      if (items.stream().filter(ScimPatch::isPrimary).count() > primaries.size()) {
+        primaries.forEach(former -> ((ObjectNode) former).put("primary", false));
+      }
+      parent.putArray(name).addAll(items);
+    } else if (!rest.isEmpty()) {
+      edit(parent.withObjectProperty(name), rest, op, value);
+    } else if (op == Op.REMOVE) {
+      parent.remove(name);
+    } else if (attribute.type() == ScimAttribute.Type.COMPLEX) {
+      parent.withObjectProperty(name).setAll(attribute.normalizeObject(value));
+    } else {
+      parent.set(name, attribute.normalize(value));
+    }
+    if (parent.path(name).isContainerNode() && parent.path(name).isEmpty()) {
+      parent.remove(name);
+    }
+  }
+
+  private static boolean isPrimary(JsonNode item) {
+    return item.path("primary").asBoolean();
+  }
+
+  private static void editList(
+      List<JsonNode> items, ScimAttribute attribute, Op op, JsonNode value) {
+    if (op == Op.REMOVE && (value.isMissingNode() || value.isNull())) {
+      items.clear();
+      return;
+    }
+    Set<JsonNode> sent = new LinkedHashSet<>();
+    attribute.normalize(value).forEach(sent::add);
+    if (op == Op.REMOVE) {
+      Set<JsonNode> removed = sent.stream().map(ScimPatch::identity).collect(Collectors.toSet());
+      items.removeIf(item -> removed.contains(identity(item)));
+    } else {
+      items.removeIf(item -> op == Op.REPLACE || sent.contains(item));
+      items.addAll(sent);
+    }
+  }
+
+  private static JsonNode identity(JsonNode item) {
+    return item.has("value") ? item.get("value") : item;
+  }
+
+  private static void editSelected(
+      List<JsonNode> items, Step step, List<Step> rest, Op op, JsonNode value) {
+    Predicate<JsonNode> selected = item -> matches(item, step.selector());
+    if (op == Op.REMOVE && rest.isEmpty()) {
+      items.removeIf(selected);
+      return;
+    }
+    if (op != Op.REMOVE && items.stream().noneMatch(selected)) {
+      items.add(step.selector().deepCopy());
+    }
+    for (JsonNode item : items.stream().filter(selected).toList()) {
+      if (rest.isEmpty()) {
+        ((ObjectNode) item).setAll(step.attribute().normalizeObject(value));
+      } else {
+        edit((ObjectNode) item, rest, op, value);
+      }
+    }
+  }
+
+  private static boolean matches(JsonNode item, ObjectNode selector) {
+    for (var field : selector.properties()) {
+      if (!item.path(field.getKey()).asText().equalsIgnoreCase(field.getValue().asText())) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

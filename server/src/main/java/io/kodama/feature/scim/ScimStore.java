@@ -1,0 +1,37 @@
+package io.kodama.feature.scim;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.store.Actor;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * The resources of one type. Each write is one transaction. Methods block, and throw {@link
+ * ScimException} for a rejected request.
+ */
+interface ScimStore {
+
+  /**
+   * @param total the number of matches on all pages
+   */
+  record Page(List<ObjectNode> resources, int total) {}
+
+  ScimAttribute schema();
+
+  /** Lists the resources that match a {@linkplain ScimParser#filter filter}, oldest first. */
+  Page list(List<JsonNode> filter, int offset, int count, ScimProjection projection);
+
+  /** The projection only saves work; the caller applies it. */
+  ObjectNode get(long id, ScimProjection projection);
+
+  /** Stores a normalized resource and returns its id. */
+  long create(ObjectNode resource, Actor by);
+
+  /**
+   * @param edit returns the normalized new resource, and leaves its argument unchanged
+   */
+  void update(long id, UnaryOperator<ObjectNode> edit, Actor by);
+
+  void delete(long id, Actor by);
+}

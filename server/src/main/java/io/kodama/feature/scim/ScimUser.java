@@ -1,0 +1,94 @@
+package io.kodama.feature.scim;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.auth.AccountRules;
+import io.kodama.core.protocol.Timestamps;
+import io.kodama.core.user.Usernames;
+import io.kodama.feature.users.UserAdminStore;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An account with its SCIM attributes, and the mapping from attributes to account fields.
+ *
+ * @param attributes without {@code id} and {@code active}; derived from the account unless it is
+ *     managed
+ * @param managed whether a SCIM client has written the account
+ */
+record ScimUser(
+    UserId id,
+    String username,
+    ObjectNode attributes,
+    boolean managed,
+    boolean active,
+    @Nullable Instant expiresAt,
+    Instant createdAt,
+    Instant modifiedAt) {
+
+  ObjectNode toResource() {
+    ObjectNode resource = ScimJson.resource("User", id.value(), createdAt).put("active", active);
+    resource.setAll(attributes);
+    resource.withObjectProperty("meta").put("lastModified", Timestamps.format(modifiedAt));
+    if (resource.has(ScimSchema.ENTERPRISE.name())) {
+      resource.withArrayProperty("schemas").add(ScimSchema.ENTERPRISE.name());
+    }
+    return resource;
+  }
+
+  String userName() {
+    return attributes.path("userName").asText();
+  }
+
+  /** A username follows a change of {@code userName} only if it was derived from it. */
+  boolean needsNewUsername(String newUserName) {
+    return managed && isDerivedFrom(userName()) && !isDerivedFrom(newUserName);
+  }
+
+  private boolean isDerivedFrom(String login) {
+    return username.matches("(?iu)" + Pattern.quote(Usernames.suggest(login)) + "(-\\d+)?");
+  }
+
+  /** Returns the account changes. Fields whose attributes did not change keep their local edits. */
+  UserAdminStore.Update changesTo(JsonNode resource, Instant now) {
+    boolean activate = resource.path("active").asBoolean(active);
+    boolean expired = expiresAt != null && !expiresAt.isAfter(now);
+    return new UserAdminStore.Update(
+        displayName(resource).filter(name -> !name.equals(displayName(attributes).orElse(""))),
+        Optional.of(email(resource))
+            .filter(email -> !email.equals(email(attributes)) && (managed || !email.isEmpty())),
+        Optional.empty(),
+        activate == active || (activate && expired) ? Optional.empty() : Optional.of(!activate));
+  }
+
+  static Optional<String> displayName(JsonNode resource) {
+    JsonNode name = resource.path("name");
+    return Stream.of(
+            resource.path("displayName").asText(),
+            name.path("formatted").asText(),
+            name.path("givenName").asText() + " " + name.path("familyName").asText())
+        .map(text -> Usernames.displayName(text, ""))
+        .filter(text -> !text.isEmpty())
+        .findFirst();
+  }
+
+  /** Returns the primary address, else the work address, else the first. Empty if none is valid. */
+  private static String email(JsonNode resource) {
+    List<JsonNode> emails = new ArrayList<>();
+    resource.path("emails").forEach(emails::add);
+    return emails.stream()
+        .sorted(
+            Comparator.comparing((JsonNode email) -> !email.path("primary").asBoolean())
+                .thenComparing(email -> !email.path("type").asText().equalsIgnoreCase("work")))
+        .flatMap(email -> AccountRules.email(email.path("value").asText()).stream())
+        .findFirst()
+        .orElse("");
+  }
+}

@@ -1,0 +1,266 @@
+package io.kodama.feature.scim;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.auth.RevocationCache;
+import io.kodama.core.store.Actor;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.Usernames;
+import io.kodama.feature.groups.Group;
+import io.kodama.feature.groups.GroupStore;
+import io.kodama.feature.search.SearchService.Page;
+import io.kodama.feature.users.UserAdminStore;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+
+/** Accounts as SCIM users. */
+record ScimUserStore(
+    Database database,
+    GroupStore groups,
+    RevocationCache revocations,
+    LongSupplier ids,
+    InstantSource clock)
+    implements ScimStore {
+
+  static final Sql ERASE_USER = Sql.of("erase_user");
+  private static final Sql FIND_USERS = Sql.of("find_users");
+  private static final Sql MATCH_USERS = Sql.of("match_users");
+  private static final Sql LOCK_USER = Sql.of("lock_user");
+  private static final Sql FIND_USER_NAME = Sql.of("find_user_name");
+  private static final Sql FIND_ADOPTABLE_USERS = Sql.of("find_adoptable_users");
+  private static final Sql SAVE_USER = Sql.of("save_user");
+  private static final Sql MARK_DELETED = Sql.of("mark_deleted");
+  private static final Sql LIST_GROUPS = Sql.of("list_groups");
+
+  private static final int MAX_JSON_LENGTH = 16_000;
+
+  @Override
+  public ScimAttribute schema() {
+    return ScimSchema.USER;
+  }
+
+  private record Matches(int total, List<Long> page) {}
+
+  @Override
+  public Page list(List<JsonNode> filter, int offset, int count, ScimProjection projection) {
+    List<JsonNode> active = filter.stream().filter(fragment -> fragment.has("active")).toList();
+    List<JsonNode> stored = filter.stream().filter(fragment -> !fragment.has("active")).toList();
+    Matches matches =
+        database
+            .query(MATCH_USERS)
+            .set("first", stored.isEmpty() ? "{}" : stored.getFirst().toString())
+            .setTexts("fragments", stored, JsonNode::toString)
+            .setFlags("active", active, fragment -> fragment.path("active").asBoolean())
+            .set("offset", offset)
+            .set("count", count)
+            .single(
+                row -> new Matches(row.getInt(1), List.of((Long[]) row.getArray(2).getArray())));
+    return new Page(
+        findAll(matches.page()).stream().map(ScimUser::toResource).toList(), matches.total());
+  }
+
+  @Override
+  public ObjectNode get(long id, ScimProjection projection) {
+    return find(id).orElseThrow(ScimException::notFound).toResource();
+  }
+
+  Optional<ScimUser> find(long id) {
+    return findAll(List.of(id)).stream().findFirst();
+  }
+
+  private List<ScimUser> findAll(List<Long> users) {
+    return database
+        .query(FIND_USERS)
+        .setLongs("user_ids", users, id -> id)
+        .all(ScimUserStore::read);
+  }
+
+  private static ScimUser lock(Connection connection, long id) throws SQLException {
+    LOCK_USER.on(connection).set("user_id", id).run();
+    return FIND_USERS
+        .on(connection)
+        .setLongs("user_ids", List.of(id), one -> one)
+        .one(ScimUserStore::read)
+        .orElseThrow(ScimException::notFound);
+  }
+
+  private static ScimUser read(ResultSet row) throws SQLException {
+    String stored = row.getString(8);
+    ObjectNode attributes = (ObjectNode) ScimJson.parse(stored == null ? "{}" : stored);
+    if (stored == null) {
+      attributes.put("userName", row.getString(2)).put("displayName", row.getString(3));
+      if (row.getString(4) != null) {
+        attributes
+            .putArray("emails")
+            .addObject()
+            .put("type", "work")
+            .put("value", row.getString(4));
+      }
+    }
+    return new ScimUser(
+        new UserId(row.getLong(1)),
+        row.getString(2),
+        attributes,
+        stored != null,
+        !row.getBoolean(5),
+        SqlValues.instantOrNull(row, 6),
+        SqlValues.instant(row, 7),
+        SqlValues.instant(row, 9));
+  }
+
+  /** Adopts the account whose email address is the {@code userName}, if there is exactly one. */
+  @Override
+  public long create(ObjectNode resource, Actor by) {
+    String userName = ScimJson.requireName(resource, "userName");
+    return publish(
+        database.transact(
+            "create a SCIM user",
+            connection -> {
+              requireUnique(connection, userName, 0);
+              List<Long> existing =
+                  FIND_ADOPTABLE_USERS
+                      .on(connection)
+                      .set("email", userName)
+                      .all(row -> row.getLong(1));
+              long id = existing.size() == 1 ? existing.getFirst() : ids.getAsLong();
+              Instant now = clock.instant();
+              AuditLogWriter audit = new AuditLogWriter(connection, by, now);
+              if (existing.size() == 1) {
+                ERASE_USER.on(connection).set("user_id", id).update();
+                audit.add(Action.USER_CHANGED, Long.toString(id), "scim");
+              } else {
+                String username = Usernames.allocate(connection, List.of(userName)).getFirst();
+                String displayName = ScimUser.displayName(resource).orElse(username);
+                UserStore.insertAll(
+                    connection,
+                    List.of(
+                        new UserStore.NewUser(new UserId(id), username, displayName, null, now)));
+                audit.add(Action.USER_CREATED, Long.toString(id));
+              }
+              return save(connection, lock(connection, id), resource, by);
+            }));
+  }
+
+  @Override
+  public void update(long id, UnaryOperator<ObjectNode> edit, Actor by) {
+    publish(
+        database.transact(
+            "change SCIM user " + id,
+            connection -> {
+              ScimUser user = lock(connection, id);
+              ObjectNode resource = edit.apply(user.toResource());
+              String userName = ScimJson.requireName(resource, "userName");
+              if (!user.managed() || !userName.equals(user.userName())) {
+                requireUnique(connection, userName, id);
+              }
+              if (user.needsNewUsername(userName)) {
+                String username = Usernames.allocate(connection, List.of(userName)).getFirst();
+                Usernames.rename(connection, user.id(), username);
+                new AuditLogWriter(connection, by, clock.instant())
+                    .add(Action.USER_CHANGED, user.id().toString(), "username: " + username);
+              }
+              return save(connection, user, resource, by);
+            }));
+  }
+
+  @Override
+  public void delete(long id, Actor by) {
+    publish(
+        groups.change(
+            by,
+            clock.instant(),
+            writer -> {
+              Connection connection = writer.connection();
+              ScimUser user = lock(connection, id);
+              updateAccount(
+                  connection,
+                  user,
+                  user.changesTo(user.toResource().put("active", false), clock.instant()),
+                  by);
+              MARK_DELETED.on(connection).set("user_id", id).set("now", clock.instant()).update();
+              for (long groupId :
+                  LIST_GROUPS.on(connection).set("user_id", id).all(row -> row.getLong(1))) {
+                Optional<Group> group = writer.lock(groupId);
+                if (group.isPresent()) {
+                  writer.removeMembers(group.get(), List.of(user.id()));
+                }
+              }
+              return new Saved(id, user.active());
+            }));
+  }
+
+  private static void requireUnique(Connection connection, String userName, long self)
+      throws SQLException {
+    Usernames.lock(connection);
+    if (FIND_USER_NAME
+        .on(connection)
+        .set("user_name_key", SqlValues.nameKey(userName))
+        .set("user_id", self)
+        .exists()) {
+      throw ScimException.uniqueness("Another user already has this userName.");
+    }
+  }
+
+  private record Saved(long id, boolean statusChanged) {}
+
+  /** Writes nothing if nothing changed. */
+  private Saved save(Connection connection, ScimUser user, ObjectNode resource, Actor by)
+      throws SQLException {
+    Instant now = clock.instant();
+    ObjectNode attributes = resource.deepCopy().remove(List.of("id", "active"));
+    String json = attributes.toString();
+    if (json.length() > MAX_JSON_LENGTH) {
+      throw ScimException.invalidValue(
+          "A user must have at most " + MAX_JSON_LENGTH + " characters of JSON.");
+    }
+    UserAdminStore.Update change = user.changesTo(resource, now);
+    if (!user.managed()
+        || change.deactivated().isPresent()
+        || !attributes.equals(user.attributes())) {
+      updateAccount(connection, user, change, by);
+      JsonNode search = schema().fold(attributes.put("id", user.id().toString()));
+      SAVE_USER
+          .on(connection)
+          .set("user_id", user.id())
+          .set("user_name_key", search.path("userName").asText())
+          .set("attributes", json)
+          .set("search", search.toString())
+          .set("now", now)
+          .update();
+    }
+    return new Saved(user.id().value(), change.deactivated().isPresent());
+  }
+
+  private void updateAccount(
+      Connection connection, ScimUser user, UserAdminStore.Update change, Actor by)
+      throws SQLException {
+    if (UserAdminStore.update(connection, user.id(), change, by, clock.instant())
+        instanceof UserAdminStore.UpdateResult.LastAdmin) {
+      throw new ScimException(
+          409,
+          null,
+          "The last administrator cannot be deactivated. Make another user an administrator first.");
+    }
+  }
+
+  /** Applies a committed change of status in this process. The others poll for it. */
+  private long publish(Saved saved) {
+    if (saved.statusChanged()) {
+      revocations.refresh();
+    }
+    return saved.id();
+  }
+}

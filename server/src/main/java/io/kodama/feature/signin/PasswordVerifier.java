@@ -1,0 +1,85 @@
+package io.kodama.feature.signin;
+
+import io.kodama.core.auth.AccountRules;
+import io.kodama.core.user.UserStore;
+import io.kodama.core.user.UserStore.Credentials;
+import io.kodama.feature.signin.PasswordDirectory.Result;
+import io.kodama.feature.signin.password.PasswordHasher.Verdict;
+import io.kodama.feature.signin.password.PasswordService;
+import io.kodama.model.UserId;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies a password locally or in the {@link PasswordDirectory}, whichever is responsible for the
+ * account. Thread-safe and blocking.
+ */
+record PasswordVerifier(
+    UserStore users, PasswordService passwords, Supplier<Optional<PasswordDirectory>> directory) {
+  /**
+   * @param account the account that the login identifies, if any
+   */
+  record Verification(Verdict verdict, @Nullable Credentials account) {}
+
+  boolean isManaged(UserId user) {
+    return directoryOf(user).isPresent();
+  }
+
+  /**
+   * The password of a local account is never sent to the directory, so it works during an outage.
+   */
+  Verification authenticate(String login, String password, Consumer<String> rateLimit) {
+    Optional<String> username = AccountRules.username(login);
+    Credentials account = username.flatMap(users::findCredentials).orElse(null);
+    PasswordDirectory external = directory.get().orElse(null);
+    if (external == null && username.isEmpty()) {
+      return new Verification(Verdict.DIFFERS, null);
+    }
+    if (external == null
+        || (account != null
+            && account.passwordHash() != null
+            && !external.manages(account.user().userId()))) {
+      return new Verification(passwords.verify(password, account), account);
+    }
+    // Without this hash, a fast response would reveal that there is no such local account.
+    if (passwords.verify(password, null) == Verdict.BUSY) {
+      return new Verification(Verdict.BUSY, null);
+    }
+    return toVerification(external.authenticate(login, password, rateLimit));
+  }
+
+  Verdict verify(UserId user, String password) {
+    return directoryOf(user)
+        .map(external -> toVerification(external.verify(user, password)).verdict())
+        .orElseGet(() -> passwords.verify(password, credentials(user).orElse(null)));
+  }
+
+  Optional<Credentials> credentials(UserId id) {
+    return users
+        .find(id)
+        .flatMap(user -> users.findCredentials(user.username()))
+        .filter(found -> found.user().userId().equals(id)); // a directory can rename users
+  }
+
+  private Optional<PasswordDirectory> directoryOf(UserId user) {
+    return directory.get().filter(external -> external.manages(user));
+  }
+
+  private Verification toVerification(Result result) {
+    return switch (result) {
+      case Result.Accepted(UserId user) -> {
+        Credentials account = credentials(user).orElse(null);
+        yield new Verification(account == null ? Verdict.DIFFERS : Verdict.MATCHES, account);
+      }
+      case Result.Rejected rejected ->
+          new Verification(
+              Verdict.DIFFERS,
+              Optional.ofNullable(rejected.username())
+                  .flatMap(users::findCredentials)
+                  .orElse(null));
+      case Result.Unavailable() -> new Verification(Verdict.BUSY, null);
+    };
+  }
+}

@@ -1,0 +1,67 @@
+package io.kodama.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.app.Server;
+import io.kodama.app.TestServers;
+import io.kodama.client.http.KodamaApi;
+import io.kodama.client.http.Session;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+@Tag("system")
+class ModerationCommandsIT {
+  @TempDir private Path folder;
+
+  private String kodama(int status, String... words) {
+    StringWriter out = new StringWriter();
+    CommandLine line = Main.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
+    int actual =
+        line.execute(
+            Stream.concat(Stream.of(words), Stream.of("--data=" + folder)).toArray(String[]::new));
+    assertThat(actual).as(out.toString()).isEqualTo(status);
+    return out.toString();
+  }
+
+  @Test
+  void shouldModerateRunningServer() throws Exception {
+    TestServers.initDataDirectory(folder);
+    try (Server server = TestServers.start(folder)) {
+      Session session = TestServers.api(server).register("ann", "staple in the rain", null);
+      KodamaApi ann = TestServers.api(server).as(session.accessToken());
+      String room = ann.createGroup("Tea", List.of()).roomId();
+      ann.send(room, UUID.randomUUID(), "two\nlines");
+      String id = ann.moderation().report(room, 1, "a\tb");
+
+      assertThat(kodama(0, "report", "list"))
+          .startsWith(id)
+          .endsWith("\tTea\t1\tann\tann\ta b\ttwo lines\n");
+      assertThat(kodama(1, "report", "close", id, "7")).contains("no report 7");
+      assertThat(kodama(0, "report", "list", "--closed")).isEmpty();
+      kodama(0, "report", "close", id);
+      assertThat(kodama(0, "report", "list", "--closed", "--json"))
+          .contains("\"content\":\"two\\nlines\"");
+
+      Path file = Files.writeString(folder.resolve("words.txt"), "plonk\r\nbuy now\r\n");
+      assertThat(kodama(0, "team", "set", "blocked-words-file=" + file))
+          .endsWith("blocked-words=plonk,buy now\n");
+      await()
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> ann.send(room, UUID.randomUUID(), "plonk"))
+                      .hasMessageContaining("blocked word"));
+      assertThat(kodama(0, "team", "set", "blocked-words=")).endsWith("blocked-words=\n");
+    }
+  }
+}

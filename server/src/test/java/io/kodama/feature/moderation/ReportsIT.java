@@ -1,0 +1,141 @@
+package io.kodama.feature.moderation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Right;
+import io.kodama.feature.compliance.PostgresRetentionStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ReportsIT extends ModerationScenario {
+  private static final Map<String, String> SPAM = Map.of("reason", "spam");
+  private final ApiUser admin = api.admin();
+  private final ReportStore store = new ReportStore(api.database);
+  private final PostgresRetentionStore retention = new PostgresRetentionStore(api.database);
+  private final String message = room + "/messages/1";
+  private String id;
+
+  @BeforeEach
+  void report() {
+    send(ben, room, "buy now");
+    id = expect(201, ann.post(message + "/report", SPAM)).text("report_id");
+  }
+
+  private ReportStore.Report stored() {
+    return store.find(Long.parseLong(id)).orElseThrow();
+  }
+
+  private List<String> listed(String query) {
+    return admin.get("/admin/reports" + query).fieldValues("reports", "report_id");
+  }
+
+  private static Instant inDays(int days) {
+    return Instant.now().plus(Duration.ofDays(days));
+  }
+
+  @Test
+  void shouldQueueCloseAndReopenReports() {
+    assertThat(expect(200, ann.post(message + "/report", SPAM)).text("report_id")).isEqualTo(id);
+    String second = expect(201, owner.post(message + "/report", SPAM)).text("report_id");
+    long open = store.countOpen();
+    expect(403, owner.get("/admin/reports"));
+    assertThat(listed("")).startsWith(second, id);
+    assertThat(listed("?cursor=" + admin.get("/admin/reports?limit=1").text("next_cursor")))
+        .startsWith(id);
+
+    TestResponse closed = admin.patch("/admin/reports/" + id, Map.of("state", "closed"));
+
+    assertThat(
+            Stream.of("state", "room_name", "author_id", "reporter_id", "reason").map(closed::text))
+        .containsExactly("closed", "moderated", ben.id(), ann.id(), "spam");
+    assertThat(listed("")).doesNotContain(id);
+    assertThat(listed("?state=closed")).contains(id);
+    assertThat(store.countOpen()).isEqualTo(open - 1);
+    expect(200, admin.patch("/admin/reports/" + id, Map.of("state", "open")));
+    assertThat(audited(id)).containsExactly("message_reported", "report_closed", "report_reopened");
+  }
+
+  @Test
+  void shouldRejectBadInput() {
+    for (String reason : List.of("", " ", "a\0b", "x".repeat(1_001))) {
+      expect(422, owner.post(message + "/report", Map.of("reason", reason)));
+    }
+    expect(201, owner.post(message + "/report", Map.of("reason", "🌸".repeat(1_000))));
+    expect(404, ann.post(room + "/messages/2/report", SPAM));
+    expect(404, admin.post(message + "/report", SPAM));
+    expect(422, admin.get("/admin/reports?state=all"));
+    expect(404, admin.patch("/admin/reports/x", Map.of("state", "open")));
+  }
+
+  @Test
+  void shouldKeepContentAfterEditAndDeletion() {
+    expect(200, ben.patch(message, Map.of("content", "harmless")));
+    expect(204, admin.delete("/admin/reports/" + id + "/message"));
+    expect(204, admin.delete("/admin/reports/" + id + "/message"));
+
+    assertThat(ann.get(message).text("message_type")).isEqualTo("deleted");
+    assertThat(stored().content()).isEqualTo("buy now");
+    assertThat(audited(id)).containsExactly("message_reported", "reported_message_deleted");
+    expect(200, ann.post(message + "/report", SPAM));
+    expect(409, "deleted", owner.post(message + "/report", SPAM));
+  }
+
+  @Test
+  void shouldEraseExpiredContentAndHoldEachVersionOnce() {
+    ben.patch(message, Map.of("content", "harmless"));
+    owner.post(message + "/report", SPAM);
+    TestResponse hold =
+        expect(
+            201,
+            admin.post("/admin/holds", Map.of("room_id", roomId.toString(), "reason", "case 1")));
+
+    retention.expire(roomId, 1, inDays(2));
+
+    assertThat(stored().content()).isEqualTo("—");
+    assertThat(query("SELECT content FROM held_messages WHERE room_id = " + roomId))
+        .containsExactlyInAnyOrder("buy now", "harmless");
+    expect(204, admin.delete("/admin/holds/" + hold.text("hold_id")));
+  }
+
+  @Test
+  void shouldOutliveRoomUntilItsRetentionPeriodEnds() {
+    retention.setRetentionDays(roomId, OptionalInt.of(10), Actor.OPERATOR, Instant.now());
+    expect(204, owner.delete(room));
+    expect(204, admin.delete("/admin/reports/" + id + "/message"));
+
+    store.expireInDeletedRooms(1, inDays(9));
+    assertThat(stored().content()).isEqualTo("buy now");
+    store.expireInDeletedRooms(0, inDays(11));
+    assertThat(stored().content()).isEqualTo("—");
+  }
+
+  @Test
+  void shouldEraseTheTextsOfDeletedUsers() {
+    expect(204, admin.delete("/admin/users/" + ann.id() + "?messages=delete"));
+    expect(204, admin.delete("/admin/users/" + ben.id() + "?messages=keep"));
+    assertThat(List.of(stored().reason(), stored().content())).containsExactly("—", "buy now");
+
+    expect(204, admin.delete("/admin/users/" + ben.id() + "?messages=delete"));
+    assertThat(stored().content()).isEqualTo("—");
+  }
+
+  @Test
+  void shouldNotReturnTextToKeyWithoutReadRight() {
+    String key = api.createApiKey(api.newUsername(), Right.MANAGE);
+
+    TestResponse closed =
+        expect(
+            200, api.client.call(key, "PATCH", "/admin/reports/" + id, Map.of("state", "closed")));
+
+    assertThat(closed.body()).doesNotContain("buy now", "spam");
+  }
+}
