@@ -13,7 +13,8 @@ async function admin(what, body) {
 
 // Safe to repeat on each start: users and rooms with a known external_id are reused.
 const people = await admin("users", {
-  users: [{ username: "seller", external_id: "1" }, { username: "customer", external_id: "2" }],
+  // A guest sees only their own rooms, so one customer cannot find another.
+  users: [{ username: "seller", external_id: "1" }, { username: "customer", external_id: "2", guest: true }],
   reject_existing: true, // never return another user's account that has the same username
 });
 const [room] = await admin("rooms", {

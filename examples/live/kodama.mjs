@@ -70,8 +70,8 @@ export async function kodama() {
     }
     return answer.status === 204 ? undefined : await answer.json();
   };
-  const person = async (name) => {
-    const user = { username: name, display_name: name, external_id: `example ${name}` };
+  const person = async (name, { guest = false } = {}) => {
+    const user = { username: name, display_name: name, external_id: `example ${name}`, guest };
     return (await call("POST", "/admin/users", { users: [user], reject_existing: true })).users[0].user_id;
   };
   /** Returns the same room on each start, because its name is also its `external_id`. */
@@ -93,7 +93,7 @@ export function serve(folder, { url, call, person }, { room, owner }) {
     try {
       if (pathname === "/me") {
         const name = `guest-${Date.now().toString(36)}-${++guests}`;
-        const id = await person(name);
+        const id = await person(name, { guest: true });
         await call("PUT", `/rooms/${room}/members/${id}`, { role: "member" }, owner);
         const { tokens } = await call("POST", "/admin/tokens", { user_ids: [id] });
         response.end(JSON.stringify({ name, token: tokens[0].access_token }));

@@ -5,7 +5,7 @@ import { kodama, run, serve } from "../kodama.mjs";
 
 const chat = await kodama();
 const owner = await chat.person("referee");
-// Any user can watch a channel without joining. Here its members may also send hearts.
+// Any user except a guest can watch a channel without joining. Here its members may also send hearts.
 const room = await chat.room("Final", owner, "channel");
 await chat.call("PATCH", `/rooms/${room}`, { events_from: "members" }, owner);
 serve(new URL("./", import.meta.url), chat, { room, owner });

@@ -3,7 +3,11 @@ import type { Plugin, Rolldown } from "vite";
 const SOURCE = "/src/early.ts";
 /** Modules used by both the chat and the sign-in page. */
 const SHARED =
-  /lucide-react.dist.esm.(?!icons)|src.(ui.(Field|Link)|requests.useAction|text.validation|i18n.Sentence)[.]tsx?$/;
+  /lucide-react.dist.esm.(?!icons)|src.(ui.(Field|Link|clipboard)|requests.useAction|text.validation|i18n.Sentence)[.]tsx?$/;
+
+/** Icons that every conversation loads. Each would otherwise be a chunk of its own. */
+const ICONS =
+  /icons.(bookmark-x|circle-slash|ellipsis|face-[a-z-]+|pin|pin-off|trash|triangle-[a-z-]+)[.]m?js$/;
 
 /**
  * Defines the startup chunks. `src/early.ts` and its imports form one chunk that runs as soon as it
@@ -27,9 +31,16 @@ export function early(): Plugin {
                   priority: 2,
                 },
                 { name: "page", tags: ["$initial"], priority: 1 },
-                { name: "shared", test: SHARED, priority: 0.6 },
+                { name: "shared", test: (id) => SHARED.test(id) || ICONS.test(id), priority: 0.6 },
                 { name: "signin", test: /AuthPage.tsx$/, priority: 0.5 },
                 { name: "chat", test: /ChatPage.tsx$/, priority: 0.4 },
+                // Every conversation loads these three right after its messages. The parser shares the tokenizer.
+                { name: "tokenize", test: /markdown.tokenize.ts$/, priority: 0.3 },
+                {
+                  name: "tools",
+                  test: /(PinBar|MessageTools|DeliveryWarnings).tsx$/,
+                  priority: 0.2,
+                },
               ],
             },
           },

@@ -21,10 +21,10 @@ const SHARED: Dependencies = {
 
 /** The features, each with the features that it may import. A feature may import every shared folder. */
 const FEATURES: Dependencies = {
-  admin: ["compliance", "emoji", "importexport", "integrations"],
+  admin: ["compliance", "emoji", "importexport", "integrations", "users"],
   attachments: ["drafts"],
   compliance: [],
-  composer: ["attachments", "drafts", "emoji", "integrations", "messages", "users"],
+  composer: ["attachments", "drafts", "emoji", "integrations", "messages", "moderation", "users"],
   drafts: [],
   emoji: [],
   importexport: [],
@@ -32,20 +32,21 @@ const FEATURES: Dependencies = {
   invitations: [],
   mcp: ["integrations"],
   mentions: ["messages"],
-  messages: ["drafts", "emoji"],
+  messages: ["drafts", "emoji", "moderation", "users"],
+  moderation: ["users"],
   notifications: ["users"],
-  rooms: ["attachments", "compliance", "drafts", "integrations", "messages", "users"],
+  rooms: ["attachments", "compliance", "drafts", "integrations", "messages", "moderation", "users"],
   saved: ["messages"],
   search: ["messages", "users"],
-  settings: ["attachments", "compliance", "emoji", "mcp", "signin", "users"],
+  settings: ["attachments", "compliance", "emoji", "mcp", "moderation", "signin", "users"],
   signin: [],
   threads: ["composer", "messages", "timeline"],
   timeline: ["attachments", "composer", "integrations", "messages", "search", "users"],
   users: [],
 };
 
-/** The four catalogs merge the texts of all features, so that a language loads in one request. */
-const CATALOG = /^i18n\/(en|ja)(Lazy)?\.ts$/;
+/** The catalogs merge the texts of all features, so that a language loads in one request. */
+const CATALOG = /^i18n\/(en|ja)(Lazy|Admin)?\.ts$/;
 
 const files = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter(
   (file) => /\.tsx?$/.test(file) && !/\.test\./.test(file),

@@ -15,7 +15,7 @@ async function prefetchChat(): Promise<void> {
   void import("./app/ChatPage");
   const api = new KodamaApi({ baseUrl: SERVER, tokens: session, fetch: prefetch });
   const route = parseRoute(location.pathname);
-  const requested: Promise<unknown>[] = [api.rooms(), api.me()];
+  const requested: Promise<unknown>[] = [api.rooms(), api.me(), api.moderation.blockedUsers()];
   if (route.page === "room") {
     const { roomId, seq } = route;
     requested.push(

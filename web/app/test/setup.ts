@@ -1,12 +1,12 @@
 import "@testing-library/jest-dom/vitest";
 import { cleanup, configure } from "@testing-library/react";
 import { afterAll, afterEach, expect, vi } from "vitest";
-import { loadLanguage, loadLazyTexts } from "../src/i18n/i18n";
+import { loadAdminTexts, loadLanguage, loadLazyTexts } from "../src/i18n/i18n";
 import { loadParser } from "../src/markdown/parse";
 import { watchForBareText } from "./bare-text";
 
 // Preload the parser and translations, because tests assert on text synchronously.
-await Promise.all([loadParser(), loadLazyTexts()]);
+await Promise.all([loadParser(), loadLazyTexts(), loadAdminTexts()]);
 await Promise.all([loadLanguage("en"), loadLanguage("ja")]);
 
 // APIs that jsdom lacks. They are not Vitest stubs, because tests remove all stubs together with

@@ -3,6 +3,7 @@ import {
   type BrowserContext,
   type BrowserContextOptions,
   chromium,
+  type Locator,
   type Page,
 } from "playwright-core";
 import { watchForBareText } from "../../app/test/bare-text.js";
@@ -247,4 +248,23 @@ export async function openMenu(page: Page, press: () => Promise<void>): Promise<
   await page.evaluate(() => new Promise((next) => requestAnimationFrame(() => setTimeout(next))));
   await press();
   await menu.waitFor();
+}
+
+/** Locates a button by its whole name. */
+export function button(scope: Page | Locator, name: string) {
+  return scope.getByRole("button", { name, exact: true });
+}
+
+/** Opens the menu of a button and selects an item. */
+export async function chooseFromMenu(page: Page, menu: string, item: string): Promise<void> {
+  await openMenu(page, () => button(page, menu).click());
+  await page.getByRole("menuitem", { name: item }).click();
+}
+
+/** Clicks a dialog's button, and waits until the dialog and its history entry are gone. */
+export async function closeDialog(page: Page, name = "Close"): Promise<void> {
+  const dialog = page.getByRole("dialog");
+  await button(dialog, name).last().click();
+  await dialog.waitFor({ state: "detached" });
+  await page.waitForFunction(() => !history.state?.layers);
 }

@@ -45,7 +45,11 @@ export function nginxPath(): string {
   return find("nginx", [...PATH, "/usr/sbin"]) ?? "nginx";
 }
 
-type Program = "caddy" | "mosquitto" | "nginx" | "postgresql" | "rabbitmq" | "redis";
+export function slapdPath(): string {
+  return find("slapd", [...PATH, "/usr/sbin"]) ?? "slapd";
+}
+
+type Program = "caddy" | "mosquitto" | "nginx" | "postgresql" | "rabbitmq" | "redis" | "slapd";
 
 /** Skips the test if `MISSING_PROGRAMS`, a space-separated list, names one of the programs. */
 export function skipIfMissing(context: TestContext, ...programs: Program[]): void {

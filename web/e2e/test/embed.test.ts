@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { account, registeredInBrowser } from "../src/accounts.js";
 import { launch, Visitor } from "../src/browser.js";
 import { API_KEY } from "../src/server.js";
 
@@ -59,6 +60,64 @@ test("two users chat in a widget embedded in another application", async () => {
     await seller.page.screenshot({ path: join(process.env["PICTURES"], "widget.png") });
   }
   expect([...seller.consoleErrors, ...customer.consoleErrors]).toEqual([]);
+});
+
+test("the widget reports a message, and blocks and unblocks its author", async () => {
+  const [seller, customer] = await Promise.all([
+    Visitor.open(browser, url),
+    Visitor.open(browser, url),
+  ]);
+  const { page } = seller;
+  await Promise.all([page.goto("/seller"), customer.page.goto("/customer")]);
+  const room = page.frameLocator("iframe.kodama-room");
+  await room.getByRole("textbox").fill("Anything else?");
+  await page.keyboard.press("Enter");
+  await customer.page.getByText("Anything else?").waitFor();
+  await customer.page.getByLabel("Message").fill("Pay me outside the shop");
+  await customer.page.keyboard.press("Enter");
+  const item = room.getByRole("listitem").last();
+  const actions = item.getByRole("button", { name: "Report or block" });
+  await item.getByText("Guest").waitFor();
+
+  await actions.press("Enter");
+  await page.keyboard.type("Fraud in the widget");
+  await room.getByRole("button", { name: "Report message" }).click();
+  await room.getByText("The message was reported").waitFor();
+  const admin = await registeredInBrowser(inject("url"), inject("admin"));
+  expect((await admin.api.admin.reports.list()).reports).toContainEqual(
+    expect.objectContaining({ content: "Pay me outside the shop", reason: "Fraud in the widget" }),
+  );
+
+  await page.keyboard.press("Enter"); // The focus has returned to the message's button.
+  await room.getByRole("button", { name: "Block user" }).click();
+  await item.getByText("Message from a blocked user").waitFor();
+  await page.reload();
+  await item.getByText("Message from a blocked user").waitFor();
+  await actions.click();
+  await room.getByRole("button", { name: "Unblock user" }).click();
+  await item.getByText("Pay me outside the shop").waitFor();
+  expect(seller.consoleErrors).toEqual([]);
+});
+
+test("the widget explains slow mode and returns the rejected text to the input", async () => {
+  const server = inject("url");
+  const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
+  const { roomId } = await ann.api.createRoom({ roomType: "group", memberIds: [ken.userId] });
+  await ann.api.updateRoom(roomId, { slowModeS: 3_600 });
+  const { page } = await Visitor.open(browser, url);
+  await page.route("**/chat-token", (route) => route.fulfill({ body: ken.token }));
+  await page.goto("/");
+  await page.setContent(
+    `<body><script src="${server}/embed/widget.js" data-room="${roomId}" data-token="/chat-token"></script>`,
+  );
+  const room = page.frameLocator("iframe.kodama-room");
+  for (const text of ["First", "Second"]) {
+    await room.getByRole("textbox").fill(text);
+    await page.keyboard.press("Enter");
+  }
+  await room.getByRole("listitem").getByText("slow mode is on").waitFor();
+  await room.getByRole("button", { name: "Edit" }).click();
+  expect(await room.getByRole("textbox").inputValue()).toBe("Second");
 });
 
 test("the embedding guide shows the code that the example runs", () => {

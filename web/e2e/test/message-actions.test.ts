@@ -85,7 +85,7 @@ test("shows the actions of a message that was hovered before they loaded", async
   const released = new Promise<void>((resolve) => {
     release = resolve;
   });
-  await page.route("**/MessageTools-*.js", (route) => released.then(() => route.continue()));
+  await page.route("**/tools-*.js", (route) => released.then(() => route.continue()));
   await visitor.openSignedIn(ann, `/r/${roomId}`);
 
   await message(page, "Already here").hover();

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, Page } from "playwright-core";
+import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
@@ -17,6 +17,7 @@ import {
   startDirect,
   Visitor,
 } from "../src/browser.js";
+import { overflowing } from "../src/screens.js";
 
 const url = inject("url");
 const admin = { username: inject("admin") };
@@ -36,35 +37,6 @@ const HARD = [
   ),
   "```\na line of code that is much too long for a telephone, and that must scroll by itself\n```",
 ];
-
-/**
- * Returns the elements that overflow the screen without being clipped or scrollable, or that wrap
- * where they must not.
- */
-function overflowing(page: Page): Promise<readonly string[]> {
-  return page.evaluate(() => {
-    const cut = (element: Element) => {
-      for (let at = element.parentElement; at && at !== document.body; at = at.parentElement) {
-        if (at.role !== "log" && getComputedStyle(at).overflowX !== "visible") {
-          return true;
-        }
-      }
-      return false;
-    };
-    const wide = [...document.body.querySelectorAll("*")].filter(
-      (element) => element.getBoundingClientRect().right > window.innerWidth + 1 && !cut(element),
-    );
-    const page = document.documentElement;
-    const broken = [...document.querySelectorAll("time")].filter(
-      (element) => element.offsetHeight > 24,
-    );
-    return [
-      ...broken.map((element) => `a time on several lines: ${element.textContent}`),
-      ...(page.scrollWidth > page.clientWidth ? [`the page: ${page.scrollWidth}`] : []),
-      ...wide.map((element) => element.outerHTML.slice(0, 200)),
-    ];
-  });
-}
 
 /** Visits every screen in turn, as a user who chats with Ken. */
 async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> {

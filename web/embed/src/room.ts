@@ -1,5 +1,12 @@
-import { KodamaClient, type Timeline, TokenSession, UnauthenticatedError } from "@kodama/client";
-import { messageItem } from "./message-item";
+import {
+  KodamaClient,
+  type Timeline,
+  TokenSession,
+  UnauthenticatedError,
+  type User,
+} from "@kodama/client";
+import { actionsId, describeRejection, type ItemContext, messageItem } from "./message-item";
+import { moderate } from "./moderation-dialog";
 import type { Theme, TokenRequest, TokenResponse } from "./protocol";
 import { LANGUAGE, texts } from "./texts";
 
@@ -15,7 +22,10 @@ const send = get<HTMLButtonElement>("send");
 /** Within this distance of the bottom, the list scrolls to show new messages. */
 const NEAR_END_PX = 40;
 
-const names = new Map<string, string>();
+const users = new Map<string, User>();
+const blocked = new Set<string>();
+/** The `seq` of each blocked user's message that the reader chose to see. */
+const revealed = new Set<number>();
 
 /** Requests the token, the room id and the theme from the host page. */
 function requestToken(): Promise<TokenResponse> {
@@ -47,29 +57,67 @@ function showNotice(message: string): void {
   notice.hidden = message === "";
 }
 
-async function loadMemberNames(client: KodamaClient, roomId: string): Promise<void> {
+async function loadMembers(client: KodamaClient, roomId: string): Promise<void> {
   let cursor: string | undefined;
   do {
     const page = await client.api.members(roomId, { cursor, limit: 200 });
     for (const member of page.members) {
-      names.set(member.userId, member.displayName);
+      users.set(member.userId, member);
     }
     cursor = page.nextCursor;
-  } while (cursor && names.size < 1_000);
+  } while (cursor && users.size < 1_000);
 }
 
-function render(client: KodamaClient, timeline: Timeline): void {
+async function loadBlocks(client: KodamaClient): Promise<void> {
+  for (const { userId } of await client.api.moderation.blockedUsers()) {
+    blocked.add(userId);
+  }
+}
+
+/** Rendering replaces all list items, so the focus is restored by ID. */
+function focus(id: string | undefined): void {
+  if (id) {
+    document.getElementById(id)?.focus({ preventScroll: true });
+  }
+}
+
+function itemContext(client: KodamaClient, update: () => void): ItemContext {
+  return {
+    selfId: client.userId,
+    users,
+    isCollapsed: ({ userId, seq }) => blocked.has(userId) && !revealed.has(seq),
+    onShow: (message) => {
+      revealed.add(message.seq);
+      update();
+      focus(actionsId(message));
+    },
+    onModerate: async (message, author) => {
+      const confirmation = await moderate(client.api, message, author, blocked);
+      if (confirmation) {
+        showNotice(confirmation);
+      }
+      revealed.clear();
+      update();
+      focus(actionsId(message));
+    },
+    onEdit: ({ clientId, content }) => {
+      text.value = [text.value, content].filter(Boolean).join("\n");
+      client.discard(clientId);
+      text.focus();
+    },
+  };
+}
+
+function render(client: KodamaClient, timeline: Timeline, context: ItemContext): void {
   const { messages, pending, hasBefore, hasAfter } = timeline.get();
   const wasAtEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < NEAR_END_PX;
   const fromEnd = scroller.scrollHeight - scroller.scrollTop;
   earlier.hidden = !hasBefore;
-  const items = messages.map((message) =>
-    messageItem(message, names.get(message.userId) ?? "", message.userId === client.userId),
+  const focusedId = list.querySelector(":focus")?.id;
+  list.replaceChildren(
+    ...[...messages, ...(hasAfter ? [] : pending)].map((message) => messageItem(message, context)),
   );
-  const pendingItems = hasAfter
-    ? []
-    : pending.map((entry) => messageItem(entry, names.get(client.userId) ?? "", true));
-  list.replaceChildren(...items, ...pendingItems);
+  focus(focusedId);
   scroller.scrollTop = wasAtEnd ? scroller.scrollHeight : scroller.scrollHeight - fromEnd;
   const last = messages.at(-1);
   if (last && wasAtEnd && !document.hidden) {
@@ -96,13 +144,23 @@ async function open(): Promise<void> {
   const client = new KodamaClient({ session, features: ["focus"] });
   const { roomId } = first;
   client.focus([roomId]);
-  await loadMemberNames(client, roomId);
+  // The room also opens if the blocks cannot be loaded, as on a server of the previous release.
+  await Promise.all([loadMembers(client, roomId), loadBlocks(client).catch(() => undefined)]);
   const timeline = client.timeline(roomId);
-  const update = () => render(client, timeline);
+  const update = (): void => render(client, timeline, context);
+  const context = itemContext(client, update);
   timeline.subscribe(update);
   client.on("message", ({ roomId: messageRoomId, userId }) => {
-    if (messageRoomId === roomId && !names.has(userId)) {
-      void loadMemberNames(client, roomId).then(update);
+    if (messageRoomId === roomId && !users.has(userId)) {
+      void loadMembers(client, roomId).then(update);
+    }
+  });
+  client.on("outbox", (entry) => {
+    if (entry.state === "refused") {
+      get("alert").textContent = describeRejection(entry);
+    } else if (entry.state === "sent") {
+      get("alert").textContent = "";
+      showNotice("");
     }
   });
   client.connection.subscribe(() => {

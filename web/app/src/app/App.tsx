@@ -8,7 +8,7 @@ import { renewPush, unsubscribePush } from "../features/notifications/push";
 import { useServerInfo } from "../features/signin/useServerInfo";
 import { useLanguage } from "../i18n/i18n";
 import { AvatarContext } from "../ui/avatars";
-import { lazyPage, withTexts } from "../ui/lazy";
+import { lazyPage, withAdminTexts, withTexts } from "../ui/lazy";
 import { PLUGINS } from "./plugins";
 
 const goHome = () => navigate({ page: "home" }, "up");
@@ -28,7 +28,7 @@ const ForgotPasswordPage = lazyPage(
   goHome,
 );
 const OperationsPage = lazyPage(
-  withTexts(() => import("../features/admin/operations/OperationsPage")),
+  withTexts(withAdminTexts(() => import("../features/admin/operations/OperationsPage"))),
   goHome,
 );
 

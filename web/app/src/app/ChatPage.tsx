@@ -5,6 +5,7 @@ import { useChatState } from "../chat/context";
 import { LazyUnsentBanner } from "../features/composer/editor/Recoverable";
 import { TextWithEmoji } from "../features/emoji/EmojiGlyph";
 import { OnboardingLink } from "../features/invitations/OnboardingLink";
+import { ModerationDialogs } from "../features/moderation/ModerationDialogs";
 import { NotificationPrompt } from "../features/notifications/NotificationPrompt";
 import { useUnreadAlerts } from "../features/notifications/useUnreadAlerts";
 import { Sidebar } from "../features/rooms/Sidebar";
@@ -111,6 +112,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
       <Suspense>
         {showsShortcuts && <ShortcutsDialog onClose={() => setShowsShortcuts(false)} />}
       </Suspense>
+      <ModerationDialogs />
       <Toasts />
     </div>
   );

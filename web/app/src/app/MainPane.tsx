@@ -9,16 +9,16 @@ import { Welcome } from "../features/rooms/Welcome";
 import { SearchPage } from "../features/search/SearchPage";
 import { RoomPage } from "../features/timeline/Conversation";
 import { useT } from "../i18n/i18n";
-import { lazyComponent } from "../ui/lazy";
+import { lazyComponent, withAdminTexts } from "../ui/lazy";
 import { MESSAGE_SLOTS, plainEmojiSlot, Tools } from "./messageSlots";
 
 // Components that a basic conversation does not need are loaded lazily.
 const UserDirectoryPage = lazyComponent(() => import("../features/users/UserDirectoryPage"));
 const UserListActions = lazyComponent(() => import("./UserListActions"));
 const MaintenanceSummary = lazyComponent(
-  () => import("../features/admin/operations/MaintenanceSummary"),
+  withAdminTexts(() => import("../features/admin/operations/MaintenanceSummary")),
 );
-const AdminPage = lazyComponent(() => import("../features/admin/AdminPage"));
+const AdminPage = lazyComponent(withAdminTexts(() => import("../features/admin/AdminPage")));
 const OnboardingPage = lazyComponent(() => import("../features/invitations/OnboardingPage"));
 const ForYouPage = lazyComponent(() => import("../features/mentions/ForYouPage"));
 const ThreadList = lazyComponent(() => import("../features/threads/ThreadList"));

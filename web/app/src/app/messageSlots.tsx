@@ -1,4 +1,5 @@
 import { type ComponentProps, Suspense } from "react";
+import { useIsBlocked } from "../chat/context";
 import { Editable, loadRecovery } from "../features/composer/editor/Recoverable";
 import { pressedMessages } from "../features/integrations/bots/pressedMessages";
 import { MessageText } from "../features/messages/MessageText";
@@ -21,6 +22,7 @@ const EmojiPicker = lazyComponent(() => import("../features/emoji/EmojiPicker"))
 type FooterProps = ComponentProps<MessageSlots["Footer"]>;
 
 function ReplyFooter({ message, awaitsReply }: FooterProps) {
+  const isBlocked = useIsBlocked(message.userId);
   return (
     <>
       <Suspense fallback={BUTTONS_PLACEHOLDER}>
@@ -29,7 +31,7 @@ function ReplyFooter({ message, awaitsReply }: FooterProps) {
         )}
       </Suspense>
       <Reactions message={message} />
-      {awaitsReply && !message.buttons && <QuickReplies message={message} />}
+      {awaitsReply && !isBlocked && !message.buttons && <QuickReplies message={message} />}
     </>
   );
 }

@@ -1,5 +1,5 @@
 import type { FollowedThread, KodamaEvents, Room } from "@kodama/client";
-import { KodamaError, ProblemError, RefusedError } from "@kodama/client";
+import { KodamaError, ProblemError, RefusedError, type User } from "@kodama/client";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { until } from "../../test/until";
 import { entry, member, message, OTHER, room, SELF } from "../../test/values";
@@ -18,6 +18,8 @@ const fake = vi.hoisted(() => {
       members: vi.fn(),
       me: vi.fn(),
       leave: vi.fn(),
+      groups: { mine: async () => [] },
+      moderation: { blockedUsers: vi.fn(async (): Promise<User[]> => []) },
       markMentionsRead: vi.fn(),
       threads: {
         list: vi.fn(async () => ({ threads: [] as FollowedThread[] })),
@@ -87,6 +89,51 @@ beforeEach(() => {
 });
 
 describe("Chat", () => {
+  it("takes the count of group mentions from the server", async () => {
+    const { state, runTimers } = await open([room()]);
+    emit("message", message(1, { groupMentions: [{ from: 0, to: 5, here: true }] }));
+    expect(state().rooms.get("r1")?.unreadMentions).toBeUndefined();
+    fake.api.room.mockResolvedValue(room({ lastSeq: 1, unreadMentions: 1 }));
+    runTimers();
+    await until(() => expect(state().rooms.get("r1")?.unreadMentions).toBe(1));
+  });
+
+  it("ignores the mentions and the typing of a user who was blocked on another device", async () => {
+    const { state } = await open([room()]);
+    fake.api.moderation.blockedUsers.mockResolvedValueOnce([member(OTHER)]);
+    emit("state", { changed: "blocks" });
+    await until(() => expect([...state().blocked]).toEqual([OTHER]));
+    emit("message", message(1, { mentions: [{ from: 0, to: 5, userId: SELF }] }));
+    emit("typing", { roomId: "r1", userId: OTHER, isTyping: true });
+    expect(state().rooms.get("r1")?.unreadMentions).toBeUndefined();
+    expect(state().typing.size).toBe(0);
+  });
+
+  it("refetches the blocked users only after a long absence", async () => {
+    await open([]);
+    emit("welcome", { maxContent: 4000 } as never);
+    expect(fake.api.moderation.blockedUsers).toHaveBeenCalledOnce();
+    const later = Date.now() + 3_600_000;
+    vi.spyOn(Date, "now").mockReturnValue(later);
+    emit("welcome", { maxContent: 4000 } as never);
+    expect(fake.api.moderation.blockedUsers).toHaveBeenCalledTimes(2);
+  });
+
+  it("starts the slow mode countdown from a rejection or an ack", async () => {
+    const { state } = await open([room({ slowModeS: 60 })]);
+    vi.spyOn(Date, "now").mockReturnValue(100_000);
+    emit(
+      "outbox",
+      entry({
+        state: "refused",
+        refusal: { code: "not_allowed", message: "", retryAfterMs: 20_000 },
+      }),
+    );
+    expect(state().lastSentAt.get("r1")).toBe(60_000);
+    emit("outbox", entry({ state: "acked" }));
+    expect(state().lastSentAt.get("r1")).toBe(100_000);
+  });
+
   it("applies live messages and read markers", async () => {
     const { state } = await open([room({ lastSeq: 1, readSeq: 1, lastMessage: message(1) })]);
     emit("message", message(2));

@@ -8,6 +8,7 @@ import {
 import { currentTranslator } from "../i18n/i18n";
 import { describeError } from "../requests/errors";
 import type { AvatarSource } from "../ui/avatars";
+import { syncBlocks } from "./store/blocks";
 import { applyEvents } from "./store/events";
 import { GroupMemberLoader } from "./store/groupMembers";
 import { Membership } from "./store/membership";
@@ -17,6 +18,7 @@ import { ReadTracker } from "./store/readTracker";
 import { Refresher, type Schedule } from "./store/refresher";
 import { RoomList } from "./store/roomList";
 import { SavedMessageStore } from "./store/saved";
+import { trackSlowMode } from "./store/slowMode";
 import { loadSnapshot, onPageLeave, saveSnapshot } from "./store/snapshot";
 import { type ChatStore, createChatStore } from "./store/store";
 import { ThreadStore } from "./store/threads";
@@ -115,6 +117,7 @@ export class Chat {
     const { client, store } = this;
     this.#cleanups.push(
       ...syncUserState(this),
+      ...syncBlocks(this),
       onPageLeave(() => {
         this.#saveSnapshot();
         this.refresher.flush();
@@ -122,6 +125,7 @@ export class Chat {
       this.#flushOnPageHide(),
       this.messageCache.listen(),
       ...applyEvents(this),
+      ...trackSlowMode(client, store),
     );
     client.start();
     this.reads.resume();

@@ -20,3 +20,13 @@ export function useChat(): Chat {
 export function useChatState<T>(part: (state: ChatState) => T): T {
   return useStore(useChat().store, part);
 }
+
+/** Whether the signed-in user is a guest. */
+export function useIsGuest(): boolean {
+  return useChatState((state) => state.self.guest === true);
+}
+
+/** Whether the signed-in user has blocked this user. */
+export function useIsBlocked(userId: string | undefined): boolean {
+  return useChatState((state) => state.blocked.has(userId ?? ""));
+}

@@ -13,6 +13,8 @@ export interface Dates {
   separator(date: Date, now: Date): string;
   /** `14 March 2027` */
   date(date: Date): string;
+  /** `14 March 2027 14:05` */
+  dateTime(date: Date): string;
   /** The full date and time, for tooltips. */
   full(date: Date): string;
   /** `3 d 4 h` */
@@ -75,6 +77,7 @@ export function dates(language: Language, t: Translate): Dates {
         ? t("history.today.date", { date: day().format(at) })
         : dayOf(at, now),
     date: (at) => whole().format(at),
+    dateTime: (at) => `${whole().format(at)} ${time().format(at)}`,
     full: (at) => full().format(at),
     span: (seconds) => {
       if (seconds < 60) {

@@ -1,10 +1,11 @@
 import type { en } from "./en";
+import type { enAdmin } from "./enAdmin";
 import type { enLazy } from "./enLazy";
 
 /** The plural forms of a text. `other` is used if a language makes no distinction. */
 export type Plural = { readonly one?: string; readonly other: string };
 
-type English = typeof en & typeof enLazy;
+type English = typeof en & typeof enLazy & typeof enAdmin;
 
 export type Key = keyof English;
 
@@ -18,4 +19,4 @@ export type Translated<From> = {
 
 export type InitialTexts = Translated<typeof en>;
 export type LazyTexts = Translated<typeof enLazy>;
-export type Dictionary = InitialTexts & Partial<LazyTexts>;
+export type Dictionary = InitialTexts & Partial<Translated<English>>;

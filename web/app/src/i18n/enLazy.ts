@@ -3,12 +3,12 @@ import { texts as attachments } from "../features/attachments/texts/enLazy";
 import { texts as compliance } from "../features/compliance/texts/enLazy";
 import { texts as composer } from "../features/composer/texts/enLazy";
 import { texts as emoji } from "../features/emoji/texts/enLazy";
-import { texts as importexport } from "../features/importexport/texts/enLazy";
 import { texts as integrations } from "../features/integrations/texts/enLazy";
 import { texts as invitations } from "../features/invitations/texts/enLazy";
 import { texts as mcp } from "../features/mcp/texts/enLazy";
 import { texts as mentions } from "../features/mentions/texts/enLazy";
 import { texts as messages } from "../features/messages/texts/enLazy";
+import { texts as moderation } from "../features/moderation/texts/enLazy";
 import { texts as notifications } from "../features/notifications/texts/enLazy";
 import { texts as rooms } from "../features/rooms/texts/enLazy";
 import { texts as saved } from "../features/saved/texts/enLazy";
@@ -27,12 +27,12 @@ export const enLazy = {
   ...compliance,
   ...composer,
   ...emoji,
-  ...importexport,
   ...integrations,
   ...invitations,
   ...mcp,
   ...mentions,
   ...messages,
+  ...moderation,
   ...notifications,
   ...rooms,
   ...saved,

@@ -1,13 +1,17 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { dates, daysBetween } from "./dates";
 import { en as first } from "./en";
+import { enAdmin } from "./enAdmin";
 import { enLazy } from "./enLazy";
 import { browserLanguage, translator } from "./i18n";
 import { ja as firstInJapanese } from "./ja";
+import { jaAdmin } from "./jaAdmin";
 import { jaLazy } from "./jaLazy";
 
-const en = { ...first, ...enLazy };
-const ja = { ...firstInJapanese, ...jaLazy };
+const en = { ...first, ...enLazy, ...enAdmin };
+const ja = { ...firstInJapanese, ...jaLazy, ...jaAdmin };
 
 type Entry = string | { readonly one?: string; readonly other: string };
 
@@ -28,6 +32,21 @@ describe("the dictionaries", () => {
     });
     const keys = Object.values(modules).flatMap((texts) => Object.keys(texts));
     expect(keys.sort()).toEqual(Object.keys(en).sort());
+  });
+
+  it("keep the administration texts out of other features, which do not load them", () => {
+    const root = join(import.meta.dirname, "..");
+    const used = readdirSync(root, { recursive: true, encoding: "utf8" })
+      .filter(
+        (file) =>
+          /(?<!\.test)\.tsx?$/.test(file) &&
+          !/texts.(en|ja)Admin|^features.(admin|importexport|compliance.LegalHold|integrations.bots.Bot)/.test(
+            file,
+          ),
+      )
+      .flatMap((file) => readFileSync(join(root, file), "utf8").match(/(?<=")[\w.]+(?=")/g) ?? []);
+    expect(used).toContain("app.name");
+    expect(used.filter((key) => Object.hasOwn(enAdmin, key))).toEqual([]);
   });
 
   it("use the same placeholders", () => {

@@ -24,6 +24,7 @@ const KEY = "kodama.language";
 const dictionaries = new Map<Language, Dictionary>();
 /** Set once a component has requested the lazily loaded texts. */
 let lazyTextsLoading: Promise<void> | undefined;
+let needsAdminTexts = false;
 
 /** Loads the texts of a language. Until then, another loaded language is the fallback. */
 export async function loadLanguage(language: Language): Promise<void> {
@@ -31,8 +32,19 @@ export async function loadLanguage(language: Language): Promise<void> {
     language === "ja" ? (await import("./ja")).ja : (await import("./en")).en;
   const more = async () =>
     language === "ja" ? (await import("./jaLazy")).jaLazy : (await import("./enLazy")).enLazy;
-  const texts = await Promise.all([first(), lazyTextsLoading ? more() : undefined]);
-  dictionaries.set(language, { ...dictionaries.get(language), ...texts[0], ...texts[1] });
+  const admin = async () =>
+    language === "ja" ? (await import("./jaAdmin")).jaAdmin : (await import("./enAdmin")).enAdmin;
+  const texts = await Promise.all([
+    first(),
+    lazyTextsLoading ? more() : undefined,
+    needsAdminTexts ? admin() : undefined,
+  ]);
+  dictionaries.set(language, {
+    ...dictionaries.get(language),
+    ...texts[0],
+    ...texts[1],
+    ...texts[2],
+  });
 }
 
 /** Also loads the lazy texts, for the current language and for any selected later. */
@@ -44,6 +56,17 @@ export function loadLazyTexts(): Promise<void> {
       throw failure;
     });
   return lazyTextsLoading;
+}
+
+/** Also loads the texts of the administration pages, which most users never need. */
+export async function loadAdminTexts(): Promise<void> {
+  needsAdminTexts = true;
+  try {
+    await loadLanguage(useLanguage.getState().language);
+  } catch (failure) {
+    needsAdminTexts = false; // The other texts must still load.
+    throw failure;
+  }
 }
 
 function dictionaryOf(language: Language): Dictionary {

@@ -3,12 +3,12 @@ import { texts as attachments } from "../features/attachments/texts/jaLazy";
 import { texts as compliance } from "../features/compliance/texts/jaLazy";
 import { texts as composer } from "../features/composer/texts/jaLazy";
 import { texts as emoji } from "../features/emoji/texts/jaLazy";
-import { texts as importexport } from "../features/importexport/texts/jaLazy";
 import { texts as integrations } from "../features/integrations/texts/jaLazy";
 import { texts as invitations } from "../features/invitations/texts/jaLazy";
 import { texts as mcp } from "../features/mcp/texts/jaLazy";
 import { texts as mentions } from "../features/mentions/texts/jaLazy";
 import { texts as messages } from "../features/messages/texts/jaLazy";
+import { texts as moderation } from "../features/moderation/texts/jaLazy";
 import { texts as notifications } from "../features/notifications/texts/jaLazy";
 import { texts as rooms } from "../features/rooms/texts/jaLazy";
 import { texts as saved } from "../features/saved/texts/jaLazy";
@@ -28,12 +28,12 @@ export const jaLazy: LazyTexts = {
   ...compliance,
   ...composer,
   ...emoji,
-  ...importexport,
   ...integrations,
   ...invitations,
   ...mcp,
   ...mentions,
   ...messages,
+  ...moderation,
   ...notifications,
   ...rooms,
   ...saved,

@@ -16,7 +16,6 @@ export function describeError(error: unknown, t: Translate): string {
       case "username_taken":
       case "common_password":
       case "busy":
-      case "not_allowed":
       case "wrong_password":
       case "not_found":
       case "too_large":
@@ -36,7 +35,16 @@ export function describeError(error: unknown, t: Translate): string {
       case "last_admin":
       case "bot_failed":
       case "deleted":
+      case "banned":
+      case "blocked_word":
+      case "managed":
+      case "sync_running":
+      case "not_configured":
         return t(`error.${error.code}`);
+      case "not_allowed":
+        return t(
+          error.message.includes("blocked") ? "message.refused.blocked" : "error.not_allowed",
+        );
       case "rate_limited":
         return t("error.rate_limited", {
           seconds: Math.max(1, Math.ceil((error.retryAfterMs ?? 1000) / 1000)),
@@ -75,10 +83,22 @@ export function reportUnhandled(error: Error): void {
 }
 
 /** The key of the text that says why the server rejected a message. */
-export function rejectionKey({ code, message = "" }: { code?: string; message?: string } = {}) {
+export function rejectionKey({
+  code,
+  message = "",
+  retryAfterMs,
+}: {
+  code?: string;
+  message?: string;
+  retryAfterMs?: number | undefined;
+} = {}) {
   switch (code) {
     case "bad_request":
       return reasonInText(message) ?? "message.refused.bad_request";
+    case "not_allowed":
+      return retryAfterMs
+        ? "message.refused.slow"
+        : (reasonInText(message) ?? "message.refused.other");
     case "not_member":
     case "too_large":
     case "rate_limited":
@@ -91,6 +111,9 @@ export function rejectionKey({ code, message = "" }: { code?: string; message?: 
 
 /** These reasons share their error code with others. Only the server's text distinguishes them. */
 function reasonInText(message: string) {
+  if (message.includes("blocked")) {
+    return message.includes("word") ? "error.blocked_word" : "message.refused.blocked";
+  }
   if (message.includes("@all")) {
     return "message.refused.all";
   }

@@ -66,3 +66,13 @@ export function usePages<T>(
     change: (update) => setState((before) => ({ ...before, items: update(before.items) })),
   };
 }
+
+/** Whether a list has loaded and has no items. */
+export function isEmptyList({
+  items,
+  loading,
+  failure,
+  loadMore,
+}: Omit<Pages<unknown>, "change">): boolean {
+  return items.length === 0 && !loading && failure == null && !loadMore;
+}

@@ -8,7 +8,7 @@ import {
 } from "react";
 import { BASE } from "../browser/base";
 import { readStorage, writeStorage } from "../browser/storage";
-import { loadLazyTexts } from "../i18n/i18n";
+import { loadAdminTexts, loadLazyTexts } from "../i18n/i18n";
 import { Unavailable, UnavailableDialog, useFailedLoads } from "./Loading";
 
 const KEY = "kodama.reloaded";
@@ -47,6 +47,11 @@ export function withTexts<T>(load: () => Promise<T>): () => Promise<T> {
     const [part] = await Promise.all([load(), loadLazyTexts()]);
     return part;
   };
+}
+
+/** Loads a module together with the texts of the administration pages. */
+export function withAdminTexts<T>(load: () => Promise<T>): () => Promise<T> {
+  return async () => (await Promise.all([load(), loadAdminTexts()]))[0];
 }
 
 /**

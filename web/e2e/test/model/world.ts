@@ -74,7 +74,7 @@ export class World {
 
   text(): string {
     const { username } = this.random.pick(this.users);
-    const mention = this.random.pick(["", "", `@${username} `, `@${username} `, "@all "]);
+    const mention = this.random.pick(["", "", `@${username} `, `@${username} `, "@all ", "@here "]);
     return `${mention}text ${this.log.length}`;
   }
 

@@ -123,6 +123,9 @@ export function applyEvents(chat: EventContext): (() => void)[] {
       }
     }),
     client.on("typing", (signal) => {
+      if (signal.isTyping && store.getState().blocked.has(signal.userId)) {
+        return;
+      }
       store.setState((state) => ({ typing: withTyping(state.typing, signal, selfId) }));
       if (signal.isTyping) {
         chat.users.request(signal.userId);

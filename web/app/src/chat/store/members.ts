@@ -6,6 +6,8 @@ export interface MemberList {
   readonly byId: ReadonlyMap<string, Member>;
   /** Whether all members are loaded. */
   readonly complete: boolean;
+  /** Whether the room has an active guest, who may not be among the loaded members. */
+  readonly hasGuests?: boolean | undefined;
   /** The highest read marker received for a member who is not loaded. */
   readonly unlistedReadSeq?: number;
 }

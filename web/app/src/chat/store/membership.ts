@@ -98,7 +98,11 @@ export class Membership {
         }
         this.#users.update(page.members);
         const known = store.getState().members.get(roomId) ?? NO_MEMBERS;
-        const loaded = withMembers(known, page.members, cursor === undefined);
+        const loaded = withMembers(
+          { ...known, hasGuests: page.hasGuests },
+          page.members,
+          cursor === undefined,
+        );
         const marks = [...this.#liveMarks.values()].filter((mark) => mark.roomId === roomId);
         this.#putMembers(roomId, marks.reduce(withMemberRead, loaded));
       } while (cursor !== undefined && !isSample && seen.size < MAX_MEMBERS);

@@ -13,6 +13,11 @@ export function mentionsUser(message: Message, userId: string): boolean {
   );
 }
 
+/** Whether a message has an `@handle` or `@here`. Only the server knows whom those mention. */
+export function hasGroupMention(message: Message): boolean {
+  return !!message.groupMentions?.length;
+}
+
 /** Whether the room lists this message among the user's unread mentions. */
 export function isUnreadMention(room: Room | undefined, seq: number): boolean {
   return (room?.mentions ?? []).some((mention) => mention.seq === seq);
@@ -32,15 +37,22 @@ export class MentionStore {
   }
 
   /** Applies a new, edited or deleted message. */
-  changed(message: Message): void {
+  changed(message: Message, isNew = false): void {
     // The server also lists the user's own messages that mention them by name.
     const isMention = (message: Message) =>
       mentionsUser(message, this.#selfId) ||
       !!message.mentions?.some(({ userId }) => userId === this.#selfId);
     const isListed = this.list.items.some(({ messageId }) => messageId === message.messageId);
-    if (isListed !== isMention(message) || (isListed && message.editedAt)) {
+    const isOutdated = hasGroupMention(message)
+      ? isNew || message.editedAt
+      : isListed !== isMention(message) || (isListed && message.editedAt);
+    if (isOutdated) {
       this.list.loadSoon();
     }
-    this.list.change((messages) => withUpdatedMessage(messages, message).filter(isMention));
+    this.list.change((messages) =>
+      withUpdatedMessage(messages, message).filter(
+        (item) => isMention(item) || hasGroupMention(item),
+      ),
+    );
   }
 }

@@ -1,6 +1,6 @@
 import type { Room, RoomNotificationSettings } from "@kodama/client";
 import { useEffect } from "react";
-import { type Translate, useT } from "../../i18n/i18n";
+import { currentTranslator, type Translate, useT } from "../../i18n/i18n";
 import type { Chat } from "../chat";
 import { useChat, useChatState } from "../context";
 import type { ChatState } from "./store";
@@ -37,10 +37,13 @@ function namesakesOf(users: ChatState["users"], userId: string): readonly string
  * same name. Users that are only known from a search do not count, so searching renames no one.
  */
 export function nameOf(
-  { users, rooms, members, groupMembers }: ChatState,
+  { users, rooms, members, groupMembers, hiddenUsers }: ChatState,
   userId: string,
 ): string | undefined {
   const user = users.get(userId);
+  if (!user && hiddenUsers.has(userId)) {
+    return currentTranslator()("user.unknown");
+  }
   const isInRooms = (id: string) =>
     [...rooms.values()].some(
       ({ roomId, peer }) =>

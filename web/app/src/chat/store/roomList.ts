@@ -211,8 +211,13 @@ export class RoomList {
     return this.#put(this.#api.createRoom(room));
   }
 
-  direct(user: User): Promise<Room> {
-    return this.create({ roomType: "direct", memberIds: [user.userId] });
+  async direct(user: User): Promise<Room> {
+    // The server rejects this request for a blocked user, although their room stays readable.
+    const { blocked, rooms } = this.#store.getState();
+    const existing =
+      blocked.has(user.userId) &&
+      [...rooms.values()].find(({ peer }) => peer?.userId === user.userId);
+    return existing || this.create({ roomType: "direct", memberIds: [user.userId] });
   }
 
   async join(roomId: string): Promise<void> {
@@ -231,6 +236,10 @@ export class RoomList {
 
   async archive(roomId: string, archived: boolean): Promise<void> {
     await this.#put(this.#api.updateRoom(roomId, { archived }));
+  }
+
+  async setSlowMode(roomId: string, slowModeS: number): Promise<void> {
+    await this.#put(this.#api.updateRoom(roomId, { slowModeS }));
   }
 
   async delete(roomId: string): Promise<void> {

@@ -34,6 +34,7 @@ it("restores the rooms and the open conversation", () => {
   keep();
   expect(loadSnapshot(SELF)).toEqual({
     userId: SELF,
+    blocked: [],
     rooms: [read],
     conversation: { roomId: "r1", messages: [message(1), message(2)] },
     users: [other],

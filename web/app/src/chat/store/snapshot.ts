@@ -23,6 +23,8 @@ export interface Snapshot {
   readonly conversation: ConversationSnapshot | null;
   /** The message authors and the users that rooms are named after. */
   readonly users: readonly User[];
+  /** The blocked users, whose messages must be collapsed from the first paint. */
+  readonly blocked: readonly string[];
   /** The members of unnamed groups. They are refetched after the room list loads. */
   readonly groupMembers: readonly (readonly [string, readonly string[]])[];
 }
@@ -52,9 +54,11 @@ export function saveSnapshot(
     rooms,
     users,
     groupMembers,
+    blocked = [],
   }: {
     readonly self: User;
     readonly rooms: Rooms;
+    readonly blocked?: Iterable<string>;
     readonly users: ReadonlyMap<string, User>;
     readonly groupMembers: ReadonlyMap<string, readonly string[]>;
   },
@@ -75,6 +79,7 @@ export function saveSnapshot(
     conversation,
     users: [...named].flatMap((userId) => users.get(userId) ?? []),
     groupMembers: members,
+    blocked: [...blocked],
   };
   writeStorage(SNAPSHOT_KEY, JSON.stringify({ build: BUILD, visit }));
 }

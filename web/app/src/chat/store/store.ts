@@ -62,6 +62,12 @@ export interface ChatState {
   readonly listedRoomId: string | undefined;
   /** Known user profiles, by ID. */
   readonly users: ReadonlyMap<string, User>;
+  /** Requested users that the server did not return, such as those that a guest cannot see. */
+  readonly hiddenUsers: ReadonlySet<string>;
+  /** The users that this user has blocked. */
+  readonly blocked: ReadonlySet<string>;
+  /** By room in slow mode: when the server last accepted a message of this user, by this clock. */
+  readonly lastSentAt: ReadonlyMap<string, number>;
   readonly presence: ReadonlyMap<string, UserPresence>;
   /** The users who are typing, by room, in the order they started. */
   readonly typing: ReadonlyMap<string, readonly string[]>;
@@ -89,6 +95,9 @@ export function createChatStore(self: Self, snapshot: Snapshot | null = null) {
     members: new Map(),
     listedRoomId: undefined,
     users: new Map([...(snapshot?.users ?? []), self].map((user) => [user.userId, user])),
+    hiddenUsers: new Set(),
+    blocked: new Set(snapshot?.blocked),
+    lastSentAt: new Map(),
     presence: new Map(),
     typing: new Map(),
     toast: null,

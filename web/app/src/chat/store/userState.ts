@@ -1,5 +1,6 @@
 import { isInRoom, type Message, type PendingChange, type StateChange } from "@kodama/client";
-import { isUnreadMention, type MentionStore, mentionsUser } from "./mentions";
+import { hasGroupMention, isUnreadMention, type MentionStore, mentionsUser } from "./mentions";
+import { watchOwnGroups } from "./ownGroups";
 import type { ChatParts, ReadTracker } from "./readTracker";
 import { type Rooms, withChangedMessage, withMessage, withRead, withUnread } from "./rooms";
 import type { SavedMessageStore } from "./saved";
@@ -61,14 +62,34 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     loadSettings();
   }
 
+  function loadMentionsSoon(): void {
+    rooms.loadSoon();
+    mentions.list.loadSoon();
+  }
+
+  const isForOtherGroups = watchOwnGroups(chat, loadMentionsSoon);
+
+  /** Drops the mentions that do not count: those by a blocked user, and those of other groups. */
+  function withRelevantMentions(message: Message): Message {
+    return store.getState().blocked.has(message.userId)
+      ? { ...message, mentions: [], groupMentions: [] }
+      : isForOtherGroups(message)
+        ? { ...message, groupMentions: [] }
+        : message;
+  }
+
   function onMessage(message: Message): void {
     const { roomId, seq } = message;
     const room = roomOf(roomId);
     update((all) => withMessage(all, message, selfId));
-    mentions.changed(message);
+    mentions.changed(message, true);
     if (!room) {
       void rooms.loadOne(roomId);
-    } else if (mentionsUser(message, selfId) || seq > room.lastSeq + 1) {
+    } else if (
+      mentionsUser(message, selfId) ||
+      hasGroupMention(message) ||
+      seq > room.lastSeq + 1
+    ) {
       rooms.invalidate(roomId);
     } else if (message.userId === selfId && message.threadSeq === undefined) {
       // An own reply is followed by a `state` frame, which refetches the room.
@@ -87,7 +108,8 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     const wasCounted =
       (isInRoom(message) && seq > (room?.readSeq ?? 0)) ||
       (message.threadSeq !== undefined && room?.unreadThreads);
-    const changesMention = isUnreadMention(room, seq) !== mentionsUser(message, selfId);
+    const changesMention =
+      hasGroupMention(message) || isUnreadMention(room, seq) !== mentionsUser(message, selfId);
     if (isDeleted ? wasCounted || changesMention : message.editedAt && changesMention) {
       rooms.invalidate(roomId);
     } else if (isDeleted || message.editedAt || seq >= (room?.lastMessage?.seq ?? 0)) {
@@ -105,6 +127,8 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
       saved.list.loadSoon();
     } else if (changed === "settings") {
       loadSettings();
+    } else if (changed === "blocks") {
+      loadMentionsSoon();
     } else if (changed === "all") {
       loadAll();
     }
@@ -129,8 +153,8 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     client.changes.pending.subscribe(onPendingChanges),
     client.on("welcome", loadAll),
     client.on("state", onState),
-    client.on("message", onMessage),
-    client.on("changed", onChanged),
+    client.on("message", (message) => onMessage(withRelevantMentions(message))),
+    client.on("changed", (message) => onChanged(withRelevantMentions(message))),
     client.on("people", (users) => users.some(({ userId }) => userId === selfId) && loadSelf()),
     client.on("room", ({ roomId, change }) => {
       rooms.touch(roomId);

@@ -2,7 +2,9 @@ import type { User } from "@kodama/client";
 import { expect, it, vi } from "vitest";
 import { until } from "../../../test/until";
 import { member, room, SELF } from "../../../test/values";
+import { currentTranslator } from "../../i18n/i18n";
 import { NO_MEMBERS, withMembers } from "./members";
+import { nameOf } from "./names";
 import { createChatStore } from "./store";
 import { UserCache } from "./users";
 
@@ -86,4 +88,15 @@ it("keeps the same state when no profile changed", () => {
   const before = store.getState();
   users.update([looking("Ken")]);
   expect(store.getState()).toBe(before);
+});
+
+it("gives a hidden user a placeholder name until they become visible", async () => {
+  const { store, fetchUsers, users } = setUp();
+  fetchUsers.mockResolvedValue([]);
+  users.request(OTHER);
+  await until(() =>
+    expect(nameOf(store.getState(), OTHER)).toBe(currentTranslator()("user.unknown")),
+  );
+  users.update([looking("Ken")]);
+  expect(nameOf(store.getState(), OTHER)).toBe("Ken");
 });

@@ -73,8 +73,16 @@ export class UserCache {
 
   #fetchQueued(): void {
     while (this.#queue.length > 0) {
-      this.#api.users(this.#queue.splice(0, MAX_IDS_PER_REQUEST)).then(
-        (users) => this.update(users),
+      const ids = this.#queue.splice(0, MAX_IDS_PER_REQUEST);
+      this.#api.users(ids).then(
+        (users) => {
+          this.update(users);
+          const { users: known, hiddenUsers } = this.#store.getState();
+          const absent = ids.filter((userId) => !known.has(userId));
+          if (absent.length > 0) {
+            this.#store.setState({ hiddenUsers: new Set([...hiddenUsers, ...absent]) });
+          }
+        },
         () => undefined,
       );
     }
@@ -88,6 +96,7 @@ const USER_FIELDS = [
   "former",
   "deactivated",
   "bot",
+  "guest",
   "reading",
   "pictureUrl",
   "status",

@@ -7,9 +7,10 @@ import { useTeamName } from "../../browser/teamName";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
+import { duration } from "../../i18n/duration";
 import { useLanguage } from "../../i18n/i18n";
 import AdminPage from "./AdminPage";
-import { duration, isFixed, withValue } from "./settings/settings";
+import { isFixed, withValue } from "./settings/settings";
 
 const BEN: UserAccount = {
   userId: "u-ben",

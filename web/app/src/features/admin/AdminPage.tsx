@@ -1,7 +1,9 @@
-import { type ReactNode, useState } from "react";
+import { type ReactNode, Suspense, useState } from "react";
 import { useWidth } from "../../browser/page";
 import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { Loading } from "../../ui/Loading";
+import { lazyComponent } from "../../ui/lazy";
 import { Empty } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
 import { SegmentedControl } from "../../ui/SegmentedControl";
@@ -14,9 +16,13 @@ import { AdminRoomList } from "./rooms/AdminRoomList";
 import { TeamSettings } from "./settings/TeamSettings";
 import { UserList } from "./users/UserList";
 
-type Tab = "people" | "rooms" | "settings" | "log";
+const GroupList = lazyComponent(() => import("./groups/GroupList"));
+const ReportQueue = lazyComponent(() => import("./reports/ReportQueue"));
+const DirectoryPage = lazyComponent(() => import("./directory/DirectoryPage"));
 
-/** The administration page: users, rooms, server settings and the audit log. */
+type Tab = "people" | "rooms" | "groups" | "reports" | "directory" | "settings" | "log";
+
+/** The administration page: users, groups, rooms, reports, directory sync, settings and the audit log. */
 export default function AdminPage({
   actionsSlot,
   maintenanceSlot,
@@ -44,7 +50,10 @@ export default function AdminPage({
         value={part}
         options={[
           { value: "people", label: t("footer.people") },
+          { value: "groups", label: t("groups.title") },
           { value: "rooms", label: t("adminRooms.title") },
+          { value: "reports", label: t("reports.title") },
+          { value: "directory", label: t("directory.title") },
           { value: "settings", label: t("settings.title") },
           { value: "log", label: t("audit.title") },
         ]}
@@ -64,6 +73,11 @@ export default function AdminPage({
           </div>
         )}
         {part === "log" && <AuditLog />}
+        <Suspense fallback={<Loading />}>
+          {part === "groups" && <GroupList />}
+          {part === "reports" && <ReportQueue />}
+          {part === "directory" && <DirectoryPage />}
+        </Suspense>
       </div>
     </Page>
   );

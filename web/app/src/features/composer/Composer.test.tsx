@@ -205,7 +205,7 @@ describe("Composer", () => {
       store.setState({ members: new Map([["r1", { status: "ready", byId, complete: true }]]) }),
     );
     await userEvent.type(box, "はい@");
-    expect(await screen.findAllByRole("option")).toHaveLength(3);
+    expect(await screen.findAllByRole("option")).toHaveLength(4); // Two members, @all and @here.
     await userEvent.type(box, "har");
     expect(screen.getByRole("option", { selected: true })).toHaveTextContent("佐藤 はる");
     expect(box).toHaveAttribute("aria-activedescendant", screen.getByRole("option").id);

@@ -25,6 +25,7 @@ import { ComposerNote } from "./ComposerNote";
 import { codePoints, contentOf, type Draft, hasEmptyCodeBlock } from "./content";
 import { MessageInput } from "./MessageInput";
 import { trimContent } from "./paste";
+import { SlowModeNote, useSlowMode } from "./SlowMode";
 import { useDraft } from "./useDraft";
 
 const ComposerFiles = lazyComponent(() => import("./ComposerFiles"));
@@ -54,6 +55,12 @@ export function Composer({
   const [failure, setFailure] = useState<string | null>(null);
   const area = useRef<HTMLTextAreaElement>(null);
   const noteId = useId();
+  const slowModeId = useId();
+  const waitS = useSlowMode(room);
+  const tooSoon = t("message.refused.slow");
+  if (failure === tooSoon && !waitS) {
+    setFailure(null);
+  }
   const mayBeCommand = !isReply && /^[/／]/.test(draft.text);
   const commands = useSlashCommands(roomId, mayBeCommand);
   const quoted = useChatState((state) => state.quoted.get(draftKey));
@@ -120,6 +127,10 @@ export function Composer({
   };
 
   const send = () => {
+    if (waitS) {
+      setFailure(tooSoon);
+      return; // The draft is kept.
+    }
     if (hasEmptyCodeBlock(content)) {
       setFailure(t("composer.emptyCode"));
       return;
@@ -179,6 +190,7 @@ export function Composer({
       }}
       className="mx-auto w-full max-w-column px-3 pb-[max(0.5rem,env(safe-area-inset-bottom))] md:px-4"
     >
+      {waitS !== undefined && <SlowModeNote id={slowModeId} seconds={waitS} />}
       <MessageInput
         room={room}
         area={area}
@@ -186,7 +198,7 @@ export function Composer({
         commands={commands.known}
         readOnly={commands.isRunning}
         aria-label={isReply ? t("thread.reply") : t("composer.label", { name: title })}
-        aria-describedby={noteId}
+        aria-describedby={waitS === undefined ? noteId : `${slowModeId} ${noteId}`}
         aria-invalid={length > maxContent}
         placeholder={isReply ? t("thread.write") : t("composer.placeholder", { name: title })}
         onChange={write}
@@ -236,7 +248,7 @@ export function Composer({
             type="submit"
             aria-label={t("composer.send")}
             title={t("composer.send")}
-            disabled={!shareable}
+            disabled={!shareable || (!!waitS && !mayBeCommand)}
             className="flex size-10 shrink-0 items-center justify-center rounded-xl bg-accent text-accent-ink transition-colors hover:bg-accent-hover disabled:bg-wash disabled:text-ink-faint"
           >
             <ArrowUp size={19} aria-hidden="true" />

@@ -4,7 +4,7 @@ import { type Translate, useLanguage, useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
-import { BotBadge } from "../users/UserBadges";
+import { UserBadge } from "../users/UserBadges";
 import { optionId, type Suggestion, type Suggestions } from "./useSuggestions";
 
 /** The autocomplete list above the input. Focus stays in the input, which handles the keys. */
@@ -79,6 +79,7 @@ function fitIntoLog(list: HTMLElement | null): (() => void) | undefined {
 const LABELS = {
   emoji: "composer.emoji",
   person: "composer.people",
+  group: "composer.people",
   command: "commands.title",
 } as const;
 
@@ -88,6 +89,8 @@ function keyOf(item: Suggestion): string {
       return item.emoji.glyph;
     case "command":
       return item.command.name;
+    case "group":
+      return `@${item.handle}`;
     case "person":
       return item.who === "all" ? "all" : item.who.userId;
   }
@@ -118,15 +121,21 @@ function Option({
   if (item.kind === "command") {
     return <CommandOption command={item.command} />;
   }
+  if (item.kind === "group") {
+    return (
+      <>
+        <GroupIcon />
+        <bdi translate="no" className="max-w-1/2 shrink-0 truncate font-semibold">
+          {item.handle}
+        </bdi>
+        <bdi className="truncate text-ink-faint">{item.name ?? t("composer.here")}</bdi>
+      </>
+    );
+  }
   if (item.who === "all") {
     return (
       <>
-        <span
-          aria-hidden="true"
-          className="flex size-7 shrink-0 items-center justify-center rounded-full bg-press font-semibold"
-        >
-          @
-        </span>
+        <GroupIcon />
         <span className="font-semibold">{t("composer.all")}</span>
         <span className="truncate text-ink-faint">
           {t("composer.all.hint", { count: othersCount })}
@@ -134,18 +143,29 @@ function Option({
       </>
     );
   }
-  const { userId, displayName, username, bot } = item.who;
+  const { userId, displayName, username } = item.who;
   return (
     <>
       <Avatar id={userId} name={displayName} size="small" />
       <bdi translate="no" className="truncate font-semibold">
         {displayName}
       </bdi>
-      {bot && <BotBadge />}
+      <UserBadge user={item.who} />
       <span translate="no" className="max-w-1/2 shrink-0 truncate text-ink-faint">
         {username}
       </span>
     </>
+  );
+}
+
+function GroupIcon() {
+  return (
+    <span
+      aria-hidden="true"
+      className="flex size-7 shrink-0 items-center justify-center rounded-full bg-press font-semibold"
+    >
+      @
+    </span>
   );
 }
 

@@ -65,3 +65,11 @@ test("a group with an active member has no warning", () => {
   show(room(), [member(SELF), { ...KEN, deactivated: true }, MEI]);
   expect(screen.queryByRole("note")).toBeNull();
 });
+
+test.each([
+  [{}, 1],
+  [{ deactivated: true }, 0],
+] as const)("a guest with %j causes %i notices", (change, count) => {
+  show(room(), [member(SELF), MEI, { ...KEN, guest: true, ...change }]);
+  expect(screen.queryAllByText("This conversation includes guests.")).toHaveLength(count);
+});

@@ -3,7 +3,7 @@ import { TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { useRoute } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { useName, useRoomName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
@@ -12,7 +12,7 @@ import { Button, IconButton } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { type MentionWarning, mentionWarningsOf } from "./mentionWarnings";
 
-/** Warns the sender, above the composer, about users their messages do not reach. */
+/** Warns the sender, above the composer, about users their messages do not reach, and about guests. */
 export default function DeliveryWarnings({
   room,
   rootSeq,
@@ -38,6 +38,7 @@ export default function DeliveryWarnings({
       aria-live="polite"
       className="quiet-scroll max-h-[35dvh] shrink-0 overflow-y-auto print:hidden"
     >
+      <GuestNotice room={room} />
       {!room.archived && <NoRecipient room={room} />}
       {warnings.map((warning) => (
         <MissedMention
@@ -48,6 +49,28 @@ export default function DeliveryWarnings({
         />
       ))}
     </div>
+  );
+}
+
+/** Reminds regular users that guests read this room. */
+function GuestNotice({ room }: { readonly room: Room }) {
+  const t = useT();
+  const isGuest = useIsGuest();
+  const list = useChatState((state) => state.members.get(room.roomId));
+  // Profile changes keep the loaded members current, but not the server's flag.
+  const hasGuests =
+    [...(list?.byId.values() ?? [])].some(({ guest, deactivated }) => guest && !deactivated) ||
+    (list?.hasGuests && !list.complete);
+  return (
+    hasGuests &&
+    !isGuest && (
+      <p
+        role="note"
+        className="mx-auto w-full max-w-column px-6 pb-1 text-xs text-ink-soft md:px-7"
+      >
+        {t("composer.guests")}
+      </p>
+    )
   );
 }
 
@@ -88,13 +111,14 @@ function MissedMention({
   const t = useT();
   const chat = useChat();
   const adding = useAction();
+  const isGuest = useIsGuest();
   const name = isolateName(useName(userId));
   const user = useChatState((state) => state.users.get(userId));
   const isMember = useChatState((state) => state.members.get(room.roomId)?.byId.has(userId));
   if (!user || user.former) {
     return null;
   }
-  const state = user.deactivated ? "deactivated" : isMember ? "added" : absenceIn(room);
+  const state = user.deactivated ? "deactivated" : isMember ? "added" : absenceIn(room, isGuest);
   return (
     <Warning
       text={t(`warning.mention.${state}`, { name })}
@@ -114,8 +138,14 @@ function MissedMention({
   );
 }
 
-/** Only the owner and the admins of a group or channel can add members. */
-function absenceIn({ roomType, role }: Room): "direct" | "askAdmin" | "absent" {
+/** Only the owner and the admins of a group or channel can add members, unless they are guests. */
+function absenceIn(
+  { roomType, role }: Room,
+  isGuest: boolean,
+): "guest" | "direct" | "askAdmin" | "absent" {
+  if (isGuest) {
+    return "guest";
+  }
   return roomType === "direct" ? "direct" : role === "member" ? "askAdmin" : "absent";
 }
 

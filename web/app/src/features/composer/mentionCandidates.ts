@@ -28,6 +28,21 @@ export function findMentionCandidates(
   return withAll?.some((name) => matchRank(name, query) === 0) ? [...shown, "all"] : shown;
 }
 
+/** Returns `@here` and the groups that match the text after `@`. A member named `here` takes precedence. */
+export function findGroupCandidates(
+  query: string,
+  groups: readonly { readonly handle: string; readonly name: string }[],
+  members: Iterable<User>,
+): readonly { readonly handle: string; readonly name?: string }[] {
+  const found = groups.filter(({ handle, name }) =>
+    [handle, name].some((text) => matchRank(text, query) !== undefined),
+  );
+  const offersHere =
+    matchRank("here", query) === 0 &&
+    ![...members].some(({ username }) => fold(username) === "here");
+  return offersHere ? [{ handle: "here" }, ...found] : found;
+}
+
 function rankOf(user: User, query: string): number | undefined {
   const { displayName, username, reading = "" } = user;
   const direct = [displayName, username, reading].map((name) => matchRank(name, query));

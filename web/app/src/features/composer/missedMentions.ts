@@ -21,7 +21,12 @@ export async function missedMentions(
   if (!/[@＠]/.test(message.content)) {
     return [];
   }
-  const text = normalize(proseOf(message.content));
+  // `@dev-team` must not be taken for the user `dev`.
+  const characters = [...message.content];
+  for (const { from, to } of message.groupMentions ?? []) {
+    characters.fill(" ", from, to);
+  }
+  const text = normalize(proseOf(characters.join("")));
   const typed = new Set(Array.from(text.matchAll(MENTION), ([, name = ""]) => name));
   const users = await Promise.all(
     [...typed].slice(0, MAX_LOOKUPS).map((name) => resolve(name, findUsers)),

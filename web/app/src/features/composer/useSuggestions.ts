@@ -8,7 +8,7 @@ import {
   useRef,
   useState,
 } from "react";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { NO_MEMBERS } from "../../chat/store/members";
 import { useT } from "../../i18n/i18n";
 import { loadParser, useParser } from "../../markdown/parse";
@@ -17,11 +17,17 @@ import { asEmoji, useCustomEmoji } from "../emoji/customEmoji";
 import type { Emoji } from "../emoji/emoji";
 import type { SlashCommands } from "../integrations/bots/slashCommands";
 import { insertText } from "./insertText";
-import { findMentionCandidates, type MentionCandidate } from "./mentionCandidates";
+import {
+  findGroupCandidates,
+  findMentionCandidates,
+  type MentionCandidate,
+} from "./mentionCandidates";
 import { shortcodeAt, type Token, tokenAt } from "./token";
 
 export type Suggestion =
   | { readonly kind: "person"; readonly who: MentionCandidate }
+  /** A user group, or `@here`, which has no name. */
+  | { readonly kind: "group"; readonly handle: string; readonly name?: string }
   | { readonly kind: "emoji"; readonly emoji: Emoji }
   | { readonly kind: "command"; readonly command: RoomCommand };
 
@@ -108,6 +114,8 @@ function textOf(item: Suggestion): string {
       return item.emoji.glyph;
     case "command":
       return `/${item.command.name} `;
+    case "group":
+      return `@${item.handle} `;
     case "person":
       return `@${item.who === "all" ? "all" : item.who.username} `;
   }
@@ -124,7 +132,7 @@ function isComplete(items: readonly Suggestion[], { query }: Token): boolean {
   );
 }
 
-/** Suggests room members first, then other users. Returns nothing if the query is null. */
+/** Suggests room members first, then groups, then other users. Returns nothing if the query is null. */
 function useMentionCandidates(room: Room, query: string | null): readonly Suggestion[] {
   const t = useT();
   const chat = useChat();
@@ -136,6 +144,13 @@ function useMentionCandidates(room: Room, query: string | null): readonly Sugges
     [chat],
   );
   const others = useSearch<User>(query ?? "", find).items;
+  const hasGroups = !useIsGuest() && room.roomType !== "direct";
+  const findGroups = useCallback(
+    async (query: string, signal: AbortSignal) =>
+      query === "" ? [] : (await chat.client.api.groups.list({ query }, { signal })).groups,
+    [chat],
+  );
+  const groups = useSearch((hasGroups && query) || "", findGroups).items;
   return useMemo(() => {
     if (query === null) {
       return [];
@@ -144,10 +159,17 @@ function useMentionCandidates(room: Room, query: string | null): readonly Sugges
     const names = room.roomType === "direct" ? null : ["all", t("composer.all")];
     const found = findMentionCandidates(query, here, names);
     const elsewhere = others.filter(({ userId }) => userId !== selfId && !members.byId.has(userId));
-    return [...found, ...findMentionCandidates(query, elsewhere, null)]
-      .slice(0, MAX_SUGGESTIONS)
-      .map((who) => ({ kind: "person", who }));
-  }, [query, members, others, room.roomType, selfId, t]);
+    const person = (who: MentionCandidate) => ({ kind: "person" as const, who });
+    const matchingGroups = names ? findGroupCandidates(query, groups, members.byId.values()) : [];
+    const suggestions = [
+      ...found.map(person),
+      ...matchingGroups.map((group) => ({ kind: "group" as const, ...group })),
+      ...findMentionCandidates(query, elsewhere, null).map(person),
+    ];
+    // A fully typed handle comes first, however many names contain it.
+    const isTyped = (item: Suggestion) => Number(item.kind === "group" && item.handle === query);
+    return suggestions.sort((a, b) => isTyped(b) - isTyped(a)).slice(0, MAX_SUGGESTIONS);
+  }, [query, members, others, groups, room.roomType, selfId, t]);
 }
 
 /** Loads the emoji, the code that searches them, and the tokenizer. */

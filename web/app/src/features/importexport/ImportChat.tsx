@@ -8,7 +8,7 @@ import { ErrorNotice } from "../../ui/Notice";
 import { SettingGroup } from "../../ui/Setting";
 
 const POLL_INTERVAL_MS = 1000;
-const KINDS = ["people", "rooms", "messages", "files", "emoji"] as const;
+const KINDS = ["people", "guests", "rooms", "messages", "files", "emoji"] as const;
 const OUTCOMES = ["read", "imported", "thereAlready", "leftOut", "failed"] as const;
 
 /** Imports messages from another chat system, starting with a dry run. */
@@ -91,7 +91,7 @@ function Report({ run, preview }: { readonly run: Import; readonly preview: bool
             </tr>
           </thead>
           <tbody>
-            {KINDS.map((kind) => (
+            {KINDS.filter((kind) => kind !== "guests" || counted[kind]?.read).map((kind) => (
               <Row key={kind} label={t(`import.${kind}`)} counted={counted[kind]} />
             ))}
           </tbody>

@@ -4,6 +4,7 @@ import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
+import { DurationSelect } from "../../ui/DurationSelect";
 import { ErrorNotice } from "../../ui/Notice";
 import { SegmentedControl } from "../../ui/SegmentedControl";
 import { isEmailAddress, MAX_ADDRESSES, parseAddresses } from "./emailAddresses";
@@ -13,6 +14,7 @@ import { PendingInvitations } from "./PendingInvitations";
 import { RoomPicker } from "./RoomPicker";
 
 const DAY_S = 86_400;
+const GUEST_PERIODS_S = [1, 7, 30, 90, 180, 365].map((days) => days * DAY_S);
 const DAYS = { "1": 1, "7": 7, "30": 30 } as const;
 const USES = { "1": 1, "10": 10, any: undefined } as const;
 
@@ -26,6 +28,8 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
   const [days, setDays] = useState<keyof typeof DAYS>("7");
   const [uses, setUses] = useState<keyof typeof USES>("any");
   const [roomIds, setRoomIds] = useState<readonly string[]>([]);
+  const [role, setRole] = useState<"member" | "guest">("member");
+  const [guestPeriodS, setGuestPeriodS] = useState(0);
   const [created, setCreated] = useState<ShareableInvitation>();
   const [sendsMail, setSendsMail] = useState(false);
   const [typed, setTyped] = useState("");
@@ -41,12 +45,14 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
   const emails = parseAddresses(typed);
   const wrong = emails.find((item) => !isEmailAddress(item));
   const expiresIn = DAYS[days] * DAY_S;
+  const guest = role === "guest" && { guest: true, guestExpiresIn: guestPeriodS || undefined };
+  const needsRoom = role === "guest" && roomIds.length === 0;
   const make = () =>
     void creating.run(async () => {
       if (emails.length === 0) {
-        setCreated(await createInvitation(api, { expiresIn, uses: USES[uses], roomIds }));
+        setCreated(await createInvitation(api, { expiresIn, uses: USES[uses], roomIds, ...guest }));
       } else {
-        setSent((await api.sendInvites({ emails, language, roomIds, expiresIn })).length);
+        setSent((await api.sendInvites({ emails, language, roomIds, expiresIn, ...guest })).length);
       }
     });
   if (sent > 0) {
@@ -80,6 +86,28 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
   return (
     <Dialog open onClose={onClose} title={t("invite.people")} hint={t("invite.people.hint")}>
       <DialogBody>
+        <SegmentedControl
+          label={t("invite.role")}
+          value={role}
+          options={[
+            { value: "member", label: t("invite.role.member") },
+            { value: "guest", label: t("guest") },
+          ]}
+          onChange={setRole}
+        />
+        {guest && (
+          <>
+            <p className="phrases pb-2 text-fine text-ink-faint">{t("guest.hint")}</p>
+            <DurationSelect
+              label={t("invite.guest.period")}
+              hint={t("invite.guest.period.hint")}
+              zeroLabel={t("invite.guest.unlimited")}
+              presets={GUEST_PERIODS_S}
+              value={guestPeriodS}
+              onChange={setGuestPeriodS}
+            />
+          </>
+        )}
         <SegmentedControl<keyof typeof DAYS>
           label={t("invite.days")}
           value={days}
@@ -122,6 +150,11 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
           </label>
         )}
         <RoomPicker chosen={roomIds} onChange={setRoomIds} />
+        {needsRoom && (
+          <p role="status" className="phrases text-fine text-ink-soft">
+            {t("invite.guest.rooms")}
+          </p>
+        )}
         {creating.error !== null && <ErrorNotice>{creating.error}</ErrorNotice>}
         <PendingInvitations />
       </DialogBody>
@@ -130,7 +163,7 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
         <Button
           kind="primary"
           busy={creating.busy}
-          disabled={wrong !== undefined || emails.length > MAX_ADDRESSES}
+          disabled={needsRoom || wrong !== undefined || emails.length > MAX_ADDRESSES}
           onClick={make}
         >
           {emails.length === 0 ? t("invite.make") : t("invite.sendTo", { count: emails.length })}

@@ -3,7 +3,8 @@ import { useEffect, useId, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
+import { duration } from "../../i18n/duration";
+import { useCurrentLanguage, useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
@@ -55,12 +56,20 @@ function PendingInvitation({
   const t = useT();
   const dates = useDates();
   const id = useId();
+  const language = useCurrentLanguage();
   const isOwn = useChatState((state) => state.self.userId === invite.userId);
   const name = useName(invite.userId);
   return (
     <>
       <p id={id} className="flex min-w-0 flex-1 flex-wrap gap-x-3 text-fine text-ink-soft">
         {!isOwn && <Sentence text={isolateName(name)} />}
+        {invite.guest && (
+          <span className="font-semibold">
+            {invite.guestExpiresIn
+              ? t("invite.guest.for", { period: duration(invite.guestExpiresIn, language) })
+              : t("guest")}
+          </span>
+        )}
         {invite.sentTo !== undefined && (
           <bdi translate="no" className="min-w-0 wrap-anywhere text-ink">
             {invite.sentTo}

@@ -2,6 +2,7 @@ import type { Message } from "@kodama/client";
 import { useName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { userColor } from "../../ui/userColor";
+import { AccountBadge } from "../users/UserBadges";
 import { usePreview } from "./preview";
 
 /** A one-line summary of a message, with its author's name in the author's colour. */
@@ -15,6 +16,7 @@ export function Excerpt({ message }: { readonly message: Message | null }) {
   return (
     <span {...userColor(message.userId)} className="flex min-w-0 items-baseline gap-2">
       <Name userId={message.userId} />
+      <AccountBadge userId={message.userId} />
       <span dir="auto" className={isDeleted ? "truncate text-ink-faint" : "truncate text-ink-soft"}>
         {isDeleted ? t("message.deleted") : text}
       </span>

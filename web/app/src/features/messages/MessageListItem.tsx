@@ -9,6 +9,7 @@ import { useToday } from "../../i18n/today";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
+import { AccountBadge } from "../users/UserBadges";
 import { routeOf } from "./navigation";
 import { usePreview } from "./preview";
 
@@ -49,6 +50,7 @@ export function MessageListItem({
           <bdi translate="no" className="truncate font-semibold">
             {name}
           </bdi>
+          <AccountBadge userId={userId} />
           <span className="truncate text-fine text-ink-faint">
             {room === undefined ? "" : roomTitle(room, t)}
           </span>

@@ -7,7 +7,7 @@ import { cx } from "../../ui/classes";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { isTextReaction, useFrequentReactions } from "./frequentReactions";
-import { type EmojiSlot, messageActions } from "./messageActions";
+import { type EmojiSlot, isWritable, messageActions } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
 import { reactionName } from "./Reactions";
 
@@ -40,7 +40,7 @@ export default function MessageSheet({
           emojiSlot(choose)
         ) : (
           <>
-            {!room.archived && (
+            {isWritable(chat, room) && (
               <div className="flex items-center justify-between gap-1 pb-2">
                 {frequent.map((emoji) => (
                   <button

@@ -3,7 +3,7 @@ import { Ellipsis, SmilePlus } from "lucide-react";
 import { type Ref, Suspense, useCallback, useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
 import type { Chat } from "../../chat/chat";
-import { useChat } from "../../chat/context";
+import { useChat, useIsBlocked } from "../../chat/context";
 import { useServerList } from "../../chat/store/serverList";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
@@ -15,7 +15,7 @@ import { messageShortcutKey, onShortcuts } from "../../ui/shortcuts";
 import { startEdit, useEditing } from "../drafts/editing";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { useFrequentReactions } from "./frequentReactions";
-import { type EmojiSlot, type MessageAction, messageActions } from "./messageActions";
+import { type EmojiSlot, isWritable, type MessageAction, messageActions } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
 import { reactionName } from "./Reactions";
 import { showReactors, useReactorsOf } from "./reactors";
@@ -111,6 +111,7 @@ function Toolbar({
   const chat = useChat();
   const frequent = useFrequentReactions((state) => state.signs);
   useServerList(chat.saved.list, (messages) => messages); // The available actions depend on the saved list.
+  useIsBlocked(message.userId); // They also depend on the blocked users.
   const actions = messageActions(chat, message, room, rootSeq);
   return (
     <div
@@ -122,7 +123,7 @@ function Toolbar({
         isHigh ? "top-0" : "bottom-full -mb-3",
       )}
     >
-      {!room.archived && (
+      {isWritable(chat, room) && (
         <>
           {frequent.map((reaction) => (
             <button

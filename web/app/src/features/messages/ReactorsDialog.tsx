@@ -10,6 +10,7 @@ import { Dialog, DialogBody } from "../../ui/Dialog";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import { AccountBadge } from "../users/UserBadges";
 import { reactionName } from "./Reactions";
 
 type ReactionGroup = ReactorPage["reactions"][number] & { readonly cursor?: string | undefined };
@@ -95,6 +96,7 @@ function Reactors({
             <bdi translate="no" className="truncate">
               {displayName}
             </bdi>
+            <AccountBadge userId={userId} />
           </li>
         ))}
       </ul>

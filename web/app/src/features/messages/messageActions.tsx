@@ -2,7 +2,9 @@ import { isInRoom, type Message, type Room } from "@kodama/client";
 import {
   Bookmark,
   BookmarkX,
+  CircleSlash,
   Copy,
+  Flag,
   Link,
   MailPlus,
   MessagesSquare,
@@ -20,6 +22,7 @@ import { currentTranslator } from "../../i18n/i18n";
 import { copyToClipboard } from "../../ui/clipboard";
 import { startEdit } from "../drafts/editing";
 import { draftKeyOf, setQuote } from "../drafts/quoting";
+import { showReportDialog, toggleBlock } from "../moderation/actions";
 import { deleteMessage, markUnread, pin } from "./messageChanges";
 import { showReactors } from "./reactors";
 
@@ -38,6 +41,8 @@ export interface MessageAction {
     | "pin"
     | "reactors"
     | "markUnread"
+    | "report"
+    | "block"
     | "delete";
   readonly label:
     | "message.quote"
@@ -51,6 +56,9 @@ export interface MessageAction {
     | "message.reactors"
     | "message.pin"
     | "message.unpin"
+    | "report.open"
+    | "block.user"
+    | "unblock.user"
     | "message.delete";
   readonly icon: ReactNode;
   readonly danger?: true;
@@ -60,7 +68,12 @@ export interface MessageAction {
 }
 
 /** The actions that change a message or reply to it. */
-const WRITE_ACTIONS: readonly MessageAction["name"][] = ["quote", "edit", "pin", "delete"];
+const WRITE_ACTIONS: readonly MessageAction["name"][] = ["quote", "edit", "pin"];
+
+/** Whether the user can add to a room: it is not archived, and not a direct room that they blocked. */
+export function isWritable({ store }: Chat, { archived, peer }: Room): boolean {
+  return !archived && !(peer && store.getState().blocked.has(peer.userId));
+}
 
 /** Returns the actions available to the user for a message, except reactions. */
 export function messageActions(
@@ -72,6 +85,11 @@ export function messageActions(
 ): readonly MessageAction[] {
   const isOwn = message.userId === chat.client.userId;
   const leads = room.role === "admin" || room.role === "owner";
+  const { blocked, self, members } = chat.store.getState();
+  const isBlocked = blocked.has(message.userId);
+  const list = members.get(room.roomId);
+  // A guest cannot block a former member, who is hidden from them.
+  const isHidden = self.guest && list?.complete && !list.byId.has(message.userId);
   const isPinned = message.pinnedAt !== undefined;
   const isSaved = chat.saved.has(message.messageId);
   const all: readonly (MessageAction | false)[] = [
@@ -145,6 +163,19 @@ export function messageActions(
       icon: <MailPlus size={17} aria-hidden="true" />,
       run: () => markUnread(chat, message, room),
     },
+    !isOwn && {
+      name: "report",
+      label: "report.open",
+      icon: <Flag size={17} aria-hidden="true" />,
+      run: () => showReportDialog(message),
+    },
+    !isOwn &&
+      (isBlocked || !isHidden) && {
+        name: "block",
+        label: isBlocked ? "unblock.user" : "block.user",
+        icon: <CircleSlash size={17} aria-hidden="true" />,
+        run: () => toggleBlock(chat, message.userId),
+      },
     (isOwn || leads) && {
       name: "delete",
       label: "message.delete",
@@ -155,7 +186,9 @@ export function messageActions(
   ];
   return all
     .filter((action) => action !== false)
-    .filter(({ name }) => !room.archived || !WRITE_ACTIONS.includes(name));
+    .filter(({ name }) =>
+      name === "delete" ? !room.archived : isWritable(chat, room) || !WRITE_ACTIONS.includes(name),
+    );
 }
 
 /** Returns a message's permalink. */

@@ -1,6 +1,7 @@
 import type { Mention, Message, User } from "@kodama/client";
 import { useEffect } from "react";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat, useChatState, useIsBlocked } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
 import { usePlainText } from "../../markdown/parse";
 
 /** In UTF-16 code units. No preview shows more. */
@@ -8,14 +9,17 @@ const MAX_LENGTH = 400;
 
 /** Returns the start of a message on one line, with mentions as the room shows them. */
 export function usePreview(
-  message: Pick<Message, "content" | "mentions"> | null | undefined,
+  message: Pick<Message, "content" | "mentions" | "userId"> | null | undefined,
 ): string {
   const mentions = message?.mentions;
-  return usePlainText(
+  const t = useT();
+  const isBlocked = useIsBlocked(message?.userId);
+  const text = usePlainText(
     message?.content.slice(0, MAX_LENGTH) ?? "",
     mentions,
     useMentionedUsers(mentions),
   );
+  return isBlocked ? t("message.blocked") : text;
 }
 
 /** Loads the mentioned users, and returns all known users by ID if there are mentions. */

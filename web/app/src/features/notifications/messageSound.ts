@@ -1,8 +1,8 @@
 import type { Message } from "@kodama/client";
 import { usePreferences } from "../../browser/preferences";
-import type { ChatState } from "../../chat/store/store";
+import type { ChatStore } from "../../chat/store/store";
 import { playSound } from "./sound";
-import { shouldPlaySound } from "./soundRules";
+import { whenAudible } from "./soundRules";
 
 /** Messages within this interval play only one sound. */
 const MIN_INTERVAL_MS = 1_500;
@@ -10,20 +10,13 @@ const MIN_INTERVAL_MS = 1_500;
 let playedAt = Number.NEGATIVE_INFINITY;
 
 /** Plays the notification sound for a message, if the user's settings ask for it. */
-export function playMessageSound(
-  message: Message,
-  { rooms, self, notificationSettings: general }: ChatState,
-): void {
-  const room = rooms.get(message.roomId);
-  const now = new Date();
-  if (
-    general !== null &&
-    now.getTime() - playedAt > MIN_INTERVAL_MS &&
-    shouldPlaySound({ message, room, self, general, own: room?.notificationSettings, now })
-  ) {
-    playedAt = now.getTime();
-    void inOneTab(() => playSound(usePreferences.getState().sound));
-  }
+export function playMessageSound(message: Message, store: ChatStore): void {
+  whenAudible(message, store, () => {
+    if (Date.now() - playedAt > MIN_INTERVAL_MS) {
+      playedAt = Date.now();
+      void inOneTab(() => playSound(usePreferences.getState().sound));
+    }
+  });
 }
 
 /** Runs the action only in the first tab that receives the message. */

@@ -5,9 +5,48 @@ import type {
   RoomNotificationSettings,
   Self,
 } from "@kodama/client";
-import { mentionsUser } from "../../chat/store/mentions";
+import { hasGroupMention, isUnreadMention, mentionsUser } from "../../chat/store/mentions";
 import { isMuted } from "../../chat/store/names";
+import type { ChatState, ChatStore } from "../../chat/store/store";
 import { localTimeAt } from "../users/workingHours";
+
+/** A group mention that the server confirms later than this plays no sound. */
+const CONFIRMATION_TIMEOUT_MS = 15_000;
+
+/**
+ * Calls `play` once if a new message should play a sound. For `@handle` and `@here`, that may be
+ * known only after the room's unread mentions have been fetched.
+ */
+export function whenAudible(message: Message, store: ChatStore, play: () => void): void {
+  const isAudible = ({ rooms, self, blocked, notificationSettings: general }: ChatState) => {
+    const room = rooms.get(message.roomId);
+    return (
+      general !== null &&
+      !blocked.has(message.userId) &&
+      shouldPlaySound({
+        message,
+        room,
+        self,
+        general,
+        own: room?.notificationSettings,
+        now: new Date(),
+      })
+    );
+  };
+  if (isAudible(store.getState())) {
+    play();
+  } else if (hasGroupMention(message)) {
+    const stop = store.subscribe((state) => {
+      if (isUnreadMention(state.rooms.get(message.roomId), message.seq)) {
+        stop();
+        if (isAudible(state)) {
+          play();
+        }
+      }
+    });
+    setTimeout(stop, CONFIRMATION_TIMEOUT_MS);
+  }
+}
 
 /** Whether a message should play a sound, according to the account's and the room's settings. */
 export function shouldPlaySound({
@@ -33,7 +72,11 @@ export function shouldPlaySound({
     case "all":
       return true;
     case "mentions":
-      return room?.roomType === "direct" || mentionsUser(message, self.userId);
+      return (
+        room?.roomType === "direct" ||
+        mentionsUser(message, self.userId) ||
+        isUnreadMention(room, message.seq)
+      );
     case "none":
       return false;
   }

@@ -17,7 +17,7 @@ export function useUnreadAlerts(openRoomId: string | undefined): void {
       chat.client.on("message", (message) => {
         if (message.roomId !== openRoomId || !document.hasFocus()) {
           import("./messageSound").then(
-            ({ playMessageSound }) => playMessageSound(message, chat.store.getState()),
+            ({ playMessageSound }) => playMessageSound(message, chat.store),
             () => undefined, // The title and the sidebar still show the message.
           );
         }

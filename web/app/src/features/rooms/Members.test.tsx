@@ -28,7 +28,12 @@ function show(children: React.ReactNode) {
 beforeEach(() => useLanguage.getState().choose("en"));
 
 test("bots are listed separately and are not offered direct messages or roles", async () => {
-  const open = { onInvite: vi.fn(), onRemove: vi.fn(), onTransferOwnership: vi.fn() };
+  const open = {
+    onInvite: vi.fn(),
+    onRemove: vi.fn(),
+    onBan: vi.fn(),
+    onTransferOwnership: vi.fn(),
+  };
   show(<Members room={room({ role: "owner" })} {...open} />);
   const [users, bots] = screen.getAllByRole("list") as [HTMLElement, HTMLElement];
   expect(within(users).getByText("@ben")).toBeVisible();
@@ -53,7 +58,13 @@ test.each([
 
 test("a deactivated member is marked", () => {
   show(
-    <Members room={room()} onInvite={vi.fn()} onRemove={vi.fn()} onTransferOwnership={vi.fn()} />,
+    <Members
+      room={room()}
+      onInvite={vi.fn()}
+      onRemove={vi.fn()}
+      onBan={vi.fn()}
+      onTransferOwnership={vi.fn()}
+    />,
   );
   expect(screen.getByText("Deactivated").closest("li")).toHaveTextContent("@gone");
 });

@@ -1,8 +1,16 @@
 import type { Member, Role, Room } from "@kodama/client";
-import { Crown, Ellipsis, MessageCircle, ShieldCheck, ShieldMinus, UserMinus } from "lucide-react";
+import {
+  Ban,
+  Crown,
+  Ellipsis,
+  MessageCircle,
+  ShieldCheck,
+  ShieldMinus,
+  UserMinus,
+} from "lucide-react";
 import { useMemo, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat, useChatState, useIsBlocked, useIsGuest } from "../../chat/context";
 import { byRank, NO_MEMBERS } from "../../chat/store/members";
 import { nameOf, useOnline } from "../../chat/store/names";
 import { useLanguage, useT } from "../../i18n/i18n";
@@ -14,6 +22,7 @@ import { Button, IconButton } from "../../ui/Button";
 import { Menu, MenuItem, MenuSeparator } from "../../ui/Menu";
 import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
+import { BlockMenuItem } from "../moderation/BlockControls";
 import { StatusBadge } from "../users/UserBadges";
 
 /** Lists a room's members with the actions available for each. */
@@ -21,14 +30,17 @@ export function Members({
   room,
   onInvite,
   onRemove,
+  onBan,
   onTransferOwnership,
 }: {
   readonly room: Room;
   readonly onInvite: () => void;
   readonly onRemove: (member: Member) => void;
+  readonly onBan: (member: Member) => void;
   readonly onTransferOwnership: (member: Member) => void;
 }) {
   const t = useT();
+  const isGuest = useIsGuest();
   const chat = useChat();
   const administers = room.role === "owner" || room.role === "admin";
   const language = useLanguage((state) => state.language);
@@ -63,6 +75,7 @@ export function Members({
           })
         }
         onRemove={() => onRemove(withFullName(member))}
+        onBan={() => onBan(withFullName(member))}
         onTransferOwnership={() => onTransferOwnership(withFullName(member))}
       />
     </li>
@@ -73,7 +86,7 @@ export function Members({
         <h3 className="flex-1 text-sm font-bold">
           {t("room.members", { count: room.membersCount })}
         </h3>
-        {administers && room.roomType !== "direct" && (
+        {administers && !isGuest && room.roomType !== "direct" && (
           <Button size="small" onClick={onInvite}>
             {t("members.invite")}
           </Button>
@@ -121,6 +134,7 @@ function MemberItem({
   onRole,
   onMessage,
   onRemove,
+  onBan,
   onTransferOwnership,
 }: {
   readonly room: Room;
@@ -128,6 +142,7 @@ function MemberItem({
   readonly onRole: (role: Exclude<Role, "owner">) => void;
   readonly onMessage: () => void;
   readonly onRemove: () => void;
+  readonly onBan: () => void;
   readonly onTransferOwnership: () => void;
 }) {
   const t = useT();
@@ -136,12 +151,13 @@ function MemberItem({
   const isSelf = member.userId === selfId;
   const present = useOnline(member.userId);
   const name = useChatState((state) => nameOf(state, member.userId)) ?? member.displayName;
+  const isBlocked = useIsBlocked(member.userId);
   const mayChangeRole = room.role === "owner" && member.role !== "owner" && !member.bot;
   const mayRemove =
     room.roomType !== "direct" &&
     !isSelf &&
     member.role !== "owner" &&
-    (room.role === "owner" || room.role === "admin");
+    (room.role === "owner" || (room.role === "admin" && member.role === "member"));
   // Most bots do not read direct messages. One that does can be found by name.
   const mayMessage = !isSelf && !member.bot && !member.deactivated && room.roomType !== "direct";
   return (
@@ -175,7 +191,7 @@ function MemberItem({
             </IconButton>
           }
         >
-          {mayMessage && (
+          {mayMessage && !isBlocked && (
             <MenuItem icon={<MessageCircle size={16} />} onSelect={onMessage}>
               {t("members.message")}
             </MenuItem>
@@ -195,12 +211,18 @@ function MemberItem({
               {t("members.handOver")}
             </MenuItem>
           )}
+          {mayMessage && <BlockMenuItem userId={member.userId} />}
           {mayRemove && (
             <>
               {(mayMessage || mayChangeRole) && <MenuSeparator />}
               <MenuItem danger icon={<UserMinus size={16} />} onSelect={onRemove}>
                 {t("members.remove")}
               </MenuItem>
+              {!member.bot && (
+                <MenuItem danger icon={<Ban size={16} />} onSelect={onBan}>
+                  {t("ban.open")}
+                </MenuItem>
+              )}
             </>
           )}
         </Menu>

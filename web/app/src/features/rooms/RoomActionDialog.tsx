@@ -11,12 +11,14 @@ import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
+import { BanDialog } from "../moderation/BanDialog";
+import { BanListDialog } from "../moderation/BanListDialog";
 import { UserPicker } from "../users/UserPicker";
 
 /** The room action that the user selected. */
 export type RoomAction =
-  | { readonly kind: "rename" | "archive" | "leave" | "delete" | "invite" }
-  | { readonly kind: "remove" | "handOver"; readonly member: Member };
+  | { readonly kind: "rename" | "archive" | "leave" | "delete" | "invite" | "bans" }
+  | { readonly kind: "remove" | "handOver" | "ban"; readonly member: Member };
 
 /** Renders the dialog for the selected action. */
 export function RoomActionDialog({
@@ -37,6 +39,10 @@ export function RoomActionDialog({
       return <RenameDialog room={room} onClose={onClose} />;
     case "invite":
       return <AddMembersDialog room={room} onClose={onClose} />;
+    case "ban":
+      return <BanDialog roomId={room.roomId} user={change.member} onClose={onClose} />;
+    case "bans":
+      return <BanListDialog roomId={room.roomId} onClose={onClose} />;
     case "archive":
       return (
         <ConfirmDialog

@@ -2,7 +2,7 @@ import type { Room } from "@kodama/client";
 import { ArrowLeft, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useWidth } from "../../browser/page";
-import { useChat } from "../../chat/context";
+import { useChat, useIsGuest } from "../../chat/context";
 import { useRoomName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
@@ -16,6 +16,8 @@ import {
   OutgoingWebhooks,
   OutgoingWebhooksNotice,
 } from "../integrations/outgoing/OutgoingWebhooks";
+import { BlockButton } from "../moderation/BlockControls";
+import { SlowModeSetting } from "../moderation/SlowModeSetting";
 import { UserProfile } from "../users/UserProfile";
 import { Members } from "./Members";
 import { type RoomAction, RoomActionDialog } from "./RoomActionDialog";
@@ -32,6 +34,7 @@ export default function RoomDetails({
   readonly onClose: () => void;
 }) {
   const t = useT();
+  const isGuest = useIsGuest();
   const chat = useChat();
   const name = useRoomName(room);
   const [change, setChange] = useState<RoomAction | null>(null);
@@ -41,6 +44,7 @@ export default function RoomDetails({
     void chat.members.refresh(room.roomId);
     return () => chat.store.setState({ listedRoomId: undefined });
   }, [chat, room.roomId]);
+  const managesWebhooks = canManage(room) && !isGuest;
   const isAlone = useWidth() === "narrow"; // On narrow screens the panel replaces the conversation.
   const closeButton = useFocusWithin();
   return (
@@ -81,14 +85,21 @@ export default function RoomDetails({
             room={room}
             onInvite={() => setChange({ kind: "invite" })}
             onRemove={(member) => setChange({ kind: "remove", member })}
+            onBan={(member) => setChange({ kind: "ban", member })}
             onTransferOwnership={(member) => setChange({ kind: "handOver", member })}
           />
         )}
+        {canManage(room) && <SlowModeSetting room={room} />}
         <RoomRetention room={room} />
-        {canManage(room) && <IncomingWebhooks room={room} />}
-        {canManage(room) && <OutgoingWebhooks room={room} />}
-        {!room.peer && !canManage(room) && <OutgoingWebhooksNotice room={room} />}
+        {managesWebhooks && <IncomingWebhooks room={room} />}
+        {managesWebhooks && <OutgoingWebhooks room={room} />}
+        {!room.peer && !managesWebhooks && <OutgoingWebhooksNotice room={room} />}
         <RoomArchiveButton room={room} />
+        {room.peer && !room.peer.former && (
+          <div className="px-2.5 pt-1 pb-5">
+            <BlockButton userId={room.peer.userId} />
+          </div>
+        )}
         {room.roomType !== "direct" && <Actions room={room} onChoose={setChange} />}
       </div>
       {change !== null && (
@@ -119,6 +130,11 @@ function Actions({
       {canManage(room) && (
         <Button kind="quiet" onClick={() => onChoose({ kind: "rename" })} size="small">
           {t("admin.rename")}
+        </Button>
+      )}
+      {canManage(room) && (
+        <Button kind="quiet" onClick={() => onChoose({ kind: "bans" })} size="small">
+          {t("bans.title")}
         </Button>
       )}
       {room.role === "owner" && (

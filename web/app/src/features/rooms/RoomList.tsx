@@ -1,7 +1,7 @@
 import type { Room } from "@kodama/client";
 import { Compass, Plus } from "lucide-react";
 import { type ReactNode, Suspense } from "react";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
@@ -31,6 +31,7 @@ export function RoomList({
   readonly onCreate: (kind: CreateKind | "browse") => void;
 }) {
   const t = useT();
+  const isGuest = useIsGuest();
   const chat = useChat();
   const status = useChatState((state) => state.roomsStatus);
   const hasMore = useChatState((state) => state.roomsCursor !== undefined);
@@ -57,9 +58,9 @@ export function RoomList({
             title={t("sidebar.channels")}
             rooms={rooms.channels}
             add={t("sidebar.channels.add")}
-            onAdd={() => onCreate("browse")}
+            onAdd={isGuest ? undefined : () => onCreate("browse")}
           >
-            {rooms.channels.length === 0 && rooms.unread.length === 0 && (
+            {!isGuest && rooms.channels.length === 0 && rooms.unread.length === 0 && (
               <EmptyList onPress={() => onCreate("browse")}>
                 <Compass strokeWidth={1.75} aria-hidden="true" />
                 <span>{t("sidebar.browse")}</span>
@@ -102,7 +103,7 @@ function Section({
   readonly rail: boolean;
   /** The label of the section's add button. */
   readonly add?: string;
-  readonly onAdd?: () => void;
+  readonly onAdd?: (() => void) | undefined;
   readonly children?: ReactNode;
 }) {
   if (rooms.length === 0 && !children) {

@@ -3,7 +3,7 @@ import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from "
 import { BASE } from "../../browser/base";
 import { navigate } from "../../browser/router";
 import { useTeamName } from "../../browser/teamName";
-import { useChatState } from "../../chat/context";
+import { useChatState, useIsGuest } from "../../chat/context";
 import { isMuted } from "../../chat/store/names";
 import { byActivity, nextRoom, nextUnread } from "../../chat/store/rooms";
 import { useLanguage, useT } from "../../i18n/i18n";
@@ -122,6 +122,7 @@ export function Sidebar({
 /** The menu for starting a conversation. */
 function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "browse") => void }) {
   const t = useT();
+  const isGuest = useIsGuest();
   return (
     <Menu
       trigger={
@@ -133,16 +134,20 @@ function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "brows
       <MenuItem icon={<UserRound size={17} />} onSelect={() => onChoose("direct")}>
         {t("sidebar.new.direct")}
       </MenuItem>
-      <MenuItem icon={<Hash size={17} />} onSelect={() => onChoose("channel")}>
-        {t("sidebar.new.channel")}
-      </MenuItem>
-      <MenuItem icon={<UsersRound size={17} />} onSelect={() => onChoose("group")}>
-        {t("sidebar.new.group")}
-      </MenuItem>
-      <MenuSeparator />
-      <MenuItem icon={<Compass size={17} />} onSelect={() => onChoose("browse")}>
-        {t("sidebar.browse")}
-      </MenuItem>
+      {!isGuest && (
+        <>
+          <MenuItem icon={<Hash size={17} />} onSelect={() => onChoose("channel")}>
+            {t("sidebar.new.channel")}
+          </MenuItem>
+          <MenuItem icon={<UsersRound size={17} />} onSelect={() => onChoose("group")}>
+            {t("sidebar.new.group")}
+          </MenuItem>
+          <MenuSeparator />
+          <MenuItem icon={<Compass size={17} />} onSelect={() => onChoose("browse")}>
+            {t("sidebar.browse")}
+          </MenuItem>
+        </>
+      )}
     </Menu>
   );
 }

@@ -1,6 +1,6 @@
 import type { User } from "@kodama/client";
 import { type ReactNode, Suspense, useEffect, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { lazyComponent } from "../../ui/lazy";
@@ -15,15 +15,19 @@ const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
  */
 export function Welcome({ onlyUserSlot }: { readonly onlyUserSlot: ReactNode }) {
   const t = useT();
+  const isGuest = useIsGuest();
   const hasRooms = useChatState((state) => state.rooms.size > 0);
   const ready = useChatState((state) => state.roomsStatus === "ready");
-  const alone = useIsOnlyUser(ready && !hasRooms);
+  const alone = useIsOnlyUser(ready && !hasRooms && !isGuest);
   const [opened, setOpened] = useState<"channel" | "direct" | "browse" | null>(null);
   if (!ready) {
     return null;
   }
   if (hasRooms) {
     return <Greeting title={t("room.select")} hint={t("room.select.hint")} />;
+  }
+  if (isGuest) {
+    return <Greeting title={t("app.tagline")} hint={t("welcome.guest")} />;
   }
   return (
     <Greeting title={t("app.tagline")} hint={t(alone ? "welcome.alone" : "welcome.hint")}>

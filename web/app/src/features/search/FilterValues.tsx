@@ -11,6 +11,7 @@ import { useSearch } from "../../requests/useSearch";
 import { matchRank } from "../../text/fold";
 import { Avatar } from "../../ui/Avatar";
 import { LIST_ITEM } from "../../ui/listNavigation";
+import { UserBadge } from "../users/UserBadges";
 import { DAYS, dayOf, daysAgo, withValue } from "./filters";
 import { KINDS, type QueryTerm } from "./queryParser";
 
@@ -92,7 +93,12 @@ function UserValues({ query, onChoose }: Values) {
           note={`@${user.username}`}
           onChoose={() => onChoose(user.username)}
         >
-          <bdi translate="no">{user.displayName}</bdi>
+          <span className="flex gap-1.5">
+            <bdi translate="no" className="truncate">
+              {user.displayName}
+            </bdi>
+            <UserBadge user={user} />
+          </span>
         </Value>
       ))}
     </ul>

@@ -2,7 +2,7 @@ import type { Room, SearchResult } from "@kodama/client";
 import { Paperclip } from "lucide-react";
 import { memo, useMemo } from "react";
 import { useStore } from "zustand";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat, useChatState, useIsBlocked } from "../../chat/context";
 import { useName, useRoomTitle } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
@@ -13,6 +13,7 @@ import { Link } from "../../ui/Link";
 import { READABLE_ITEM } from "../../ui/listNavigation";
 import { userColor } from "../../ui/userColor";
 import { routeOf } from "../messages/navigation";
+import { AccountBadge } from "../users/UserBadges";
 import { useDisplayNames } from "./displayNames";
 import { type Fragment, highlightedName, highlightedSnippet } from "./highlight";
 import { searchOf } from "./plugin";
@@ -25,7 +26,9 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
   const search = searchOf(useChat());
   const { roomId, userId, messageId, timestamp, messageType, threadSeq, files } = message;
   const name = useName(userId);
+  const isBlocked = useIsBlocked(userId);
   const room = useChatState((state) => state.rooms.get(roomId));
+  const isHidden = isBlocked && !room?.peer;
   const at = new Date(timestamp);
   // The text of a file-only message already consists of the file names.
   const found = useStore(search.store, (state) => state.found);
@@ -55,6 +58,7 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
         <bdi translate="no" className="max-w-1/2 shrink-0 truncate font-semibold text-name">
           {name}
         </bdi>
+        <AccountBadge userId={userId} />
         <span className="min-w-0 truncate">
           {room && <HitLocation room={room} isTheirs={room.peer?.userId === userId} />}
           {threadSeq !== undefined && <span>{` · ${t("thread.title")}`}</span>}
@@ -68,8 +72,12 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
         </time>
       </span>
       <span className="min-w-0">
-        <HitText message={message} />
-        {names.length > 0 && (
+        {isHidden ? (
+          <span className="text-ink-faint">{t("message.blocked")}</span>
+        ) : (
+          <HitText message={message} />
+        )}
+        {!isHidden && names.length > 0 && (
           <span translate="no" className="flex items-center gap-1.5 text-fine text-ink-faint">
             <Paperclip size={14} aria-hidden="true" className="shrink-0" />
             <span className="truncate">

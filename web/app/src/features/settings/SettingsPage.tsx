@@ -16,9 +16,11 @@ import { StorageUsage } from "../attachments/StorageUsage";
 import { AccountArchiveButton } from "../compliance/AccountArchiveButton";
 import { CustomEmojiSetting } from "../emoji/CustomEmojiSetting";
 import { McpClientsDialog } from "../mcp/McpClientsDialog";
+import { BlockedUsersDialog } from "../moderation/BlockedUsersDialog";
 import { SecurityDialog } from "../signin/security/SecurityDialog";
 import { ProfileDialog } from "../users/ProfileDialog";
 import { StatusDialog } from "../users/StatusDialog";
+import { UserBadge } from "../users/UserBadges";
 import ShortcutsDialog from "./ShortcutsDialog";
 
 /** The user's profile and preferences. Each change applies immediately. */
@@ -32,7 +34,7 @@ export default function SettingsPage({
   const t = useT();
   const self = useChatState((state) => state.self);
   const [dialog, setDialog] = useState<
-    "profile" | "status" | "security" | "assistants" | "keys" | null
+    "profile" | "status" | "security" | "assistants" | "keys" | "blocked" | null
   >(null);
   const close = () => setDialog(null);
   const statusText = [self.status?.emoji, self.status?.text].filter(Boolean).join(" ");
@@ -45,6 +47,7 @@ export default function SettingsPage({
             <bdi>{self.displayName}</bdi>
           </p>
           <p className="text-fine text-ink-faint wrap-anywhere">{`@${self.username}`}</p>
+          <UserBadge user={self} />
         </div>
         <Button onClick={() => setDialog("status")}>
           <span className="max-w-48 truncate">{statusText || t("status.set")}</span>
@@ -59,6 +62,7 @@ export default function SettingsPage({
       </SettingGroup>
       <SettingGroup title={t("settings.account")}>
         <LinkRow onPress={() => setDialog("security")}>{t("security.title")}</LinkRow>
+        <LinkRow onPress={() => setDialog("blocked")}>{t("blocks.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("assistants")}>{t("mcp.title")}</LinkRow>
         {hasKeyboard() && <LinkRow onPress={() => setDialog("keys")}>{t("keys.title")}</LinkRow>}
         {self.admin === true && (
@@ -73,6 +77,7 @@ export default function SettingsPage({
       {dialog === "status" && <StatusDialog emojiSlot={emojiSlot} onClose={close} />}
       {dialog === "security" && <SecurityDialog onClose={close} />}
       {dialog === "assistants" && <McpClientsDialog onClose={close} />}
+      {dialog === "blocked" && <BlockedUsersDialog onClose={close} />}
       {dialog === "keys" && <ShortcutsDialog onClose={close} />}
     </Page>
   );

@@ -23,7 +23,9 @@ export function AccountForm({
   readonly onPasskey?: ((user: Omit<Registration, "password">) => Promise<unknown>) | undefined;
 }) {
   const t = useT();
-  const [username, setUsername] = useState("");
+  const [typed, setUsername] = useState("");
+  // A directory user signs in with any text, such as an email address or a name with spaces.
+  const username = typed.trim();
   const [password, setPassword] = useState("");
   const [displayName, setDisplayName] = useState("");
   const [tried, setTried] = useState(false);
@@ -35,7 +37,7 @@ export function AccountForm({
     username:
       username === ""
         ? t("error.required")
-        : isUsername(username)
+        : !register || isUsername(username)
           ? undefined
           : t("error.username.form"),
     password:
@@ -76,8 +78,8 @@ export function AccountForm({
         ref={first}
         label={t("auth.username")}
         name="username"
-        value={username}
-        onChange={(event) => setUsername(event.target.value.trim())}
+        value={typed}
+        onChange={(event) => setUsername(event.target.value)}
         autoComplete="username"
         autoCapitalize="none"
         spellCheck={false}

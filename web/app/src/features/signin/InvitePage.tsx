@@ -7,7 +7,8 @@ import {
 } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useT } from "../../i18n/i18n";
+import { duration } from "../../i18n/duration";
+import { useCurrentLanguage, useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
 import { describeError } from "../../requests/errors";
 import { useAction } from "../../requests/useAction";
@@ -78,7 +79,7 @@ function isNotFound(cause: unknown): boolean {
 function Welcome({
   session,
   code,
-  invitation: { name, invitedBy, asked, rooms },
+  invitation: { name, invitedBy, asked, rooms, guest, guestExpiresIn },
 }: {
   readonly session: Session;
   readonly code: string;
@@ -89,6 +90,7 @@ function Welcome({
   // completes.
   const [self] = useState(session.user);
   const [hasAccount, setHasAccount] = useState(false);
+  const language = useCurrentLanguage();
   const second = useTwoFactor(session);
   const join = async () => {
     if (rooms.length > 0) {
@@ -157,6 +159,13 @@ function Welcome({
             ))}
           </ul>
         </div>
+      )}
+      {guest && !self && !hasAccount && (
+        <p className="phrases mt-3 text-sm text-ink-soft">
+          {guestExpiresIn
+            ? t("invited.guest.for", { period: duration(guestExpiresIn, language) })
+            : t("invited.guest")}
+        </p>
       )}
       <div className="mt-5">
         {self ? (

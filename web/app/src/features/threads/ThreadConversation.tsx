@@ -5,8 +5,7 @@ import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
-import { ArchivedNote } from "../composer/ArchivedNote";
-import { Composer } from "../composer/Composer";
+import { ComposerArea } from "../composer/ComposerArea";
 import DeliveryWarnings from "../composer/DeliveryWarnings";
 import { Announcer } from "../timeline/Announcer";
 import { type MessageSlots, MessageSlotsContext, type RoomSlotProps } from "../timeline/slots";
@@ -81,7 +80,7 @@ export default function ThreadConversation({
       </MessageSlotsContext>
       <Tools room={room} messages={messages} rootSeq={rootSeq} />
       <DeliveryWarnings room={room} rootSeq={rootSeq} />
-      {room.archived ? <ArchivedNote /> : <Composer room={room} rootSeq={rootSeq} />}
+      <ComposerArea room={room} rootSeq={rootSeq} />
       <Announcer view={view} />
     </>
   );

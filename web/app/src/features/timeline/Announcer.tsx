@@ -18,7 +18,7 @@ export function Announcer({
   readonly roomId?: string;
   readonly view: TimelineView;
 }) {
-  const { client } = useChat();
+  const { client, store } = useChat();
   const users = useChatState((state) => state.users);
   const announcements = useChatState((state) => state.commandResponses.get(roomId ?? ""));
   const [spoken, setSpoken] = useState<readonly Message[]>([]);
@@ -35,10 +35,13 @@ export function Announcer({
     if (before !== null && last > before) {
       const fresh = messages
         .slice(-MAX_ANNOUNCEMENTS)
-        .filter(({ seq, userId }) => seq > before && userId !== client.userId);
+        .filter(
+          ({ seq, userId }) =>
+            seq > before && userId !== client.userId && !store.getState().blocked.has(userId),
+        );
       setSpoken((known) => [...known, ...fresh].slice(-MAX_ANNOUNCEMENTS));
     }
-  }, [status, messages, hasAfter, client]);
+  }, [status, messages, hasAfter, client, store]);
   return (
     <div aria-live="polite" aria-relevant="additions" className="sr-only">
       {spoken.map(({ seq, userId, content, mentions }) => (

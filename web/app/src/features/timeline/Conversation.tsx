@@ -8,8 +8,7 @@ import { Button } from "../../ui/Button";
 import { lazyComponent } from "../../ui/lazy";
 import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
-import { ArchivedNote } from "../composer/ArchivedNote";
-import { Composer } from "../composer/Composer";
+import { ComposerArea } from "../composer/ComposerArea";
 import { GoToMessageContext } from "../messages/navigation";
 import { Announcer } from "./Announcer";
 import { ConversationHeader } from "./ConversationHeader";
@@ -174,7 +173,7 @@ function Conversation({
       <Suspense>
         <DeliveryWarnings room={room} />
       </Suspense>
-      {room.archived ? <ArchivedNote /> : <Composer room={room} />}
+      <ComposerArea room={room} />
       <Announcer roomId={roomId} view={view} />
     </main>
   );

@@ -50,6 +50,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
             <span>{t(room.peer.former ? "presence.removed" : "presence.deactivated")}</span>
           ) : room.roomType === "direct" ? (
             <>
+              {room.peer?.guest && <span>{`${t("guest")} · `}</span>}
               {room.peer?.bot ? <span>{t("bot")}</span> : <Presence userId={room.peer?.userId} />}
               <PeerStatus status={room.peer?.status} />
             </>

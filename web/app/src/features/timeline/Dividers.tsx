@@ -1,6 +1,7 @@
 import type { Room } from "@kodama/client";
 import { MessageCircle } from "lucide-react";
 import { memo } from "react";
+import { useIsBlocked } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
@@ -71,12 +72,13 @@ export const RoomStartDivider = memo(function BeginningLine({ room }: { readonly
 export function EmptyRoom({ room }: { readonly room: Room }) {
   const t = useT();
   const title = useRoomStartText(room);
+  const isBlocked = useIsBlocked(room.peer?.userId);
   return (
     <div className="absolute inset-0 flex items-center justify-center">
       <Empty
         icon={<MessageCircle size={22} aria-hidden="true" />}
         title={title}
-        hint={t("room.empty.hint")}
+        {...(!isBlocked && { hint: t("room.empty.hint") })}
       />
     </div>
   );

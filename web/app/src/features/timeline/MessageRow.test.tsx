@@ -1,11 +1,15 @@
 import type { Member } from "@kodama/client";
-import { fireEvent, render, screen } from "@testing-library/react";
+import { act, fireEvent, render, screen } from "@testing-library/react";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { entry, member, message, OTHER, SELF } from "../../../test/values";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
+import { MentionStore } from "../../chat/store/mentions";
+import { Refresher } from "../../chat/store/refresher";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
+import { MentionContext } from "../../markdown/Markdown";
+import { UserMention } from "../users/UserMention";
 import { MessageRow } from "./MessageRow";
 import { RowBuilder } from "./rows";
 
@@ -17,7 +21,8 @@ function show(
   const client = { retry: vi.fn(), discard: vi.fn() };
   const users = { request: vi.fn() };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
-  const chat = { client, store, users } as unknown as Chat;
+  const mentions = new MentionStore({ mentions: vi.fn() }, SELF, new Refresher(() => false));
+  const chat = { client, store, users, mentions } as unknown as Chat;
   const rows = new RowBuilder().build(messages, pending, {
     selfId: SELF,
     newSince: null,
@@ -30,16 +35,18 @@ function show(
   }
   render(
     <ChatProvider value={chat}>
-      <MessageRow
-        row={row}
-        layout="column"
-        isRead={readers.length > 0}
-        readers={readers}
-        isNewest
-      />
+      <MentionContext value={UserMention}>
+        <MessageRow
+          row={row}
+          layout="column"
+          isRead={readers.length > 0}
+          readers={readers}
+          isNewest
+        />
+      </MentionContext>
     </ChatProvider>,
   );
-  return { client, users, store };
+  return { client, users, store, mentions };
 }
 
 const delivery = () => screen.getByTestId("delivery").dataset["delivery"];
@@ -49,6 +56,38 @@ beforeEach(() => {
 });
 
 describe("MessageRow", () => {
+  it("collapses a blocked user's message until the reader shows it", () => {
+    const { store } = show([message(1)]);
+    act(() => store.setState({ blocked: new Set([OTHER]) }));
+    expect(screen.queryByText("message 1")).toBeNull();
+    expect(screen.getByRole("article")).toHaveAccessibleDescription("Message from a blocked user");
+    fireEvent.click(screen.getByRole("button", { name: "Show" }));
+    expect(screen.getByText("message 1")).toBeVisible();
+    expect(screen.getByRole("article")).toHaveFocus();
+  });
+
+  it("marks a guest who also has a status", () => {
+    const { store } = show([message(1)]);
+    act(() =>
+      store.setState({
+        users: new Map([[OTHER, member(OTHER, { guest: true, status: { emoji: "🌴" } })]]),
+      }),
+    );
+    expect(screen.getByText("Guest")).toBeVisible();
+    expect(screen.getByText("🌴")).toBeVisible();
+  });
+
+  it("highlights a group mention only if the server lists it", () => {
+    const sent = message(1, {
+      content: "🎉 @here",
+      groupMentions: [{ from: 2, to: 7, here: true }],
+    });
+    const { mentions } = show([sent]);
+    expect(screen.getByText("@here")).not.toHaveClass("bg-current/10");
+    act(() => mentions.list.change(() => [sent]));
+    expect(screen.getByText("@here")).toHaveClass("bg-current/10");
+  });
+
   it("shows the queued state while a message is pending", () => {
     show([], [entry({ state: "queued" })]);
     expect(delivery()).toBe("queued");

@@ -1,7 +1,7 @@
 import type { Member } from "@kodama/client";
-import { memo, type ReactNode, Suspense, use, useId } from "react";
-import { useChatState } from "../../chat/context";
-import { mentionsUser } from "../../chat/store/mentions";
+import { memo, type ReactNode, Suspense, use, useId, useState } from "react";
+import { useIsBlocked } from "../../chat/context";
+import { hasGroupMention } from "../../chat/store/mentions";
 import { useName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
@@ -12,6 +12,7 @@ import { userColor } from "../../ui/userColor";
 import { attachmentsHeight } from "../attachments/imageSize";
 import { AccountBadge, StatusBadge } from "../users/UserBadges";
 import { deliveryOf } from "./bubble";
+import { CollapsedMessage } from "./CollapsedMessage";
 import { DeliveryIndicator, useAckedWhileMounted } from "./DeliveryIndicator";
 import { MentionSensor } from "./MentionSensor";
 import { MessageBody } from "./MessageBody";
@@ -20,6 +21,7 @@ import type { RowLayout } from "./rowLayout";
 import type { BubbleRow } from "./rows";
 import { SendFailure } from "./SendFailure";
 import { MessageSlotsContext } from "./slots";
+import { useIsMention, useMentionRanges } from "./useMentions";
 
 const Attachments = lazyComponent(() => import("../attachments/Attachments"));
 
@@ -45,7 +47,10 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const answered = useAckedWhileMounted(delivery) && isNewest;
   const textId = useId();
   const { message } = row.bubble;
-  const isMention = useChatState(({ self }) => !!message && mentionsUser(message, self.userId));
+  const isMention = useIsMention(message);
+  const [isRevealed, setRevealed] = useState(false);
+  // A blocked direct room stays readable.
+  const isCollapsed = useIsBlocked(row.bubble.userId) && layout !== "direct" && !isRevealed;
   const Layout = layout === "column" ? ColumnLayout : BubbleLayout;
   return (
     <article
@@ -57,20 +62,26 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
       tabIndex={-1}
       className="group relative rounded-lg pointer-coarse:select-none"
     >
-      <Layout
-        {...props}
-        isMention={isMention}
-        name={name}
-        textId={textId}
-        answered={answered}
-        deliverySlot={
-          isNewest &&
-          delivery && (
-            <DeliveryIndicator delivery={delivery} animates={answered && layout === "column"} />
-          )
-        }
-      />
-      {message && isMention && <MentionSensor message={message} />}
+      {isCollapsed ? (
+        <CollapsedMessage id={textId} onShow={() => setRevealed(true)} />
+      ) : (
+        <Layout
+          {...props}
+          // The message that names the author may still be collapsed.
+          row={isRevealed ? { ...row, first: true } : row}
+          isMention={isMention}
+          name={name}
+          textId={textId}
+          answered={answered}
+          deliverySlot={
+            isNewest &&
+            delivery && (
+              <DeliveryIndicator delivery={delivery} animates={answered && layout === "column"} />
+            )
+          }
+        />
+      )}
+      {message && (isMention || hasGroupMention(message)) && <MentionSensor message={message} />}
       {delivery === "refused" && row.bubble.pending && (
         <SendFailure
           entry={row.bubble.pending}
@@ -137,7 +148,12 @@ function ColumnLayout({
           </p>
         )}
         <MessageContext row={row} className="items-start" />
-        <MessageContent row={row} id={textId} className="w-fit max-w-full leading-6" />
+        <MessageContent
+          row={row}
+          isMention={isMention}
+          id={textId}
+          className="w-fit max-w-full leading-6"
+        />
         <Footer row={row} awaitsReply={awaitsReply} />
         {!first && <Edited row={row} />}
       </div>
@@ -177,6 +193,7 @@ function BubbleLayout(props: LayoutProps) {
         >
           <MessageContent
             row={row}
+            isMention={props.isMention}
             id={textId}
             className={cx(
               "rounded-bubble bg-tint px-3.25 py-1.75 leading-[1.4375rem]",
@@ -233,13 +250,16 @@ function MessageContext({
 function MessageContent({
   row,
   id,
+  isMention,
   className,
 }: {
   readonly row: BubbleRow;
   readonly id: string;
+  readonly isMention: boolean;
   readonly className: string;
 }) {
   const { message, pending, content } = row.bubble;
+  const mentions = useMentionRanges(message, isMention);
   const files = (message ?? pending)?.files;
   const hasText = !files || (content !== "" && message?.messageType !== "file");
   return (
@@ -249,7 +269,7 @@ function MessageContent({
           <MessageBody
             id={id}
             content={content}
-            mentions={message?.mentions}
+            mentions={mentions}
             className={files ? cx("w-fit max-w-full", className) : className}
           />
         )}

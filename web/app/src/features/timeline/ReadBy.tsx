@@ -5,6 +5,7 @@ import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { AvatarStack } from "../../ui/AvatarStack";
 import { Popover } from "../../ui/Popover";
+import { AccountBadge } from "../users/UserBadges";
 
 /** The maximum number of readers listed by name. More are shown as a count. */
 const MAX_NAMES = 2;
@@ -48,6 +49,7 @@ export function ReadBy({ readers }: { readonly readers: readonly Member[] }) {
               <li key={userId} className="flex min-h-8 items-center gap-2 px-2">
                 <Avatar id={userId} name={displayName} size="tiny" />
                 <bdi translate="no">{names[i]}</bdi>
+                <AccountBadge userId={userId} />
               </li>
             ))}
           </ul>

@@ -1,4 +1,4 @@
-import type { TimelineView } from "@kodama/client";
+import type { OutboxEntry, TimelineView } from "@kodama/client";
 import { act, renderHook } from "@testing-library/react";
 import { type ReactNode, useLayoutEffect } from "react";
 import { expect, it } from "vitest";
@@ -16,10 +16,10 @@ const known = room({ lastSeq: 1, readSeq: 1 });
  */
 function open(...answers: readonly Partial<TimelineView>[]) {
   const self = { userId: SELF, username: "self", displayName: "Self" };
-  const conversation = { roomId: "r1", messages: [message(1, { content: "kept" })] };
+  const conversation = { roomId: "r1", messages: [message(1, { content: "kept", userId: SELF })] };
   const store = createChatStore(self, {
     ...{ userId: SELF, rooms: [known], conversation },
-    ...{ users: [], groupMembers: [], notify: [] },
+    ...{ users: [], groupMembers: [], blocked: [], notify: [] },
   });
   const timelines = answers.map((answer) => {
     const view = { messages: [], pending: [], ...answer };
@@ -43,7 +43,7 @@ function open(...answers: readonly Partial<TimelineView>[]) {
     },
     { wrapper },
   );
-  return { store, everShown, shown: () => contents(result.current) };
+  return { store, result, everShown, shown: () => contents(result.current) };
 }
 
 const fresh = { status: "ready", messages: [message(1, { content: "fresh" })] } as const;
@@ -53,6 +53,13 @@ it("shows the cached messages until the room list has loaded", () => {
   expect(shown()).toEqual(["kept"]);
   act(() => store.setState({ snapshot: null, roomsStatus: "ready" }));
   expect(shown()).toEqual(["fresh"]);
+});
+
+it("does not also show a cached message as pending when it is still in the outbox", () => {
+  const pending = [{ clientId: "c-1" }, { clientId: "c-2" }] as OutboxEntry[];
+  const { result, shown } = open({ status: "loading", pending });
+  expect(shown()).toEqual(["kept"]);
+  expect(result.current.pending).toEqual([{ clientId: "c-2" }]);
 });
 
 it("never flashes the end of a room that reopens at its first unread message", () => {

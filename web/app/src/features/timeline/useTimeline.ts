@@ -106,7 +106,10 @@ export function useTimeline(
     if (isAnswered) {
       return inRoom(live);
     }
-    const { pending } = live;
+    // A message that arrived before its acknowledgement is in both the cache and the outbox.
+    const pending = live.pending.filter(
+      ({ clientId }) => !stored?.messages.some((message) => message.clientId === clientId),
+    );
     const lastSeq = stored?.messages.at(-1)?.seq;
     return stored && lastSeq && opening === openingKeyOf({ readSeq: lastSeq, lastSeq })
       ? inRoom({ ...LOADING, status: "ready", messages: stored.messages, hasBefore: true, pending })

@@ -1,34 +1,42 @@
+import type { User } from "@kodama/client";
 import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 
-/**
- * Shows a user's status emoji, with the status text as tooltip and accessible label, or else the
- * bot or deactivated badge.
- */
+/** Shows a user's account badge, and the status emoji with its text as tooltip and accessible label. */
 export function StatusBadge({ userId }: { readonly userId: string }) {
   const { status, deactivated } = useChatState((state) => state.users.get(userId)) ?? {};
-  if (deactivated || status?.emoji === undefined) {
-    return <AccountBadge userId={userId} />;
-  }
-  const label = status.text ?? status.emoji;
+  const label = status?.text ?? status?.emoji;
   return (
-    <span role="img" aria-label={label} title={label} translate="no" className="shrink-0">
-      {status.emoji}
-    </span>
+    <>
+      <AccountBadge userId={userId} />
+      {!deactivated && status?.emoji !== undefined && (
+        <span role="img" aria-label={label} title={label} translate="no" className="shrink-0">
+          {status.emoji}
+        </span>
+      )}
+    </>
   );
 }
 
-/** Marks a bot or a deactivated user beside the name. */
+/** The badge of a cached user. */
 export function AccountBadge({ userId }: { readonly userId: string }) {
-  const { bot, deactivated } = useChatState((state) => state.users.get(userId)) ?? {};
-  return (bot || deactivated) && <BotBadge deactivated={deactivated} />;
+  const user = useChatState((state) => state.users.get(userId));
+  return user && <UserBadge user={user} />;
 }
 
-export function BotBadge({ deactivated }: { readonly deactivated?: boolean | undefined }) {
+/** Marks a deactivated user, a bot or a guest beside the name. */
+export function UserBadge({ user }: { readonly user: User }) {
   const t = useT();
+  const label = user.deactivated
+    ? "presence.deactivated"
+    : user.bot
+      ? "bot"
+      : user.guest && "guest";
   return (
-    <span className="shrink-0 rounded-md bg-press px-1.5 text-xs leading-4.5 font-normal text-ink-soft">
-      {t(deactivated ? "presence.deactivated" : "bot")}
-    </span>
+    label && (
+      <span className="shrink-0 self-center rounded-md bg-press px-1.5 text-xs leading-4.5 font-normal text-ink-soft">
+        {t(label)}
+      </span>
+    )
   );
 }

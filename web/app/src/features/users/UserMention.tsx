@@ -3,6 +3,9 @@ import { nameOf } from "../../chat/store/names";
 import { cx } from "../../ui/classes";
 import { userColor } from "../../ui/userColor";
 
+/** Stands for the user ID in an `@handle` or `@here` that does not mention the current user. */
+export const OTHER_USERS = "";
+
 /**
  * Renders a mention as the user's display name in their colour, and highlights mentions of the
  * current user. The typed text appears as a tooltip and is used when copying.
@@ -12,20 +15,22 @@ export function UserMention({
   userId,
 }: {
   readonly text: string;
-  /** Null for `@all`. */
+  /** Null for `@all`, and for a group mention that includes the current user. */
   readonly userId: string | null;
 }) {
   const isSelf = useChatState((state) => userId === null || state.self.userId === userId);
-  const name = useChatState((state) => (userId === null ? undefined : nameOf(state, userId)));
+  const name = useChatState((state) =>
+    userId && state.users.has(userId) ? nameOf(state, userId) : undefined,
+  );
   return (
     <span
-      {...(userId !== null && userColor(userId))}
+      {...(userId && userColor(userId))}
       translate="no"
       title={name && text}
       data-for={name && text}
       className={cx(
         "font-semibold",
-        userId !== null && "text-name",
+        !!userId && "text-name",
         isSelf && "rounded bg-current/10 px-0.5",
       )}
     >

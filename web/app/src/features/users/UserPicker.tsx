@@ -19,11 +19,13 @@ export function UserPicker({
   chosen,
   onChange,
   single = false,
+  includesSelf = false,
   excluded,
 }: {
   readonly chosen: readonly User[];
   readonly onChange: (users: readonly User[]) => void;
   readonly single?: boolean;
+  readonly includesSelf?: boolean;
   /** Users who cannot be selected because they are already members. */
   readonly excluded?: ReadonlySet<string>;
 }) {
@@ -40,7 +42,8 @@ export function UserPicker({
   const found = useSearch<User>(query.trim(), find);
   // A single selection opens a direct room, which most bots do not support.
   const shown = found.items.filter(
-    (user) => user.userId !== selfId && !user.deactivated && !(single && user.bot),
+    (user) =>
+      (includesSelf || user.userId !== selfId) && !user.deactivated && !(single && user.bot),
   );
   const isChosen = (user: User) => chosen.some((other) => other.userId === user.userId);
   const labelOf = ({ userId, displayName, username }: User) =>

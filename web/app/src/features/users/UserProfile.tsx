@@ -28,10 +28,18 @@ export function UserProfile({ user }: { readonly user: User }) {
         )}
       </div>
       <dl className="mt-4 grid grid-cols-[auto_minmax(0,1fr)] gap-x-5 gap-y-1.5 text-sm [&_dt]:text-ink-faint">
-        {(user.former || user.deactivated) && (
+        {(user.former || user.deactivated || user.guest) && (
           <>
             <dt>{t("person.account")}</dt>
-            <dd>{t(user.former ? "presence.removed" : "presence.deactivated")}</dd>
+            <dd>
+              {t(
+                user.former
+                  ? "presence.removed"
+                  : user.deactivated
+                    ? "presence.deactivated"
+                    : "guest",
+              )}
+            </dd>
           </>
         )}
         {statusText !== "" && (

@@ -56,4 +56,5 @@ export const texts = {
   "connection.now": "Connect now",
   "connection.replaced": "This tab is disconnected because Kodama was opened again on this device.",
   "app.saveCsv": "Export CSV",
+  "error.blocked_word": "The message contains a blocked word. Edit it and try again.",
 } as const;

@@ -65,4 +65,5 @@ export const texts: Translated<typeof english> = {
   "connection.now": "今すぐ接続",
   "connection.replaced": "この端末でKodamaがもう一度開かれたため、このタブは接続されていません。",
   "app.saveCsv": "CSVでエクスポート",
+  "error.blocked_word": "禁止ワードが含まれています。編集してからもう一度お試しください。",
 };

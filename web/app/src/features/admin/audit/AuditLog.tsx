@@ -2,8 +2,9 @@ import type { AuditEntry, AuditPage, AuditRange } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { downloadCsv } from "../../../browser/csv";
 import { useChat, useChatState } from "../../../chat/context";
-import { useName } from "../../../chat/store/names";
+import { roomTitle, useName } from "../../../chat/store/names";
 import { useDates } from "../../../i18n/dates";
+import { duration } from "../../../i18n/duration";
 import { type Translate, useCurrentLanguage, useT } from "../../../i18n/i18n";
 import { useFormatSize } from "../../../i18n/size";
 import { LoadMore } from "../../../requests/LoadMore";
@@ -17,11 +18,12 @@ import { ACTIONS } from "./actions";
 import { describeSettingChanges } from "./settingChanges";
 
 /** Actions whose target is a user ID. */
-const USER_ACTIONS = /^(user|admin|reset|password|identity|second|recovery|passkey|room_handed)_/;
+const USER_ACTIONS =
+  /^(user|admin|reset|password|identity|second|recovery|passkey|room_handed|group_member)_/;
 /** The target of an email is a user ID, or an address without an account. */
 const ID = /^\d+$/;
-/** Actions whose target is an invitation or room ID, which is meaningless to readers. */
-const ACTIONS_WITH_IDS = /^(invite|room)_/;
+/** Actions whose target is the ID of an invitation, room, group or report, which is meaningless to readers. */
+const ACTIONS_WITH_IDS = /^(invite|room|group|message|report|reported|directory)_/;
 /** A registration by invitation. The invitation's ID appears only in the exported log. */
 const INVITED = /^invitation \d+$/;
 
@@ -126,6 +128,8 @@ function Entry({ entry }: { readonly entry: AuditEntry }) {
         <span className="font-semibold">{actionLabel(entry.action, t)}</span>
         {USER_ACTIONS.test(entry.action) ? (
           <UserName userId={entry.target} />
+        ) : entry.action === "slow_mode_changed" ? (
+          <RoomName roomId={entry.target} />
         ) : ACTIONS_WITH_IDS.test(entry.action) ? null : ID.test(entry.target) ? (
           <UserName userId={entry.target} />
         ) : (
@@ -134,6 +138,14 @@ function Entry({ entry }: { readonly entry: AuditEntry }) {
         {entry.detail !== undefined &&
           (INVITED.test(entry.detail) ? (
             <span>{t("audit.invited")}</span>
+          ) : entry.action.endsWith("banned") ? (
+            <RoomName roomId={entry.detail} />
+          ) : entry.action === "slow_mode_changed" ? (
+            <span>
+              {Number(entry.detail) > 0
+                ? duration(Number(entry.detail), language)
+                : t("slowMode.off")}
+            </span>
           ) : entry.action === "settings_changed" ? (
             <UserText text={describeSettingChanges(entry.detail, { t, language, size })} />
           ) : (
@@ -159,7 +171,17 @@ function actionLabel(action: string, t: Translate): string {
 }
 
 function UserName({ userId }: { readonly userId: string }) {
-  return <UserText text={useName(userId)} />;
+  const name = useName(userId);
+  // The target of some actions is the ID of something else.
+  const isUnknown = useChatState((state) => state.hiddenUsers.has(userId));
+  return <UserText text={isUnknown ? userId : name} />;
+}
+
+/** Falls back to the ID for a room that the administrator is not in. */
+function RoomName({ roomId }: { readonly roomId: string }) {
+  const t = useT();
+  const room = useChatState((state) => state.rooms.get(roomId));
+  return <UserText text={room ? roomTitle(room, t) : t("adminRooms.id", { roomId })} />;
 }
 
 /** Renders text supplied by a user or an integration. */

@@ -1,6 +1,6 @@
+import { duration } from "../../../i18n/duration";
 import type { Language, Translate } from "../../../i18n/i18n";
 import { formatRetention } from "../../compliance/RetentionField";
-import { duration } from "../settings/settings";
 
 export interface Formatters {
   readonly t: Translate;
@@ -36,6 +36,7 @@ const SETTINGS: Readonly<
     describeAudience(value, formatters),
   ],
   email_domains: (value, { t }) => [t("team.domains"), value.replace(/^\[|\]$/g, "") || "–"],
+  blocked_words: (value, { t }) => [t("words.title"), t("words.count", { count: Number(value) })],
   file_quota: (value, formatters) => [formatters.t("team.quota"), quota(value, formatters)],
   file_quota_per_person: (value, formatters) => [
     formatters.t("team.quota.person"),

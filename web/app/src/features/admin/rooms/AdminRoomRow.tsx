@@ -148,6 +148,7 @@ function RoomDetails({ room, name }: { readonly room: AdminRoom; readonly name: 
               />
             </span>
           )}
+          {owner?.guest && <Badge text={t("guest")} />}
           <span>
             {lastMessageAt === undefined
               ? t("adminRooms.silent")

@@ -9,6 +9,7 @@ import { Avatar } from "../../../ui/Avatar";
 import { Dialog, DialogBody } from "../../../ui/Dialog";
 import { ErrorNotice } from "../../../ui/Notice";
 import { Spinner } from "../../../ui/Spinner";
+import { UserBadge } from "../../users/UserBadges";
 
 /**
  * Searches the eligible owners of a room by name. Selecting one transfers ownership immediately.
@@ -73,6 +74,7 @@ export function ChangeOwnerDialog({
                   <span className="block truncate text-sm font-medium">{user.displayName}</span>
                   <span className="block truncate text-xs text-ink-faint">{`@${user.username}`}</span>
                 </span>
+                <UserBadge user={user} />
               </button>
             </li>
           ))}

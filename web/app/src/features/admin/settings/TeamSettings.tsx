@@ -2,6 +2,7 @@ import type { EditableSettings, ServerSettings } from "@kodama/client";
 import { type FormEvent, useEffect, useState } from "react";
 import { useTeamName } from "../../../browser/teamName";
 import { useChat } from "../../../chat/context";
+import { duration } from "../../../i18n/duration";
 import { useLanguage, useT } from "../../../i18n/i18n";
 import { useFormatSize } from "../../../i18n/size";
 import { describeError } from "../../../requests/errors";
@@ -16,8 +17,9 @@ import { Spinner } from "../../../ui/Spinner";
 import { formatRetention, RetentionField } from "../../compliance/RetentionField";
 import { useBackupDays } from "../../compliance/useBackupDays";
 import { CustomEmojiSetting } from "../../emoji/CustomEmojiSetting";
+import { BlockedWords } from "./BlockedWords";
 import { EmailDomains } from "./EmailDomains";
-import { duration, isFixed, withValue } from "./settings";
+import { isFixed, withValue } from "./settings";
 
 const MEGABYTE = 1024 * 1024;
 /** Decimal, like all file sizes shown in the web app. */
@@ -53,12 +55,12 @@ export function TeamSettings() {
       <ErrorNotice>{describeError(failure, t)}</ErrorNotice>
     );
   }
-  const change = (choice: Partial<EditableSettings>) =>
-    saving.run(async () => {
-      const changed = await api.admin.changeSettings(choice);
-      setSettings(changed);
-      useTeamName.setState({ name: changed.name });
-    });
+  const save = async (choice: Partial<EditableSettings>) => {
+    const changed = await api.admin.changeSettings(choice);
+    setSettings(changed);
+    useTeamName.setState({ name: changed.name });
+  };
+  const change = (choice: Partial<EditableSettings>) => saving.run(() => save(choice));
   const circle = [
     { value: "members", label: t("team.members") },
     { value: "admins", label: t("team.admins") },
@@ -110,6 +112,14 @@ export function TeamSettings() {
         onChange={(emoji) => void change({ emoji })}
       />
       <CustomEmojiSetting />
+      {isFixed(settings, "blockedWords") ? (
+        <FixedSetting label={t("words.title")} value={settings.blockedWords?.join(", ") ?? ""} />
+      ) : (
+        <BlockedWords
+          words={settings.blockedWords ?? []}
+          onSave={(blockedWords) => save({ blockedWords })}
+        />
+      )}
       <NumberSetting
         name="editWindowS"
         label={t("team.edit")}

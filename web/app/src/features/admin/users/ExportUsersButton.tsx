@@ -35,7 +35,13 @@ export function ExportUsersButton({ query }: { readonly query: string }) {
         user.username,
         user.displayName,
         user.email ?? "",
-        user.deactivated ? t("admin.deactivated") : user.admin ? t("admin.admin") : "",
+        user.deactivated
+          ? t("admin.deactivated")
+          : user.admin
+            ? t("admin.admin")
+            : user.guest
+              ? t("guest")
+              : "",
         user.lastSeen ?? "",
         user.createdAt,
       ]),

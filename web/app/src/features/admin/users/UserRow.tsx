@@ -1,6 +1,7 @@
 import type { IdentityProvider, ResetLink, UserAccount, UserAccountChange } from "@kodama/client";
 import {
   Building2,
+  CalendarClock,
   Download,
   Ellipsis,
   KeyRound,
@@ -27,6 +28,7 @@ import { cx } from "../../../ui/classes";
 import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { ErrorNotice } from "../../../ui/Notice";
 import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
+import { AccessDialog } from "./AccessDialog";
 import { ExternalIdentitiesDialog } from "./ExternalIdentitiesDialog";
 import { PasswordResetDialog } from "./PasswordResetDialog";
 import { RemoveUserDialog } from "./RemoveUserDialog";
@@ -49,7 +51,9 @@ export function UserRow({
   const { api } = useChat().client;
   const { language } = useLanguage();
   const isSelf = useChatState((state) => state.self.userId === user.userId);
-  const [dialog, setDialog] = useState<"deactivate" | "remove" | "devices" | "hold" | "company">();
+  const [dialog, setDialog] = useState<
+    "deactivate" | "remove" | "devices" | "hold" | "company" | "access"
+  >();
   const [link, setLink] = useState<ResetLink>();
   const action = useAction();
   const change = async (requested: UserAccountChange) =>
@@ -84,17 +88,25 @@ export function UserRow({
                 >
                   {t("admin.reset")}
                 </MenuItem>
+                {!user.guest && (
+                  <MenuItem
+                    icon={
+                      user.admin ? (
+                        <ShieldOff size={16} aria-hidden="true" />
+                      ) : (
+                        <Shield size={16} aria-hidden="true" />
+                      )
+                    }
+                    onSelect={() => void action.run(() => change({ admin: !user.admin }))}
+                  >
+                    {t(user.admin ? "admin.role.revoke" : "admin.role.grant")}
+                  </MenuItem>
+                )}
                 <MenuItem
-                  icon={
-                    user.admin ? (
-                      <ShieldOff size={16} aria-hidden="true" />
-                    ) : (
-                      <Shield size={16} aria-hidden="true" />
-                    )
-                  }
-                  onSelect={() => void action.run(() => change({ admin: !user.admin }))}
+                  icon={<CalendarClock size={16} aria-hidden="true" />}
+                  onSelect={() => setDialog("access")}
                 >
-                  {t(user.admin ? "admin.role.revoke" : "admin.role.grant")}
+                  {t("access.open")}
                 </MenuItem>
                 <MenuItem
                   icon={<MonitorSmartphone size={16} aria-hidden="true" />}
@@ -156,6 +168,7 @@ export function UserRow({
       </div>
       {action.error !== null && <ErrorNotice>{action.error}</ErrorNotice>}
       {link && <PasswordResetDialog user={user} link={link} onClose={() => setLink(undefined)} />}
+      {dialog === "access" && <AccessDialog user={user} onSave={change} onClose={close} />}
       {dialog === "devices" && <SessionsDialog user={user} onClose={close} />}
       {dialog === "hold" && (
         <LegalHoldDialog of={{ userId: user.userId }} name={user.displayName} onClose={close} />
@@ -191,7 +204,7 @@ function UserDetails({ user, isSelf }: { readonly user: UserAccount; readonly is
   const dates = useDates();
   const today = useToday();
   const name = isolateName(user.displayName);
-  const scrollState = user.deactivated
+  const status = user.deactivated
     ? t("admin.deactivated")
     : user.admin
       ? t("admin.admin")
@@ -204,9 +217,14 @@ function UserDetails({ user, isSelf }: { readonly user: UserAccount; readonly is
         <span className="min-w-0 truncate">
           <Sentence text={isSelf ? t("members.you", { name }) : name} />
         </span>
-        {scrollState !== undefined && (
+        {user.guest && (
           <span className="rounded-md bg-wash px-1.5 text-xs leading-5 text-ink-soft">
-            {scrollState}
+            {t("guest")}
+          </span>
+        )}
+        {status !== undefined && (
+          <span className="rounded-md bg-wash px-1.5 text-xs leading-5 text-ink-soft">
+            {status}
           </span>
         )}
       </p>
@@ -216,6 +234,9 @@ function UserDetails({ user, isSelf }: { readonly user: UserAccount; readonly is
           <span translate="no" className="min-w-0 truncate">
             {user.email}
           </span>
+        )}
+        {user.expiresAt !== undefined && (
+          <span>{t("access.until", { when: dates.dateTime(new Date(user.expiresAt)) })}</span>
         )}
         {user.lastSeen !== undefined && (
           <span>{t("presence.seen", { when: dates.brief(new Date(user.lastSeen), today) })}</span>

@@ -199,7 +199,7 @@ describe("rejected text", () => {
   test.each([
     ["changed", "", /edited on another device/],
     ["not_allowed", "", /can no longer be edited/],
-    ["not_allowed", "only admins may name @all", /Only room admins can mention @all/],
+    ["not_allowed", "only admins may name @all", /Only room admins can mention this many/],
   ])("of an edit has a reason and can be edited again (%s %s)", async (code, text, reason) => {
     const { client } = load([own(1)], { changes: [rejectedEdit(code, text)] });
     expect(await screen.findByText(reason)).toBeVisible();

@@ -18,6 +18,8 @@ export const texts = {
   "composer.attach": "Attach files",
   "composer.file.unreadable": "“{name}” was skipped: it is a folder or cannot be read.",
   "composer.file.stuck": "“{name}” failed to upload. The message was kept as a draft.",
-  "composer.all": "Everyone here",
+  "composer.all": "Everyone",
   "composer.emoji": "Emoji",
+  "composer.slow": "Slow mode is on.",
+  "composer.slow.wait": "Slow mode: you can send again in {time}",
 } as const;

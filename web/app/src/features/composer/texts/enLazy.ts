@@ -40,4 +40,7 @@ export const texts = {
     "{name} is now a member. Your earlier message did not notify them, so mention them again.",
   "warning.add": "Add to conversation",
   "warning.dismiss": "Dismiss",
+  "composer.here": "Notifies members who are online",
+  "composer.guests": "This conversation includes guests.",
+  "warning.mention.guest": "{name} is not in this conversation and was not notified.",
 } as const;

@@ -25,4 +25,6 @@ export const texts: Translated<typeof english> = {
     "「{name}」をアップロードできませんでした。メッセージは下書きに残っています。",
   "composer.all": "全員",
   "composer.emoji": "絵文字",
+  "composer.slow": "低速モード中です。",
+  "composer.slow.wait": "低速モード：次の送信まで {time}",
 };

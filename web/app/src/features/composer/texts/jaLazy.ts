@@ -41,4 +41,7 @@ export const texts: Translated<typeof english> = {
     "{name}さんがメンバーになりました。先ほどのメッセージは通知されていないため、もう一度メンションしてください。",
   "warning.add": "会話に追加",
   "warning.dismiss": "警告を閉じる",
+  "composer.here": "オンラインのメンバーに通知されます",
+  "composer.guests": "この会話にはゲストが参加しています。",
+  "warning.mention.guest": "{name}さんはこの会話に参加していないため、通知されませんでした。",
 };

@@ -1,7 +1,7 @@
 export const texts = {
   "invite.people": "Invite people",
   "invite.people.hint": "Anyone with the link can create an account.",
-  "invite.days": "Expires after",
+  "invite.days": "Link expires after",
   "invite.days.count": { one: "{count} day", other: "{count} days" },
   "invite.uses": "Maximum uses",
   "invite.uses.count": { one: "{count} use", other: "{count} uses" },
@@ -62,4 +62,12 @@ export const texts = {
   "onboarding.invite": "Continue",
   "onboarding.room": "Everyone",
   "onboarding.toRoom": "Open conversation",
+  "invite.role": "Invite as",
+  "invite.role.member": "Member",
+  "invite.guest.period": "Access period",
+  "invite.guest.period.hint": "Starts at registration. Afterwards, the account is deactivated.",
+  "invite.guest.unlimited": "No end date",
+  "invite.guest.rooms":
+    "A guest needs at least one conversation. You can select those where you are the owner or an admin.",
+  "invite.guest.for": "Guest for {period}",
 } as const;

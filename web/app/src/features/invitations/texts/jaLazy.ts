@@ -4,7 +4,7 @@ import type { texts as english } from "./enLazy";
 export const texts: Translated<typeof english> = {
   "invite.people": "メンバーを招待",
   "invite.people.hint": "リンクを受け取った人は、ここにアカウントを作成できます。",
-  "invite.days": "有効期間",
+  "invite.days": "リンクの有効期間",
   "invite.days.count": { other: "{count}日間" },
   "invite.uses": "使用回数の上限",
   "invite.uses.count": { other: "{count}回" },
@@ -62,4 +62,12 @@ export const texts: Translated<typeof english> = {
   "onboarding.invite": "招待へ進む",
   "onboarding.room": "みんなの部屋",
   "onboarding.toRoom": "会話を開く",
+  "invite.role": "招待の種類",
+  "invite.role.member": "メンバー",
+  "invite.guest.period": "利用期間",
+  "invite.guest.period.hint": "登録からこの期間が過ぎると、利用停止になります。",
+  "invite.guest.unlimited": "無期限",
+  "invite.guest.rooms":
+    "ゲストを招待するには、自分がオーナーか管理者の会話を1つ以上選んでください。",
+  "invite.guest.for": "ゲスト（{period}）",
 };

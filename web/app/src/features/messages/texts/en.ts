@@ -10,7 +10,7 @@ export const texts = {
   "message.refused.rate_limited": "You are sending too fast. Wait a moment.",
   "message.refused.bad_request": "The message is empty or has invalid characters.",
   "message.refused.busy": "The server cannot accept messages right now.",
-  "message.refused.all": "Only room admins can mention @all here.",
+  "message.refused.all": "Only room admins can mention this many members at once.",
   "message.refused.other": "The server did not accept this message.",
   "message.react": "React",
   "message.gotIt": "Got it",
@@ -37,4 +37,8 @@ export const texts = {
   "pins.go": "Go to the pinned message",
   "message.person": "{name}",
   "message.others": { one: "{count} other", other: "{count} others" },
+  "message.refused.slow": "Slow mode is on. Send this when the countdown ends.",
+  "message.refused.blocked": "You cannot send messages to this user.",
+  "message.blocked": "Message from a blocked user",
+  "message.blocked.show": "Show",
 } as const;

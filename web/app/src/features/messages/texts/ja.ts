@@ -13,7 +13,7 @@ export const texts: Translated<typeof english> = {
   "message.refused.rate_limited": "短時間に送りすぎています。少し待ってください。",
   "message.refused.bad_request": "見える文字がないか、送信できない文字が含まれています。",
   "message.refused.busy": "サーバーが混み合っていて、今は受け付けられません。",
-  "message.refused.all": "この会話で@allを使えるのは管理者だけです。",
+  "message.refused.all": "大人数へのメンションができるのは、会話の管理者だけです。",
   "message.refused.other": "サーバーがこのメッセージを受け付けませんでした。",
   "message.react": "リアクション",
   "message.gotIt": "了解",
@@ -40,4 +40,8 @@ export const texts: Translated<typeof english> = {
   "pins.go": "ピン留めしたメッセージへ移動",
   "message.person": "{name}さん",
   "message.others": { other: "ほか{count}人" },
+  "message.refused.slow": "低速モード中です。待ち時間が過ぎてから送信してください。",
+  "message.refused.blocked": "この相手にはメッセージを送信できません。",
+  "message.blocked": "ブロック中のユーザーのメッセージ",
+  "message.blocked.show": "表示",
 };

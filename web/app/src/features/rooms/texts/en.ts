@@ -38,4 +38,5 @@ export const texts = {
   "room.joining": "Joining…",
   "room.removed": "You are no longer a member of {name}.",
   "room.deleted": "{name} was deleted.",
+  "welcome.guest": "You are a guest. Conversations appear here when you are added to them.",
 } as const;

@@ -42,4 +42,5 @@ export const texts: Translated<typeof english> = {
   "room.joining": "参加しています…",
   "room.removed": "{name}のメンバーではなくなりました。",
   "room.deleted": "{name}は削除されました。",
+  "welcome.guest": "ゲストとして参加しています。会話に追加されると、ここに表示されます。",
 };

@@ -73,4 +73,6 @@ export const texts = {
   "onboarding.account.hint": "You will be the administrator of this server.",
   "onboarding.next": "Next",
   "onboarding.late": "Ask them for an invitation, or sign in if you have an account.",
+  "invited.guest": "You join as a guest.",
+  "invited.guest.for": "You join as a guest, with access for {period}.",
 } as const;

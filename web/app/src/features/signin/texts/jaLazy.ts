@@ -75,4 +75,6 @@ export const texts: Translated<typeof english> = {
   "onboarding.account.hint": "あなたがこのサーバーの管理者になります。",
   "onboarding.next": "次へ",
   "onboarding.late": "その人に招待を頼んでください。アカウントがあれば、ログインできます。",
+  "invited.guest": "ゲストとして参加します。",
+  "invited.guest.for": "ゲストとして参加します。利用期間は{period}です。",
 };

@@ -6,4 +6,6 @@ export const texts = {
   "presence.removed": "Removed",
   "presence.seen": "Last seen: {when}",
   "profile.signOut": "Sign out",
+  guest: "Guest",
+  "user.unknown": "Unknown user",
 } as const;

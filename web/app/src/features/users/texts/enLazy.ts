@@ -42,4 +42,5 @@ export const texts = {
   "create.people": "People",
   "create.people.search": "Search by name",
   "create.people.remove": "Remove {name}",
+  "guest.hint": "Guests see only the conversations they are added to, and the members of those.",
 } as const;

@@ -9,4 +9,6 @@ export const texts: Translated<typeof english> = {
   "presence.removed": "削除済み",
   "presence.seen": "最終オンライン：{when}",
   "profile.signOut": "ログアウト",
+  guest: "ゲスト",
+  "user.unknown": "不明なユーザー",
 };

@@ -46,4 +46,5 @@ export const texts: Translated<typeof english> = {
   "create.people": "メンバー",
   "create.people.search": "名前で検索",
   "create.people.remove": "{name}さんを外す",
+  "guest.hint": "ゲストには、追加された会話とそのメンバーだけが表示されます。",
 };

@@ -1,5 +1,5 @@
 import type { Translated } from "../../../i18n/dictionary";
-import type { texts as english } from "./enLazy";
+import type { texts as english } from "./enAdmin";
 
 export const texts: Translated<typeof english> = {
   "import.title": "インポート",
@@ -11,6 +11,7 @@ export const texts: Translated<typeof english> = {
   "import.trial": "インポートのプレビュー：",
   "import.done": "インポートが完了しました。",
   "import.people": "ユーザー",
+  "import.guests": "うちゲスト",
   "import.rooms": "会話",
   "import.messages": "メッセージ",
   "import.files": "ファイル",

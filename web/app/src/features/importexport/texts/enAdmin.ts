@@ -8,6 +8,7 @@ export const texts = {
   "import.trial": "Import preview:",
   "import.done": "Import complete.",
   "import.people": "Users",
+  "import.guests": "Guests among them",
   "import.rooms": "Conversations",
   "import.messages": "Messages",
   "import.files": "Files",

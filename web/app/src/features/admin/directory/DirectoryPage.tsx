@@ -1,0 +1,32 @@
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { CopyField } from "../../../ui/CopyField";
+import { SettingGroup } from "../../../ui/Setting";
+import { LdapSection } from "./LdapSection";
+
+/** Directory sync: the state of LDAP, and what an identity provider needs for SCIM. */
+export default function DirectoryPage() {
+  const t = useT();
+  const { baseUrl } = useChat().client.api;
+  return (
+    <>
+      <SettingGroup title={t("ldap.title")}>
+        <LdapSection />
+      </SettingGroup>
+      <SettingGroup title={t("scim.title")}>
+        <div className="space-y-4 py-3">
+          <CopyField
+            label={t("scim.url")}
+            hint={t("scim.url.hint")}
+            value={new URL(`${baseUrl}/scim/v2`, location.href).href}
+          />
+          <CopyField
+            label={t("scim.key")}
+            hint={t("scim.key.hint")}
+            value="kodama apikey create scim --rights manage"
+          />
+        </div>
+      </SettingGroup>
+    </>
+  );
+}

@@ -1,0 +1,150 @@
+import type { LdapStatus, LdapSyncRequest, LdapTestResult } from "@kodama/client";
+import { Check, TriangleAlert, X } from "lucide-react";
+import { useCallback, useEffect, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { ConfirmDialog } from "../../../requests/ConfirmDialog";
+import { describeError } from "../../../requests/errors";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { cx } from "../../../ui/classes";
+import { ErrorNotice } from "../../../ui/Notice";
+import { Spinner } from "../../../ui/Spinner";
+import { SyncReport } from "./SyncReport";
+
+/** The polling interval while a sync is running. */
+const POLL_MS = 1_000;
+
+/** The LDAP connection test, dry run and sync, with the latest reports. */
+export function LdapSection() {
+  const t = useT();
+  const { ldap } = useChat().client.api.admin;
+  const [{ status, failure }, setLoaded] = useState<{
+    readonly status?: LdapStatus;
+    readonly failure?: unknown;
+  }>({});
+  const [result, setResult] = useState<LdapTestResult>();
+  const [isForcing, setForcing] = useState(false);
+  const testing = useAction();
+  const starting = useAction();
+  const load = useCallback(
+    () =>
+      ldap.status().then(
+        (status) => setLoaded({ status }),
+        (failure: unknown) => setLoaded((before) => ({ ...before, failure })),
+      ),
+    [ldap],
+  );
+  useEffect(() => void load(), [load]);
+  useEffect(() => {
+    const delayMs = failure ? 5 * POLL_MS : POLL_MS;
+    const timer = status?.running || failure ? setTimeout(load, delayMs) : undefined;
+    return () => clearTimeout(timer);
+  }, [load, status, failure]);
+
+  const error = testing.error ?? starting.error ?? (failure ? describeError(failure, t) : null);
+  if (!status?.configured) {
+    return (
+      <div className="py-3">
+        {error ? (
+          <ErrorNotice>{error}</ErrorNotice>
+        ) : status ? (
+          <p className="phrases text-ink-soft">{t("ldap.off")}</p>
+        ) : (
+          <Spinner label={t("app.loading")} />
+        )}
+      </div>
+    );
+  }
+  const { url, lastSync, lastDryRun } = status;
+  const isRunning = starting.busy || status.running === true;
+  // A dry run before the last sync no longer shows what would change.
+  const dryRun =
+    lastSync && lastDryRun && Date.parse(lastDryRun.finishedAt) < Date.parse(lastSync.finishedAt)
+      ? undefined
+      : lastDryRun;
+  const latest = dryRun ?? lastSync;
+  const sync = (request: LdapSyncRequest) => {
+    setResult(undefined);
+    return ldap.sync(request).finally(load);
+  };
+  const test = async () => {
+    setResult(undefined);
+    setResult(await ldap.test());
+  };
+  return (
+    <>
+      <div className="space-y-3 py-3">
+        <p translate="no" className="wrap-anywhere">
+          {url}
+        </p>
+        <div className="flex flex-wrap gap-2">
+          <Button busy={testing.busy} onClick={() => void testing.run(test)}>
+            {t("ldap.test")}
+          </Button>
+          <Button busy={isRunning} onClick={() => void starting.run(() => sync({ dryRun: true }))}>
+            {t("ldap.dryRun")}
+          </Button>
+          <Button busy={isRunning} onClick={() => void starting.run(() => sync({}))}>
+            {t("ldap.sync")}
+          </Button>
+          {latest?.state === "stopped" && (
+            <Button kind="quietDanger" busy={isRunning} onClick={() => setForcing(true)}>
+              {t("ldap.force")}
+            </Button>
+          )}
+        </div>
+        <p role="status" className={latest && !isRunning ? "sr-only" : "text-fine text-ink-soft"}>
+          {t(isRunning ? "ldap.running" : latest ? `ldap.state.${latest.state}` : "ldap.never")}
+        </p>
+        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+        <div aria-live="polite">{result && <TestSteps result={result} />}</div>
+      </div>
+      {dryRun && <SyncReport title={t("ldap.lastDryRun")} report={dryRun} />}
+      {lastSync && <SyncReport title={t("ldap.lastSync")} report={lastSync} />}
+      {isForcing && (
+        <ConfirmDialog
+          title={t("ldap.force.title")}
+          hint={t("ldap.force.hint", { count: latest?.users.deactivated ?? 0 })}
+          action={t("ldap.force")}
+          onConfirm={() => sync({ force: true })}
+          onClose={() => setForcing(false)}
+        />
+      )}
+    </>
+  );
+}
+
+const OUTCOMES = {
+  passed: [Check, "ldap.passed", "text-accent-text"],
+  warning: [TriangleAlert, "ldap.warning", "text-warn-ink"],
+  failed: [X, "ldap.state.failed", "text-danger"],
+} as const;
+
+function TestSteps({ result }: { readonly result: LdapTestResult }) {
+  const t = useT();
+  return (
+    <ol aria-label={t("ldap.test")} className="space-y-1.5 text-sm">
+      {result.steps.map(({ name, ok, detail }) => {
+        const [Icon, label, color] =
+          OUTCOMES[!ok ? "failed" : detail.startsWith("Warning") ? "warning" : "passed"];
+        return (
+          <li key={name} className="flex gap-2">
+            <Icon
+              size={17}
+              role="img"
+              aria-label={t(label)}
+              className={cx("mt-0.5 shrink-0", color)}
+            />
+            <div className="min-w-0">
+              <p className="font-semibold">{t(`ldap.step.${name}`)}</p>
+              <p lang="en" className="wrap-anywhere text-ink-soft">
+                {detail}
+              </p>
+            </div>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,56 @@
+import type { UserAccount, UserAccountChange } from "@kodama/client";
+import { useState } from "react";
+import { useT } from "../../../i18n/i18n";
+import { FormDialog } from "../../../requests/FormDialog";
+import { Field } from "../../../ui/Field";
+import { Setting, Switch } from "../../../ui/Setting";
+
+/** Makes a user a guest or a regular user, and sets the last day of their access. */
+export function AccessDialog({
+  user,
+  onSave,
+  onClose,
+}: {
+  readonly user: UserAccount;
+  readonly onSave: (change: UserAccountChange) => Promise<void>;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const savedDay = user.expiresAt ? localDay(new Date(user.expiresAt)) : "";
+  const [guest, setGuest] = useState(user.guest === true);
+  const [day, setDay] = useState(savedDay);
+  const isPast = day !== savedDay && day !== "" && day < localDay(new Date());
+  // An unchanged day keeps its time, which an invitation or the API may have set.
+  const save = () =>
+    onSave({
+      guest,
+      ...(day !== savedDay && { expiresAt: day && new Date(`${day}T23:59:59`).toISOString() }),
+    });
+  return (
+    <FormDialog
+      title={t("access.title", { name: user.displayName })}
+      action={t("app.save")}
+      isValid={!isPast}
+      onSubmit={save}
+      onClose={onClose}
+    >
+      <Setting label={t("guest")} hint={t(user.admin ? "access.admin" : "guest.hint")}>
+        <Switch label={t("guest")} isOn={guest} disabled={user.admin} onChange={setGuest} />
+      </Setting>
+      <Field
+        type="date"
+        max="9998-12-31"
+        label={t("access.day")}
+        hint={t("access.day.hint")}
+        error={isPast ? t("access.day.past") : undefined}
+        value={day}
+        onChange={(event) => setDay(event.target.value)}
+      />
+    </FormDialog>
+  );
+}
+
+/** Returns the local date as `YYYY-MM-DD`. */
+function localDay(date: Date): string {
+  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+}

@@ -1,0 +1,36 @@
+import type { Room } from "@kodama/client";
+import { expect, test } from "vitest";
+import { member, message, OTHER, room, SELF } from "../../../test/values";
+import type { Chat } from "../../chat/chat";
+import { NO_MEMBERS, withMembers } from "../../chat/store/members";
+import type { ChatState } from "../../chat/store/store";
+import { createChatStore } from "../../chat/store/store";
+import { messageActions } from "./messageActions";
+
+function actionsOf(userId: string, shown: Room, state: Partial<ChatState>) {
+  const store = createChatStore(member(SELF));
+  store.setState(state);
+  const chat = { store, client: { userId: SELF }, saved: new Set() } as unknown as Chat;
+  return messageActions(chat, message(1, { userId }), shown, undefined).map(({ name }) => name);
+}
+
+test("in a blocked direct room, an own message can be deleted but not changed", () => {
+  const direct = room({ roomType: "direct", peer: member(OTHER) });
+  expect(actionsOf(SELF, direct, { blocked: new Set([OTHER]) })).toEqual([
+    "thread",
+    "save",
+    "copy",
+    "copyLink",
+    "markUnread",
+    "delete",
+  ]);
+});
+
+test("a guest can report a former member, but block only a current one", () => {
+  const state = {
+    self: member(SELF, { guest: true }),
+    members: new Map([["r1", withMembers(NO_MEMBERS, [member(OTHER)], true)]]),
+  };
+  expect(actionsOf(OTHER, room(), state).slice(-2)).toEqual(["report", "block"]);
+  expect(actionsOf("former", room(), state).at(-1)).toBe("report");
+});

@@ -1,0 +1,52 @@
+import type { Message } from "@kodama/client";
+import { useState } from "react";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { FormDialog } from "../../requests/FormDialog";
+import { TextAreaField } from "../../ui/TextAreaField";
+
+/** In code points. */
+const MAX_REASON = 1_000;
+
+/** Reports a message to the server's administrators. */
+export default function ReportDialog({
+  message,
+  onClose,
+}: {
+  readonly message: Message;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const [typed, setTyped] = useState("");
+  const reason = typed.trim();
+  const excess = [...reason].length - MAX_REASON;
+  const report = async () => {
+    await chat.client.api.moderation.report(message.roomId, message.seq, reason);
+    chat.notify(t("report.sent"));
+  };
+  return (
+    <FormDialog
+      title={t("report.open")}
+      hint={t("report.hint")}
+      action={t("report.submit")}
+      isValid={reason !== "" && excess <= 0}
+      onSubmit={report}
+      onClose={onClose}
+    >
+      <blockquote
+        dir="auto"
+        className="line-clamp-3 border-l-3 border-line-strong pl-3 text-sm wrap-anywhere text-ink-soft"
+      >
+        {message.content}
+      </blockquote>
+      <TextAreaField
+        data-autofocus
+        label={t("report.reason")}
+        error={excess > 0 ? t("composer.tooLong", { count: excess }) : undefined}
+        value={typed}
+        onChange={(event) => setTyped(event.target.value)}
+      />
+    </FormDialog>
+  );
+}

@@ -1,0 +1,29 @@
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+
+/** Replaces the message of a blocked user until the reader chooses to see it. */
+export function CollapsedMessage({
+  id,
+  onShow,
+}: {
+  readonly id: string;
+  readonly onShow: () => void;
+}) {
+  const t = useT();
+  return (
+    <p className="flex items-center gap-1 py-0.5 pr-2 pl-12 text-fine text-ink-faint md:pl-14">
+      <span id={id}>{t("message.blocked")}</span>
+      <Button
+        kind="quiet"
+        size="small"
+        aria-describedby={id}
+        onClick={({ currentTarget }) => {
+          currentTarget.closest("article")?.focus(); // The button is about to be removed.
+          onShow();
+        }}
+      >
+        {t("message.blocked.show")}
+      </Button>
+    </p>
+  );
+}

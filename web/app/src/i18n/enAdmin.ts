@@ -1,0 +1,14 @@
+import { texts as admin } from "../features/admin/texts/enAdmin";
+import { texts as directory } from "../features/admin/texts/enDirectory";
+import { texts as compliance } from "../features/compliance/texts/enAdmin";
+import { texts as importexport } from "../features/importexport/texts/enAdmin";
+import { texts as integrations } from "../features/integrations/texts/enAdmin";
+
+/** The English texts that only the administration pages use. */
+export const enAdmin = {
+  ...admin,
+  ...integrations,
+  ...compliance,
+  ...directory,
+  ...importexport,
+} as const;

@@ -1,0 +1,14 @@
+import { texts as admin } from "../features/admin/texts/jaAdmin";
+import { texts as directory } from "../features/admin/texts/jaDirectory";
+import { texts as compliance } from "../features/compliance/texts/jaAdmin";
+import { texts as importexport } from "../features/importexport/texts/jaAdmin";
+import { texts as integrations } from "../features/integrations/texts/jaAdmin";
+
+/** The Japanese texts that only the administration pages use. */
+export const jaAdmin = {
+  ...admin,
+  ...integrations,
+  ...compliance,
+  ...directory,
+  ...importexport,
+} as const;

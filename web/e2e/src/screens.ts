@@ -1,0 +1,57 @@
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { expect } from "vitest";
+import { violations } from "./axe.js";
+
+/**
+ * Returns the elements that overflow the screen without being clipped or scrollable, or that wrap
+ * where they must not.
+ */
+export function overflowing(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const cut = (element: Element) => {
+      for (let at = element.parentElement; at && at !== document.body; at = at.parentElement) {
+        if (at.role !== "log" && getComputedStyle(at).overflowX !== "visible") {
+          return true;
+        }
+      }
+      return false;
+    };
+    const wide = [...document.body.querySelectorAll("*")].filter(
+      (element) => element.getBoundingClientRect().right > window.innerWidth + 1 && !cut(element),
+    );
+    const page = document.documentElement;
+    const broken = [...document.querySelectorAll("time")].filter(
+      (element) => element.offsetHeight > 24,
+    );
+    return [
+      ...broken.map((element) => `a time on several lines: ${element.textContent}`),
+      ...(page.scrollWidth > page.clientWidth ? [`the page: ${page.scrollWidth}`] : []),
+      ...wide.map((element) => element.outerHTML.slice(0, 200)),
+    ];
+  });
+}
+
+/**
+ * Checks the current screen with axe, and for overflow in both languages at a phone's and a desktop's
+ * width. Saves screenshots if `PICTURES` names a folder. Ends in English at the desktop's width.
+ */
+export async function checkScreen(page: Page, name: string): Promise<void> {
+  const folder = process.env["PICTURES"];
+  expect(await violations(page, name)).toEqual([]);
+  for (const width of [390, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    for (const language of ["ja", "en"]) {
+      await page.evaluate(
+        (newValue) =>
+          dispatchEvent(new StorageEvent("storage", { key: "kodama.language", newValue })),
+        language,
+      );
+      await page.locator(`html[lang=${language}]`).waitFor({ state: "attached" });
+      await expect.poll(() => overflowing(page), { message: name }).toEqual([]);
+      if (folder) {
+        await page.screenshot({ path: join(folder, `${name}-${width}-${language}.png`) });
+      }
+    }
+  }
+}

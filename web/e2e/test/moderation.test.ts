@@ -1,0 +1,172 @@
+import { randomUUID } from "node:crypto";
+import { expect, inject, test } from "vitest";
+import { account, direct, registeredInBrowser, sendMany } from "../src/accounts.js";
+import {
+  button,
+  chooseFromMenu,
+  closeDialog,
+  composer,
+  message,
+  messageToolsReady,
+  openMenu,
+  sendMessage,
+} from "../src/browser.js";
+import { checkScreen } from "../src/screens.js";
+import { visitors } from "../src/visitors.js";
+
+const url = inject("url");
+const admin = await registeredInBrowser(url, inject("admin"));
+const open = visitors();
+
+/** Creates a channel that Ann owns and Ken is in. */
+async function channel() {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const name = `market-${randomUUID().slice(0, 8)}`;
+  const { roomId } = await ann.api.createRoom({
+    roomType: "channel",
+    name,
+    memberIds: [ken.userId],
+  });
+  return { ann, ken, name, roomId, path: `/r/${roomId}` };
+}
+
+test("a block collapses messages and closes the direct room on all devices", async () => {
+  const { ann, ken, roomId, path } = await channel();
+  const directPath = `/r/${(await direct(ann, ken)).roomId}`;
+  await sendMany(url, ken, roomId, ["Buy my coins"]);
+  const [page, second, blocked] = await Promise.all([
+    open(ann, path),
+    open(ann, directPath),
+    open(ken, directPath),
+  ]);
+  await second.getByRole("main").getByText("Online").first().waitFor({ state: "attached" });
+  await composer(second).fill("A draft");
+  await messageToolsReady(page);
+  await message(page, "Buy my coins").waitFor();
+  await composer(page).press("Shift+Tab");
+  await openMenu(page, () => button(page, "More").press("Enter"));
+  await page.keyboard.type("b\n");
+  await button(page, "Block").waitFor();
+  await checkScreen(page, "block-dialog");
+  await closeDialog(page, "Block");
+  await sendMany(url, ken, roomId, ["More coins"]);
+  await message(page, "Message from a blocked user").nth(1).waitFor();
+  expect(await page.getByText("coins").count()).toBe(0);
+  await button(page, "Show").first().press("Enter");
+  await message(page, "Buy my coins").waitFor();
+  await checkScreen(page, "block-collapsed");
+
+  await second.getByText("You blocked this user.").waitFor();
+  await checkScreen(second, "block-direct");
+  await sendMessage(blocked, "Hello?");
+  await message(blocked, "Hello?").getByText("You cannot send messages to this user.").waitFor();
+
+  await blocked.goto("/people");
+  await blocked.getByRole("searchbox").fill(ann.username);
+  await blocked.getByRole("button", { name: ann.username }).click();
+  await blocked.getByRole("alert").getByText("You cannot send messages to this user.").waitFor();
+
+  await page.goto("/settings");
+  await button(page, "Blocked users").click();
+  await page.getByText(`@${ken.username}`).waitFor();
+  await checkScreen(page, "block-list");
+  await button(page, "Unblock").click();
+  await page.getByText("No blocked users").waitFor();
+  expect(await composer(second).inputValue()).toBe("A draft");
+});
+
+test("a report from a phone reaches an administrator, who deletes the message", async () => {
+  const { ann, ken, name, roomId, path } = await channel();
+  await sendMany(url, ken, roomId, ["Send me your <b>password</b>"]);
+  const phone = await open(ann, path, {
+    viewport: { width: 390, height: 800 },
+    isMobile: true,
+    hasTouch: true,
+  });
+  await messageToolsReady(phone);
+  await message(phone, "Send me").dispatchEvent("pointerdown", {
+    pointerType: "touch",
+    isPrimary: true,
+  });
+  await button(phone, "Report message").tap();
+  await phone.getByLabel("Reason").fill("Phishing");
+  await checkScreen(phone, "report-dialog");
+  await closeDialog(phone, "Report");
+
+  const page = await open(admin, "/manage");
+  await page.getByRole("radio", { name: "Reports" }).click();
+  const report = page.getByRole("listitem").filter({ hasText: name });
+  await report.getByText("Phishing").waitFor();
+  await checkScreen(page, "report-queue");
+  await button(report, "Delete message").click();
+  await closeDialog(page, "Delete");
+  await message(phone, "Message deleted").waitFor();
+  await page.getByRole("radio", { name: "Closed" }).click();
+  await report.getByText("Send me your <b>password</b>").waitFor();
+  await button(report, "Reopen").click();
+  await report.waitFor({ state: "detached" });
+});
+
+test("the owner turns on slow mode, bans a member and lifts the ban", async () => {
+  const { ann, ken, path } = await channel();
+  const [owner, member] = await Promise.all([open(ann, `${path}/about`), open(ken, path)]);
+  await owner.getByLabel("Slow mode").selectOption({ label: "1 hour" });
+  await member.getByRole("timer").waitFor();
+  await checkScreen(owner, "slow-setting");
+  await sendMessage(member, "First");
+  await member.getByText("you can send again in").waitFor();
+  await sendMessage(member, "Second");
+  await member.getByRole("alert").getByText("Slow mode is on.").waitFor();
+  expect(await composer(member).inputValue()).toBe("Second");
+  await checkScreen(member, "slow-countdown");
+
+  // A fresh page learns the remaining time from the rejection.
+  const fresh = await open(ken, path);
+  await sendMessage(fresh, "Third");
+  await message(fresh, "Third").getByText("Slow mode is on.").waitFor();
+  await fresh.getByText("you can send again in").waitFor();
+
+  await chooseFromMenu(owner, "Actions for Ken", "Ban from the conversation");
+  await owner.getByLabel("Duration").selectOption({ label: "7 days" });
+  await checkScreen(owner, "ban-dialog");
+  await closeDialog(owner, "Ban");
+  await button(member, "Join channel").click();
+  await member.getByText("This account is banned").waitFor();
+  await button(owner, "Banned users").click();
+  await owner.getByText(/^Until /).waitFor();
+  await checkScreen(owner, "ban-list");
+  await button(owner, "Lift ban").click();
+  await owner.getByText("No banned users").waitFor();
+  await button(member, "Join channel").click();
+  expect(await composer(member).inputValue()).toBe("Second");
+});
+
+test("a blocked word rejects a message and an edit, and both keep their text", async (context) => {
+  context.onTestFinished(
+    async () => void (await admin.api.admin.changeSettings({ blockedWords: [] })),
+  );
+  const { ann, path } = await channel();
+  const settings = await open(admin, "/manage");
+  await settings.getByRole("radio", { name: "Settings" }).click();
+  await button(settings, "Edit words").click();
+  await settings.getByLabel("One word or phrase per line").fill("zorblat\n\n ぞるぶら \nzorblat");
+  await checkScreen(settings, "words-dialog");
+  await closeDialog(settings, "Save");
+  await settings.getByText("2 words").waitFor();
+  await settings.getByRole("radio", { name: "Audit log" }).click();
+  await settings.getByText("Blocked words:").first().waitFor();
+  await checkScreen(settings, "words-audit");
+
+  const page = await open(ann, path);
+  await sendMessage(page, "You Zorblat");
+  await message(page, "You Zorblat").getByText("contains a blocked word").waitFor();
+  await button(message(page, "You Zorblat"), "Edit").click();
+  await expect.poll(() => composer(page).inputValue()).toBe("You Zorblat");
+  await sendMessage(page, "You rock");
+  await page.locator("article[data-seq]").waitFor();
+  await messageToolsReady(page);
+  await composer(page).press("ArrowUp");
+  await page.getByRole("log").getByRole("textbox").fill("このぞるぶらめ");
+  await page.keyboard.press("Enter");
+  await message(page, "このぞるぶらめ").getByText("contains a blocked word").waitFor();
+});
