@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,13 +48,19 @@ public final class LiveSession {
    */
   private final Map<RoomId, Optional<LiveSubscription>> watched = new LinkedHashMap<>();
 
+  /** The latest running subscription check of each room. The results of earlier ones are stale. */
+  private final Map<RoomId, SubscriptionCheck> checks = new HashMap<>(2);
+
   private final Map<RoomId, PermissionResult> permissions = new HashMap<>(2);
   private final Deque<ClientFrame.Event> pending = new ArrayDeque<>(2);
 
   /** The values that rooms retain while this connection is open. */
   private final Map<LiveEvent.Key, LiveEvent> sessionValues = new LinkedHashMap<>(2);
 
+  private long checkCount;
   private boolean closed;
+
+  private record SubscriptionCheck(long number, Consumer<@Nullable PermissionResult> onRejected) {}
 
   LiveSession(LiveConnection connection, LiveEventService events, LiveEventScheduler loop) {
     this.connection = connection;
@@ -102,26 +109,31 @@ public final class LiveSession {
     } else if (connection.isMember(room)) {
       watched.put(room, Optional.of(events.rooms().subscribe(room, writer, loop)));
     } else {
-      watched.put(room, Optional.empty());
-      events.checkPermission(
-          permissions -> permissions.checkSubscribe(room, userId),
-          loop,
-          permission ->
-              completeSubscription(room, permission, () -> reject(frame, text, permission)));
+      subscribeIfPermitted(room, permission -> reject(frame, text, permission));
     }
   }
 
+  private void subscribeIfPermitted(RoomId room, Consumer<@Nullable PermissionResult> onRejected) {
+    SubscriptionCheck check = new SubscriptionCheck(++checkCount, onRejected);
+    checks.put(room, check);
+    watched.put(room, Optional.empty());
+    events.checkPermission(
+        permissions -> permissions.checkSubscribe(room, userId),
+        loop,
+        permission -> completeSubscription(room, check, permission));
+  }
+
   private void completeSubscription(
-      RoomId room, @Nullable PermissionResult permission, Runnable onRejected) {
+      RoomId room, SubscriptionCheck check, @Nullable PermissionResult permission) {
     Optional<LiveSubscription> subscription = watched.get(room);
-    if (closed || subscription == null || subscription.isPresent()) {
-      return; // a newer request dropped the room or already subscribed to it
+    if (!checks.remove(room, check) || closed || subscription == null || subscription.isPresent()) {
+      return; // a newer request replaced the check, dropped the room or already subscribed to it
     }
     if (permission != null && permission.access() == Access.YES) {
       watched.put(room, Optional.of(events.rooms().subscribe(room, writer, loop)));
     } else {
       watched.remove(room);
-      onRejected.run();
+      check.onRejected().accept(permission);
     }
   }
 
@@ -141,11 +153,9 @@ public final class LiveSession {
     permissions.remove(room);
     if (watched.containsKey(room)) {
       unsubscribe(room);
-      watched.put(room, Optional.empty());
-      events.checkPermission(
-          permissions -> permissions.checkSubscribe(room, userId),
-          loop,
-          permission -> completeSubscription(room, permission, () -> reportBan(room, permission)));
+      SubscriptionCheck running = checks.get(room);
+      subscribeIfPermitted(
+          room, running == null ? permission -> reportBan(room, permission) : running.onRejected());
     }
   }
 
