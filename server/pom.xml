@@ -159,6 +159,12 @@
       <artifactId>unboundid-ldapsdk</artifactId>
       <version>7.0.6</version>
     </dependency>
+    <!-- link previews -->
+    <dependency>
+      <groupId>org.jsoup</groupId>
+      <artifactId>jsoup</artifactId>
+      <version>1.24.1</version>
+    </dependency>
     <!-- ACME certificates -->
     <dependency>
       <groupId>org.shredzone.acme4j</groupId>
