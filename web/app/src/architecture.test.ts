@@ -21,7 +21,7 @@ const SHARED: Dependencies = {
 
 /** The features, each with the features that it may import. A feature may import every shared folder. */
 const FEATURES: Dependencies = {
-  admin: ["compliance", "emoji", "importexport", "integrations", "users"],
+  admin: ["compliance", "emoji", "importexport", "integrations", "notifications", "users"],
   attachments: ["drafts"],
   compliance: [],
   composer: ["attachments", "drafts", "emoji", "integrations", "messages", "moderation", "users"],

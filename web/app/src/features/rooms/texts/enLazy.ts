@@ -6,6 +6,7 @@ export const texts = {
   "admin.leave.hint.channel": "You can join again at any time.",
   "admin.leave.hint.group": "You need an invitation to rejoin.",
   "admin.remove.hint": "They will no longer see this conversation.",
+  "share.empty": "Nothing was received. Share it again from the other app.",
   "share.title": "Share with",
   "share.search": "Find a conversation",
   "invite.title": "Invite to {name}",

@@ -9,6 +9,7 @@ export const texts: Translated<typeof english> = {
   "admin.leave.hint.channel": "いつでもまた参加できます。",
   "admin.leave.hint.group": "戻るには、だれかに招待してもらう必要があります。",
   "admin.remove.hint": "この会話を見られなくなります。",
+  "share.empty": "共有された内容がありません。元のアプリからもう一度共有してください。",
   "share.title": "共有先を選択",
   "share.search": "会話を探す",
   "invite.title": "{name}に招待",
