@@ -43,6 +43,8 @@ public final class ApiException extends RuntimeException {
     LAST_ADMIN(409, "Last administrator"),
     CHANGED(409, "Edit conflict"),
     DELETED(409, "Deleted"),
+    SENT(409, "Already sent"),
+    CLOSED(409, "Poll closed"),
     TAKEN(409, "Taken"),
     MANAGED(409, "Managed by a directory"),
     NOT_CONFIGURED(409, "Not configured"),

@@ -11,6 +11,15 @@ import java.util.Optional;
 public record AttachmentServices(
     FileStore store, StorageUsageStore usage, FileLinkSigner links, Optional<Storage> storage) {
 
+  /** Makes the blob store find forwarded files. */
+  public AttachmentServices {
+    storage =
+        storage.map(
+            plain ->
+                new Storage(
+                    new SharedBlobStore(plain.blobs(), store), plain.receiver(), plain.uploads()));
+  }
+
   /** The blob store, and the services for single-request and resumable uploads. */
   public record Storage(BlobStore blobs, FileReceiver receiver, ResumableUploads uploads) {}
 }

@@ -29,6 +29,7 @@ public record FileStore(ChatDatabase database) {
   private static final Sql INSERT_FILE = Sql.of("insert_file");
   private static final Sql REGISTER_PENDING_FILE = Sql.of("register_pending_file");
   private static final Sql FIND = Sql.of("find_file");
+  private static final Sql FIND_SHARED_BLOB = Sql.of("find_shared_blob");
   private static final Sql FIND_VISIBLE_FILES = Sql.of("find_visible_files");
   private static final Sql DELETE_FILE = Sql.of("delete_file");
   private static final Sql LIST_ROOM_FILES = Sql.of("list_room_files");
@@ -87,6 +88,14 @@ public record FileStore(ChatDatabase database) {
                     AttachmentColumns.read(row),
                     ByteBuffer.wrap(row.getBytes(AttachmentColumns.COLUMN_COUNT + 1))
                         .asReadOnlyBuffer()));
+  }
+
+  /** Returns the id under which a forwarded file's content is stored, or empty for other files. */
+  Optional<FileId> findSharedBlob(FileId file) {
+    return database
+        .query(FIND_SHARED_BLOB)
+        .set("file_id", file)
+        .one(row -> new FileId(row.getLong(1)));
   }
 
   /** Returns the given files that the reader may see. */

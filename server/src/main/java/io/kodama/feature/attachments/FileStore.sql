@@ -29,7 +29,7 @@ WITH found AS (
   JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL
   JOIN rooms r ON r.room_id = f.room_id
   WHERE f.file_id = :file_id AND (f.seq IS NOT NULL OR f.user_id = :user_id)
-  FOR UPDATE OF f
+  FOR NO KEY UPDATE OF f
 ), gone AS (
   DELETE FROM files f USING found WHERE f.file_id = found.file_id AND found.user_id = :user_id AND found.seq IS NULL
 )
@@ -46,24 +46,36 @@ CROSS JOIN LATERAL (
 WHERE f.room_id = :room_id AND f.seq IS NOT NULL AND (f.seq, f.file_id) < (:before_seq, :before_file)
 ORDER BY f.seq DESC, f.file_id DESC LIMIT :limit
 
+-- name: find_shared_blob
+SELECT blob_id FROM file_copies WHERE file_id = :file_id
+
 -- name: list_all_files
--- Includes deleted files under a legal hold, which have no checksum.
-SELECT {file}, f.sha256 FROM (
-  (SELECT file_id, name, content_type, size, width, height, duration_ms, previews, sha256 FROM files
-   WHERE file_id > :after ORDER BY file_id LIMIT :limit)
+-- Includes deleted files under a legal hold, which have no checksum. A shared blob is listed once, under its own id.
+WITH kept AS NOT MATERIALIZED (
+  SELECT file_id, name, content_type, size, width, height, duration_ms, previews, sha256 FROM files
   UNION ALL
-  (SELECT file_id, name, content_type, size, width, height, duration_ms, previews, NULL FROM held_files
-   WHERE file_id > :after ORDER BY file_id LIMIT :limit)
+  SELECT file_id, name, content_type, size, width, height, duration_ms, previews, NULL::bytea FROM held_files
+)
+SELECT DISTINCT ON (f.file_id) {file}, f.sha256 FROM (
+  (SELECT * FROM kept k WHERE file_id > :after AND NOT EXISTS (SELECT FROM file_copies c WHERE c.file_id = k.file_id)
+   ORDER BY file_id LIMIT :limit)
+  UNION ALL
+  (SELECT DISTINCT ON (blob_id) blob_id, name, content_type, size, width, height, duration_ms, previews, sha256
+   FROM file_copies JOIN kept USING (file_id) WHERE blob_id > :after ORDER BY blob_id LIMIT :limit)
 ) f ORDER BY f.file_id LIMIT :limit
 
 -- name: count_files
-SELECT (SELECT count(*) FROM files) + (SELECT count(*) FROM held_files)
+SELECT count(DISTINCT coalesce(blob_id, file_id))
+FROM (SELECT file_id FROM files UNION ALL SELECT file_id FROM held_files) f LEFT JOIN file_copies USING (file_id)
 
 -- name: list_deleted_files
--- Files that were deleted at least :millis ago, by the database's clock.
-SELECT file_id FROM removed_files WHERE removed_at <= now() - :millis * interval '1 ms' ORDER BY removed_at LIMIT :limit
+-- Files that were deleted at least :millis ago, by the database's clock. A shared blob waits until its copies are purged.
+SELECT file_id FROM removed_files r
+WHERE removed_at <= now() - :millis * interval '1 ms' AND NOT EXISTS (SELECT FROM file_copies c WHERE c.blob_id = r.file_id)
+ORDER BY removed_at LIMIT :limit
 
 -- name: mark_files_purged
+WITH copies AS (DELETE FROM file_copies WHERE file_id = ANY (:file_ids))
 DELETE FROM removed_files WHERE file_id = ANY (:file_ids)
 
 -- name: delete_unattached_files
