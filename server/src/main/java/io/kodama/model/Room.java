@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastRev the {@code rev} of the newest message change, or 0 if there was none
  * @param archived whether it is read-only
  * @param slowModeSeconds the minimum time between a member's messages, or 0
+ * @param topic empty if it has none
  */
 public record Room(
     RoomId roomId,
@@ -21,9 +22,39 @@ public record Room(
     long lastRev,
     Instant createdAt,
     boolean archived,
-    int slowModeSeconds) {
+    int slowModeSeconds,
+    String topic,
+    PostsFrom postsFrom) {
 
-  /** Creates a room that is not archived and has no slow mode. */
+  /** In code points. */
+  public static final int MAX_TOPIC_LENGTH = 250;
+
+  /** Creates a room without a topic. */
+  public Room(
+      RoomId roomId,
+      RoomType type,
+      @Nullable String name,
+      int membersCount,
+      long lastSeq,
+      long lastRev,
+      Instant createdAt,
+      boolean archived,
+      int slowModeSeconds) {
+    this(
+        roomId,
+        type,
+        name,
+        membersCount,
+        lastSeq,
+        lastRev,
+        createdAt,
+        archived,
+        slowModeSeconds,
+        "",
+        PostsFrom.MEMBERS);
+  }
+
+  /** Creates a room with the default settings. */
   public Room(
       RoomId roomId,
       RoomType type,
@@ -32,6 +63,17 @@ public record Room(
       long lastSeq,
       long lastRev,
       Instant createdAt) {
-    this(roomId, type, name, membersCount, lastSeq, lastRev, createdAt, false, 0);
+    this(
+        roomId,
+        type,
+        name,
+        membersCount,
+        lastSeq,
+        lastRev,
+        createdAt,
+        false,
+        0,
+        "",
+        PostsFrom.MEMBERS);
   }
 }

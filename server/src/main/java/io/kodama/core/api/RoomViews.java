@@ -20,6 +20,7 @@ import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.Message;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -70,6 +71,8 @@ public final class RoomViews {
       Instant createdAt,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) int slowModeS,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String topic,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PostsFrom postsFrom,
       EventPublishers eventsFrom,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer,
       @JsonUnwrapped @Nullable MemberStateView state) {
@@ -89,6 +92,8 @@ public final class RoomViews {
           createdAt,
           archived,
           slowModeS,
+          topic,
+          postsFrom,
           eventsFrom,
           peer,
           null);
@@ -247,6 +252,8 @@ public final class RoomViews {
         room.createdAt(),
         room.archived(),
         room.slowModeSeconds(),
+        room.topic(),
+        room.postsFrom() == PostsFrom.MEMBERS ? null : room.postsFrom(),
         eventsFrom,
         peer,
         MemberStateView.of(state));

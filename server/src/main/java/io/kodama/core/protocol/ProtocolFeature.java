@@ -11,7 +11,9 @@ public enum ProtocolFeature {
   STATE,
 
   /** Other users' {@code read} and {@code typing} frames only for the rooms in {@code focus}. */
-  FOCUS;
+  FOCUS,
+  /** {@code sidebar} frames. */
+  SIDEBAR;
 
   public String wireName() {
     return name().toLowerCase(Locale.ROOT);

@@ -9,6 +9,7 @@ import io.kodama.core.user.UserStore.User;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -203,6 +204,10 @@ public final class ServerFrames {
         });
   }
 
+  public static byte[] sidebar(long rev) {
+    return frame("sidebar", json -> json.writeNumberField("rev", rev));
+  }
+
   public static byte[] typing(RoomId room, UserId user, boolean isTyping) {
     return frame(
         "typing",
@@ -300,6 +305,12 @@ public final class ServerFrames {
     }
     if (room.slowModeSeconds() > 0) {
       json.writeNumberField("slow_mode_s", room.slowModeSeconds());
+    }
+    if (!room.topic().isEmpty()) {
+      json.writeStringField("topic", room.topic());
+    }
+    if (room.postsFrom() == PostsFrom.ADMINS) {
+      json.writeStringField("posts_from", "admins");
     }
   }
 

@@ -1,23 +1,23 @@
 -- name: find_room
-SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL, slow_mode_s
+SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL, slow_mode_s, topic, admins_only
 FROM rooms WHERE room_id = :room_id
 
 -- name: find_membership
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
-       m.role, m.read_seq, r.slow_mode_s
+       m.role, m.read_seq, r.slow_mode_s, r.topic, r.admins_only
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: count_unread
 -- The columns of find_membership, followed by the number of unread messages.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
-       m.role, m.read_seq, greatest(0, r.last_seq - m.read_seq - {skipped}), r.slow_mode_s
+       m.role, m.read_seq, greatest(0, r.last_seq - m.read_seq - {skipped}), r.slow_mode_s, r.topic, r.admins_only
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: list_channels
 -- Excludes archived channels, which are found only by name.
-SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL, slow_mode_s
+SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL, slow_mode_s, topic, admins_only
 FROM rooms r
 WHERE room_type = 'channel' AND archived_at IS NULL AND {channel_visible} ORDER BY name_key USING ~<~, room_id LIMIT :limit
 
@@ -25,7 +25,7 @@ WHERE room_type = 'channel' AND archived_at IS NULL AND {channel_visible} ORDER 
 -- Channels whose name contains a folded text: exact matches first, then names that start with it, then names with a
 -- word that starts with it. Archived channels come last. There are few enough channels to scan, and an index on rooms
 -- would add cost to every message.
-SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL, slow_mode_s
+SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL, slow_mode_s, topic, admins_only
 FROM (SELECT *, coalesce(search_key, E'\n' || name_key || E'\n') AS names FROM rooms WHERE room_type = 'channel') r
 WHERE strpos(names, :part) > 0 AND {channel_visible}
 ORDER BY archived_at IS NOT NULL,

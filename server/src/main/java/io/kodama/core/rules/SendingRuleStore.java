@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.rules.SlowModeTracker.Post;
 import io.kodama.core.store.Actor;
 import io.kodama.model.MessageKey;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
@@ -64,7 +65,11 @@ public record SendingRuleStore(Database database) {
   private static RoomRules readRules(ResultSet row) throws SQLException {
     List<UserId> admins =
         Arrays.stream((Long[]) row.getArray(4).getArray()).map(UserId::new).toList();
-    return new RoomRules(row.getBoolean(2), Duration.ofSeconds(row.getInt(3)), Set.copyOf(admins));
+    return new RoomRules(
+        row.getBoolean(2),
+        Duration.ofSeconds(row.getInt(3)),
+        PostsFrom.of(row.getBoolean(5)),
+        Set.copyOf(admins));
   }
 
   /** Returns the members' last messages that were stored after a time, oldest first. */

@@ -6,7 +6,8 @@ FROM sending_rule_changes
 -- name: list_changed_rules
 -- A deleted room has no rules.
 SELECT c.room_id, is_blocked_pair(r.direct_low, r.direct_high), r.slow_mode_s,
-  ARRAY(SELECT user_id FROM room_members WHERE r.slow_mode_s > 0 AND room_id = c.room_id AND role <> 'member')
+  ARRAY(SELECT user_id FROM room_members WHERE (r.slow_mode_s > 0 OR r.admins_only) AND room_id = c.room_id AND role <> 'member'),
+  r.admins_only
 FROM sending_rule_changes c LEFT JOIN LATERAL (SELECT * FROM rooms WHERE room_id = c.room_id LIMIT 1) r ON true
 WHERE c.version > :version AND c.room_id > 0
 

@@ -54,7 +54,8 @@ record ChannelRoutes(
       int membersCount,
       boolean joined,
       Instant createdAt,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived) {
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String topic) {
 
     static ChannelView of(Room room, boolean joined) {
       String name = room.name();
@@ -65,7 +66,8 @@ record ChannelRoutes(
           room.membersCount(),
           joined,
           room.createdAt(),
-          room.archived());
+          room.archived(),
+          room.topic());
     }
   }
 

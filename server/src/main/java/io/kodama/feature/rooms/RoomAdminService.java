@@ -9,6 +9,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.rooms.RoomAdminStore.TransferResult;
 import io.kodama.model.EventPublishers;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -42,6 +43,18 @@ public record RoomAdminService(
 
   void setSlowMode(RoomId room, int seconds, Actor actor) {
     if (store.setSlowMode(room, seconds, actor, clock.instant())) {
+      publishUpdate(room);
+    }
+  }
+
+  void setTopic(RoomId room, String topic) {
+    if (store.setTopic(room, topic)) {
+      publishUpdate(room);
+    }
+  }
+
+  void setPostsFrom(RoomId room, PostsFrom from) {
+    if (store.setPostsFrom(room, from)) {
       publishUpdate(room);
     }
   }

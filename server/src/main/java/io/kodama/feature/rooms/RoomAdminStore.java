@@ -10,6 +10,7 @@ import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.StorageUsageStore.Usage;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -44,6 +45,8 @@ public record RoomAdminStore(ChatDatabase database) {
   private static final Sql SET_OWNER = Sql.of("set_owner");
   private static final Sql ARCHIVE = Sql.of("archive_room");
   private static final Sql SET_SLOW_MODE = Sql.of("set_slow_mode");
+  private static final Sql SET_TOPIC = Sql.of("set_topic");
+  private static final Sql SET_POSTS_FROM = Sql.of("set_posts_from");
 
   /**
    * Lists rooms whose normalized name contains a text, or all rooms if the text is empty.
@@ -239,6 +242,20 @@ public record RoomAdminStore(ChatDatabase database) {
           }
           return changed;
         });
+  }
+
+  /** Sets the topic; an empty one removes it. Returns whether it changed. */
+  public boolean setTopic(RoomId room, String topic) {
+    return database.query(SET_TOPIC).set("room_id", room).set("topic", topic).updateAny();
+  }
+
+  /** Returns whether the setting changed. */
+  public boolean setPostsFrom(RoomId room, PostsFrom from) {
+    return database
+        .query(SET_POSTS_FROM)
+        .set("room_id", room)
+        .set("admins_only", from == PostsFrom.ADMINS)
+        .updateAny();
   }
 
   /** Filters rooms by state. */

@@ -3,7 +3,7 @@
 -- previous page, or the maximum value.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
   r.last_message_at, r.archived_at, u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.deactivated,
-  coalesce(f.files, 0), coalesce(f.bytes, 0), r.slow_mode_s
+  coalesce(f.files, 0), coalesce(f.bytes, 0), r.slow_mode_s, r.topic, r.admins_only
 FROM rooms r
 LEFT JOIN room_members o ON o.room_id = r.room_id AND o.role = 'owner'
 LEFT JOIN users u ON u.user_id = o.user_id
@@ -18,7 +18,7 @@ ORDER BY r.room_id DESC LIMIT :limit
 -- Like list_rooms, but by storage usage, descending. :before_bytes is the usage of the last room of the previous page.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
   r.last_message_at, r.archived_at, u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.deactivated,
-  coalesce(f.files, 0), coalesce(f.bytes, 0), r.slow_mode_s
+  coalesce(f.files, 0), coalesce(f.bytes, 0), r.slow_mode_s, r.topic, r.admins_only
 FROM rooms r
 LEFT JOIN room_members o ON o.room_id = r.room_id AND o.role = 'owner'
 LEFT JOIN users u ON u.user_id = o.user_id
@@ -32,7 +32,7 @@ ORDER BY coalesce(f.bytes, 0) DESC, r.room_id DESC LIMIT :limit
 -- name: find_room
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
   r.last_message_at, r.archived_at, u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.deactivated,
-  coalesce(f.files, 0), coalesce(f.bytes, 0), r.slow_mode_s
+  coalesce(f.files, 0), coalesce(f.bytes, 0), r.slow_mode_s, r.topic, r.admins_only
 FROM rooms r
 LEFT JOIN room_members o ON o.room_id = r.room_id AND o.role = 'owner'
 LEFT JOIN users u ON u.user_id = o.user_id
@@ -72,3 +72,9 @@ RETURNING coalesce(name, '')
 
 -- name: set_slow_mode
 UPDATE rooms SET slow_mode_s = :seconds WHERE room_id = :room_id AND slow_mode_s <> :seconds
+
+-- name: set_topic
+UPDATE rooms SET topic = :topic WHERE room_id = :room_id AND topic <> :topic
+
+-- name: set_posts_from
+UPDATE rooms SET admins_only = :admins_only WHERE room_id = :room_id AND admins_only <> :admins_only

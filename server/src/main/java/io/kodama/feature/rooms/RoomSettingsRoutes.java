@@ -14,6 +14,7 @@ import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.EventPublishers;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -38,7 +39,9 @@ public record RoomSettingsRoutes(
       @Nullable String name,
       @Nullable Boolean archived,
       @Nullable String eventsFrom,
-      @Nullable Long slowModeS) {}
+      @Nullable Long slowModeS,
+      @Nullable String topic,
+      @Nullable String postsFrom) {}
 
   private ApiResponse update(ApiRequest request) {
     RoomId id = request.roomInPath();
@@ -54,8 +57,16 @@ public record RoomSettingsRoutes(
     if (slowMode != null && (slowMode < 0 || slowMode > MAX_SLOW_MODE_SECONDS)) {
       throw ApiException.invalid("slow_mode_s must be between 0 and " + MAX_SLOW_MODE_SECONDS);
     }
+    String topic = body.topic() == null ? null : parseTopic(body.topic());
+    PostsFrom postsFrom = body.postsFrom() == null ? null : parsePostsFrom(body.postsFrom());
     if (slowMode != null) {
       roomAdmin.setSlowMode(id, slowMode.intValue(), request.actor());
+    }
+    if (topic != null) {
+      roomAdmin.setTopic(id, topic);
+    }
+    if (postsFrom != null) {
+      roomAdmin.setPostsFrom(id, postsFrom);
     }
     if (name != null) {
       roomAdmin.rename(id, name, request.userId());
@@ -68,6 +79,25 @@ public record RoomSettingsRoutes(
     }
     return ApiResponse.ok(
         views.afterChange(access.requireMember(id, request.userId()), request.requireUser()));
+  }
+
+  private static String parseTopic(String text) {
+    String topic = text.strip();
+    if (topic.codePointCount(0, topic.length()) > Room.MAX_TOPIC_LENGTH
+        || topic.chars().anyMatch(c -> Character.isISOControl(c) && c != '\n')) {
+      throw ApiException.invalid(
+          "topic must have at most %d characters, and no control characters except line feeds"
+              .formatted(Room.MAX_TOPIC_LENGTH));
+    }
+    return topic;
+  }
+
+  private static PostsFrom parsePostsFrom(String text) {
+    return switch (text) {
+      case "members" -> PostsFrom.MEMBERS;
+      case "admins" -> PostsFrom.ADMINS;
+      default -> throw ApiException.invalid("posts_from must be members or admins");
+    };
   }
 
   /**
