@@ -2,15 +2,17 @@ package io.kodama.feature.notifications;
 
 import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.core.user.UserStore;
+import io.kodama.feature.notifications.push.DisplayNames;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.store.BadgeCounts;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.feature.notifications.store.PendingNotificationStore.LeaseResult;
 import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
-import io.kodama.model.Mention;
 import io.kodama.model.Message;
+import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.telemetry.Meter;
@@ -25,7 +27,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -34,6 +35,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -191,14 +193,9 @@ final class NotificationSender {
 
   private Collection<LeaseResult> deliver(List<OutgoingNotification> outgoing)
       throws InterruptedException {
-    Set<UserId> shown = new HashSet<>();
-    for (OutgoingNotification next : outgoing) {
-      Message newest = next.digest().newest();
-      shown.add(newest.userId());
-      newest.mentions().stream().map(Mention::userId).filter(Objects::nonNull).forEach(shown::add);
-    }
-    Map<UserId, String> names = new HashMap<>();
-    users.findAll(shown).forEach(user -> names.put(user.userId(), user.displayName()));
+    DisplayNames names =
+        DisplayNames.load(outgoing.stream().map(next -> next.digest().newest()).toList(), users);
+    Map<UserId, Integer> badges = badges(outgoing);
     Map<UserId, Map<RoomId, Integer>> unread = unread(outgoing);
     List<Callable<LeaseResult>> calls = new ArrayList<>(outgoing.size());
     for (OutgoingNotification next : outgoing) {
@@ -206,6 +203,7 @@ final class NotificationSender {
           next.render(
               names,
               unread.getOrDefault(next.notice().lease().userId(), Map.of()),
+              badges.get(next.notice().lease().userId()),
               rules,
               clock.instant());
       calls.add(() -> deliver(next, notification));
@@ -221,6 +219,16 @@ final class NotificationSender {
       }
     }
     return settled;
+  }
+
+  /** Returns the recipients' badge counts, which only Web Push carries. */
+  private Map<UserId, Integer> badges(List<OutgoingNotification> outgoing) {
+    if (service.kind() != PushKind.WEBPUSH) {
+      return Map.of();
+    }
+    Set<UserId> recipients =
+        outgoing.stream().map(next -> next.notice().lease().userId()).collect(Collectors.toSet());
+    return new BadgeCounts(store.database()).of(recipients, now());
   }
 
   /** Returns the unread counts of users whose device may show only one notification in total. */

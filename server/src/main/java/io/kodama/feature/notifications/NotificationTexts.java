@@ -57,6 +57,18 @@ enum NotificationTexts {
     return count == 1 ? newest : manyWithNewest.formatted(count, newest);
   }
 
+  String reminderTitle() {
+    return this == JA ? "リマインダー" : "Reminder";
+  }
+
+  String testTitle() {
+    return this == JA ? "テスト通知" : "Test notification";
+  }
+
+  String testBody() {
+    return this == JA ? "この端末で通知を受け取れます。" : "Notifications work on this device.";
+  }
+
   /** Returns the summary of new messages in several rooms. */
   String total(int messages, int rooms) {
     return total.formatted(messages, rooms);

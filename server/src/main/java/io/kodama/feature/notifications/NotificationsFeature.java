@@ -45,6 +45,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             new PendingNotificationStore(database),
             new DeviceStore(database),
             core.stores().users(),
+            core.stores().messages(),
             core.adapters().receipts(),
             core.adapters().presence(),
             openQueue());

@@ -1,11 +1,10 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.feature.notifications.push.DisplayNames;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
-import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
-import io.kodama.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,17 +27,18 @@ record OutgoingNotification(
    * @param rules the rules of the push service
    */
   PushNotification render(
-      Map<UserId, String> names,
+      DisplayNames names,
       Map<RoomId, Integer> unread,
+      @Nullable Integer badge,
       NotificationSender.Rules rules,
       Instant now) {
     NotificationTexts texts = NotificationTexts.of(notice.subscription().language());
     Message newest = digest.newest();
-    String senderName = names.getOrDefault(newest.userId(), "?");
+    String senderName = names.author(newest);
     String roomName = notice.direct() ? null : notice.roomName();
     String content =
         rules.includesContent()
-            ? NotificationTexts.quotableContent(newest.messageType(), withNames(newest, names))
+            ? NotificationTexts.quotableContent(newest.messageType(), names.content(newest))
             : null;
     Duration age = Duration.between(newest.timestamp(), now);
     Duration timeToLive = rules.expiry().minus(age);
@@ -53,22 +53,9 @@ record OutgoingNotification(
         notice.direct() || mentioned,
         timeToLive.compareTo(Duration.ofSeconds(1)) < 0 ? Duration.ofSeconds(1) : timeToLive,
         total(unread, texts),
-        newest.placement().isShownInRoom() ? null : newest.placement().threadSeq());
-  }
-
-  /** Returns the content with mentions as the room shows them. */
-  private static String withNames(Message message, Map<UserId, String> names) {
-    String content = message.content();
-    int length = content.codePointCount(0, content.length());
-    StringBuilder shown = new StringBuilder(content);
-    for (Mention mention : message.mentions().reversed()) {
-      String name = mention.userId() == null ? null : names.get(mention.userId());
-      if (name != null && mention.to() <= length) {
-        int from = content.offsetByCodePoints(0, mention.from());
-        shown.replace(from, content.offsetByCodePoints(0, mention.to()), "@" + name);
-      }
-    }
-    return shown.toString();
+        newest.placement().isShownInRoom() ? null : newest.placement().threadSeq(),
+        badge,
+        new PushNotification.Cause.NewMessages());
   }
 
   private @Nullable String total(Map<RoomId, Integer> unread, NotificationTexts texts) {

@@ -3,6 +3,8 @@ package io.kodama.feature.notifications;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.feature.notifications.store.PushResult;
+import io.kodama.model.PushKind;
 import io.kodama.platform.outbound.PushOutcome;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,6 +38,14 @@ final class PushCaller {
 
   /** The result of a delivery attempt. */
   sealed interface Result {
+    default PushResult describe(PushKind kind) {
+      return switch (this) {
+        case Responded(PushOutcome outcome) -> PushResult.of(kind, outcome);
+        case Deferred _ ->
+            new PushResult(
+                PushResult.Type.UNAVAILABLE, "not attempted: the push service is failing or busy");
+      };
+    }
 
     record Responded(PushOutcome outcome) implements Result {}
 

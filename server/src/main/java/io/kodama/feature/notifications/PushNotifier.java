@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.toSet;
 
 import io.kodama.core.presence.Presence;
 import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.store.MessageStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushConfig;
-import io.kodama.feature.notifications.push.PushConfig.Contents;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.MessageConsumer;
@@ -46,6 +46,7 @@ final class PushNotifier implements AutoCloseable {
   private final List<PushService> services;
   private final NotificationPlanner planner;
   private final NotificationDispatcher dispatcher;
+  private final DirectPushSender directSender;
   private final Thread plannerThread;
   private final Thread dispatcherThread;
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -56,6 +57,7 @@ final class PushNotifier implements AutoCloseable {
       PendingNotificationStore notices,
       DeviceStore devices,
       UserStore users,
+      MessageStore messages,
       DeliveryReceipts receipts,
       Presence presence,
       NotificationQueue queue) {}
@@ -101,26 +103,20 @@ final class PushNotifier implements AutoCloseable {
     PushCaller caller =
         new PushCaller(
             new PushCircuitBreakers(nanoTime, random), new DeviceBackoffs(nanoTime), random);
+    this.directSender = new DirectPushSender(ports, this.services, caller, config, clock);
     for (PushService service : services) {
       NotificationSender.Rules rules =
           new NotificationSender.Rules(
-              config.pause(), config.expiry(), includesContent(config.contents(), service.kind()));
+              config.pause(), config.expiry(), config.includesContent(service.kind()));
       NotificationSender sender =
           new NotificationSender(ports, service, caller, rules, clock, metrics);
       queue.open(service.kind(), sender::send);
     }
   }
 
-  private static boolean includesContent(Contents contents, PushKind kind) {
-    return switch (contents) {
-      case NONE -> false;
-      case ENCRYPTED -> kind == PushKind.WEBPUSH;
-      case ALL -> true;
-    };
-  }
-
   void start() {
     plannerThread.start();
+    directSender.start();
     dispatcherThread.start();
   }
 
@@ -128,6 +124,7 @@ final class PushNotifier implements AutoCloseable {
   void runOnce() throws InterruptedException {
     planner.plan();
     dispatcher.dispatch();
+    directSender.runOnce();
   }
 
   private interface Step {
@@ -179,6 +176,7 @@ final class PushNotifier implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    directSender.close();
     queue.close();
     services.forEach(PushService::close);
   }

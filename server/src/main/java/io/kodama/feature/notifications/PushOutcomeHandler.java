@@ -24,7 +24,7 @@ final class PushOutcomeHandler {
   private static final Logger LOG = LoggerFactory.getLogger(PushOutcomeHandler.class);
 
   /** The initial retry delay for a failure that an administrator must fix. */
-  private static final Duration MISCONFIGURED_RETRY_DELAY = Duration.ofMinutes(1);
+  static final Duration MISCONFIGURED_RETRY_DELAY = Duration.ofMinutes(1);
 
   private final PushKind kind;
   private final DeviceStore devices;

@@ -38,6 +38,7 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.PresenceConfig;
 import io.kodama.platform.telemetry.Metrics;
+import io.vertx.core.Handler;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -167,6 +168,7 @@ final class NotifierFixture implements AutoCloseable {
                 new PendingNotificationStore(database),
                 devices,
                 users,
+                messages,
                 receipts,
                 presence,
                 manual ? new DirectQueue() : new MemoryNotificationQueue()),

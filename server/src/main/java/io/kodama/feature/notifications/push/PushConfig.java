@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications.push;
 
+import io.kodama.model.PushKind;
 import io.kodama.platform.config.IpNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,15 @@ public record PushConfig(
     Optional<Apns> apns,
     Optional<Webhook> webhook,
     boolean log) {
+
+  /** Returns whether message text may be sent through a push service. */
+  public boolean includesContent(PushKind kind) {
+    return switch (contents) {
+      case NONE -> false;
+      case ENCRYPTED -> kind == PushKind.WEBPUSH;
+      case ALL -> true;
+    };
+  }
 
   /** Which notifications include the message text in addition to the sender. */
   public enum Contents {

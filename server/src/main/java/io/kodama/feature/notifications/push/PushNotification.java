@@ -7,9 +7,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A push notification for one device, summarizing all new messages in a room.
+ * A push notification for one device, usually a summary of all new messages in a room.
  *
  * @param userId the device's user
+ * @param roomId null for a test notification
  * @param seq the newest message that it covers
  * @param count the number of messages that it covers
  * @param title the room name, or the sender's name in a direct room
@@ -21,11 +22,12 @@ import org.jspecify.annotations.Nullable;
  *     notification while a device is offline; null if no other room has new messages
  * @param threadSeq the root message of the thread, if {@code seq} is a reply that is shown only in
  *     its thread; otherwise null
+ * @param badge the number for the app icon; null to leave it unchanged
  */
 public record PushNotification(
     UserId userId,
     DeviceId deviceId,
-    RoomId roomId,
+    @Nullable RoomId roomId,
     long seq,
     int count,
     String title,
@@ -33,7 +35,18 @@ public record PushNotification(
     boolean urgent,
     Duration lifetime,
     @Nullable String total,
-    @Nullable Long threadSeq) {
+    @Nullable Long threadSeq,
+    @Nullable Integer badge,
+    Cause cause) {
+
+  /** Why the notification is sent. An {@code id} is the same for each retry. */
+  public sealed interface Cause {
+    record NewMessages() implements Cause {}
+
+    record Reminder(long id) implements Cause {}
+
+    record Test(long id) implements Cause {}
+  }
 
   /** Creates a notification without a summary of other rooms. */
   public PushNotification(
@@ -46,15 +59,33 @@ public record PushNotification(
       String body,
       boolean urgent,
       Duration lifetime) {
-    this(userId, deviceId, roomId, seq, count, title, body, urgent, lifetime, null, null);
+    this(
+        userId,
+        deviceId,
+        roomId,
+        seq,
+        count,
+        title,
+        body,
+        urgent,
+        lifetime,
+        null,
+        null,
+        null,
+        new Cause.NewMessages());
   }
 
   /**
-   * Returns the collapse key. It is the same for all notifications of a room, so a later one
+   * Returns the collapse key. It is the same for all new messages of a room, so a later one
    * replaces an earlier one.
    */
   public String topic() {
-    return "room-" + roomId;
+    return switch (cause) {
+      case Cause.NewMessages _ -> "room-" + roomId;
+      // The padding keeps a topic valid base64url, for Web Push services that decode it.
+      case Cause.Reminder(long id) -> "reminder-%019d".formatted(id);
+      case Cause.Test(long id) -> "test-%019d".formatted(id);
+    };
   }
 
   /** Omits the text. */

@@ -173,6 +173,18 @@ public record DeviceStore(ChatDatabase database) {
         .updateAny();
   }
 
+  /** Reads five adjacent columns (kind, address, public key, secret, language) and the payload. */
+  static Subscription readSubscription(ResultSet row, int column, int payloadColumn)
+      throws SQLException {
+    return new Subscription(
+        parsePushKind(row.getString(column)),
+        row.getString(column + 1),
+        row.getString(column + 2),
+        row.getString(column + 3),
+        row.getString(column + 4),
+        Payload.valueOf(row.getString(payloadColumn).toUpperCase(Locale.ROOT)));
+  }
+
   static PushKind parsePushKind(String value) {
     return PushKind.valueOf(value.toUpperCase(Locale.ROOT));
   }

@@ -64,4 +64,5 @@ UPDATE room_members SET notify = :notify, muted_until = :muted_until
   WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL
 
 -- name: erase_user
+WITH deleted_pushes AS (DELETE FROM direct_pushes WHERE user_id = :user_id)
 DELETE FROM notification_settings WHERE user_id = :user_id

@@ -4,7 +4,6 @@ import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
-import io.kodama.feature.notifications.store.DeviceStore.Payload;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.DeviceId;
@@ -26,7 +25,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -246,14 +244,7 @@ public record PendingNotificationStore(ChatDatabase database) {
   }
 
   private static NotificationDetails readDetails(ResultSet row) throws SQLException {
-    Subscription subscription =
-        new Subscription(
-            DeviceStore.parsePushKind(row.getString(5)),
-            row.getString(6),
-            row.getString(7),
-            row.getString(8),
-            row.getString(9),
-            Payload.valueOf(row.getString(22).toUpperCase(Locale.ROOT)));
+    Subscription subscription = DeviceStore.readSubscription(row, 5, 22);
     return new NotificationDetails(
         new Lease(
             new RoomId(row.getLong(1)),

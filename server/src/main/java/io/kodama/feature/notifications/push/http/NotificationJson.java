@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.kodama.feature.notifications.push.PushNotification;
+import io.kodama.model.RoomId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +45,16 @@ public final class NotificationJson {
    */
   public static void writeCommonFields(JsonGenerator json, PushNotification notification)
       throws IOException {
-    json.writeStringField("room_id", notification.roomId().toString());
+    switch (notification.cause()) {
+      case PushNotification.Cause.NewMessages _ -> {}
+      case PushNotification.Cause.Reminder _ -> json.writeStringField("kind", "reminder");
+      case PushNotification.Cause.Test _ -> json.writeStringField("kind", "test");
+    }
+    RoomId room = notification.roomId();
+    if (room == null) {
+      return;
+    }
+    json.writeStringField("room_id", room.toString());
     json.writeStringField("seq", Long.toString(notification.seq()));
     json.writeStringField("count", Integer.toString(notification.count()));
     Long threadSeq = notification.threadSeq();

@@ -66,7 +66,9 @@ public final class WebhookPushService implements PushService {
     String id =
         "%s-%s-%s-%d"
             .formatted(
-                notification.roomId(),
+                notification.cause() instanceof PushNotification.Cause.NewMessages
+                    ? notification.roomId()
+                    : notification.topic(),
                 notification.userId(),
                 notification.deviceId(),
                 notification.seq());

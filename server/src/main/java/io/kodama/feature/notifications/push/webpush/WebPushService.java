@@ -107,6 +107,11 @@ public final class WebPushService implements PushService {
               json.writeStringField("title", notification.title());
               json.writeStringField("body", notification.body());
               json.writeStringField("topic", notification.topic());
+              json.writeStringField("user_id", notification.userId().toString());
+              Integer badge = notification.badge();
+              if (badge != null) {
+                json.writeStringField("badge", badge.toString());
+              }
             });
     return encryption.encrypt(text, bytes(device.publicKey()), bytes(device.secret()));
   }

@@ -34,7 +34,9 @@ public final class SampleNotifications {
           true,
           Duration.ofDays(28),
           "50件の会話に新着メッセージ計5000件",
-          Long.MAX_VALUE);
+          Long.MAX_VALUE,
+          Integer.MAX_VALUE,
+          new PushNotification.Cause.NewMessages());
 
   /** The payload limit of Apple, Google and browsers, in bytes. */
   public static final int MAX_PAYLOAD_BYTES = 4096;

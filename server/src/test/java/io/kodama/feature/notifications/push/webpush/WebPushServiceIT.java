@@ -79,7 +79,7 @@ class WebPushServiceIT {
     assertThat(browser.decrypt(request.body()))
         .isEqualTo(
             "{\"room_id\":\"5\",\"seq\":\"12\",\"count\":\"3\",\"title\":\"花見\","
-                + "\"body\":\"3 new messages, Ann: on my way\",\"topic\":\"room-5\"}");
+                + "\"body\":\"3 new messages, Ann: on my way\",\"topic\":\"room-5\",\"user_id\":\"7\"}");
   }
 
   @Test

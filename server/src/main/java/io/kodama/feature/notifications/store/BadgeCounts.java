@@ -1,0 +1,25 @@
+package io.kodama.feature.notifications.store;
+
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The number on the app icon: rooms with an unread mention, or unmuted rooms with unread messages.
+ */
+public record BadgeCounts(Database database) {
+  private static final Sql COUNT = Sql.of("count_unread_rooms");
+
+  public Map<UserId, Integer> of(Set<UserId> users, Instant now) {
+    return users.isEmpty()
+        ? Map.of()
+        : database
+            .query(COUNT)
+            .setLongs("user_ids", users, UserId::value)
+            .set("now", now)
+            .toMap(row -> new UserId(row.getLong(1)), row -> row.getInt(2));
+  }
+}

@@ -1,0 +1,129 @@
+package io.kodama.feature.notifications.store;
+
+import io.kodama.feature.notifications.store.DeviceStore.Subscription;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue of reminders and test notifications, which go to all of a user's devices regardless of
+ * notification settings. Any process can enqueue. Processes with the push role send, because the
+ * others may have no route to the push services.
+ */
+public record DirectPushStore(Database database) {
+  private static final Sql ENQUEUE = Sql.of("enqueue_direct_push");
+  private static final Sql LEASE = Sql.of("lease_direct_pushes");
+  private static final Sql RELEASE = Sql.of("release_direct_push");
+  private static final Sql DELETE = Sql.of("delete_direct_push");
+  private static final Sql FIND_RESULTS = Sql.of("find_direct_push_results");
+  private static final Sql PRUNE = Sql.of("prune_direct_pushes");
+
+  /**
+   * @param roomId null for a test notification
+   * @param attempts the number of earlier attempts
+   */
+  public record DirectPush(
+      long id,
+      UserId userId,
+      DeviceId deviceId,
+      Subscription subscription,
+      @Nullable RoomId roomId,
+      long seq,
+      Instant createdAt,
+      int attempts) {}
+
+  /**
+   * Queues a reminder in the caller's transaction. It is dropped if the message is deleted or the
+   * user leaves the room first.
+   */
+  public static void enqueueReminder(
+      Connection connection, UserId user, RoomId room, long seq, Instant now) throws SQLException {
+    ENQUEUE
+        .on(connection)
+        .set("user_id", user)
+        .set("room_id", room)
+        .set("seq", seq)
+        .set("now", now)
+        .run();
+  }
+
+  public void enqueueReminder(UserId user, RoomId room, long seq, Instant now) {
+    database.autocommit(
+        "enqueue a reminder",
+        connection -> {
+          enqueueReminder(connection, user, room, seq, now);
+          return true;
+        });
+  }
+
+  /** Returns one ID for each subscribed device. The results are kept for at least a minute. */
+  public List<Long> enqueueTest(UserId user, Instant now) {
+    return database
+        .query(ENQUEUE)
+        .set("user_id", user)
+        .setOrNull("room_id", null)
+        .setOrNull("seq", null)
+        .set("now", now)
+        .all(row -> row.getLong(1));
+  }
+
+  public Map<DeviceId, PushResult> findResults(List<Long> ids) {
+    return database
+        .query(FIND_RESULTS)
+        .setLongs("push_ids", ids, id -> id)
+        .toMap(row -> new DeviceId(row.getString(1)), row -> PushResult.read(row, 2));
+  }
+
+  /**
+   * Leases due notifications. They become due again at {@code until}, in case the caller crashes.
+   */
+  public List<DirectPush> leaseDue(Instant now, Instant until, int limit) {
+    return database
+        .query(LEASE)
+        .set("now", now)
+        .set("until", until)
+        .set("limit", limit)
+        .all(
+            row ->
+                new DirectPush(
+                    row.getLong(1),
+                    new UserId(row.getLong(2)),
+                    new DeviceId(row.getString(3)),
+                    DeviceStore.readSubscription(row, 4, 9),
+                    row.getObject(10) == null ? null : new RoomId(row.getLong(10)),
+                    row.getLong(11),
+                    SqlValues.instant(row, 12),
+                    row.getInt(13)));
+  }
+
+  /**
+   * @param retryAt null if the result is final
+   */
+  public void release(DirectPush push, PushResult result, @Nullable Instant retryAt) {
+    database
+        .query(RELEASE)
+        .set("push_id", push.id())
+        .set("outcome", result.outcome())
+        .set("detail", result.detail())
+        .set("retry_at", retryAt)
+        .update();
+  }
+
+  public void delete(DirectPush push) {
+    database.query(DELETE).set("push_id", push.id()).update();
+  }
+
+  /** Deletes finished notifications. */
+  public void prune(Instant now) {
+    database.query(PRUNE).set("now", now).update();
+  }
+}
