@@ -46,7 +46,10 @@ public final class MessageSubmitter {
     return submit(submission, new HttpAuthor(author, false));
   }
 
-  /** Like {@link #send}, for an incoming webhook, which is exempt from slow mode. */
+  /**
+   * Like {@link #send}, for an incoming webhook, which is exempt from slow mode and {@code
+   * posts_from}.
+   */
   public Instant sendAsWebhook(MessageSubmission submission, UserId author) {
     return submit(submission, new HttpAuthor(author, true));
   }
@@ -82,7 +85,7 @@ public final class MessageSubmitter {
       case NOT_MEMBER -> RoomAccess.notFound();
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, reason.text());
       case BLOCKED_WORD -> ApiException.of(Code.BLOCKED_WORD, reason.text());
-      case ARCHIVED, BLOCKED, NAMES_TOO_MANY -> ApiException.notAllowed(reason.text());
+      case ARCHIVED, ADMINS_ONLY, BLOCKED, NAMES_TOO_MANY -> ApiException.notAllowed(reason.text());
       case EMPTY,
           NOT_TEXT,
           BAD_TYPE,

@@ -10,8 +10,17 @@ import org.jspecify.annotations.Nullable;
  * current one, so the order in which changes arrive does not matter.
  *
  * @param roomId null if the change is not limited to one room
+ * @param rev the new revision of the sidebar; 0 for other topics
  */
-public record StateChange(UserId userId, Topic topic, @Nullable RoomId roomId) {
+public record StateChange(UserId userId, Topic topic, @Nullable RoomId roomId, long rev) {
+
+  public StateChange(UserId userId, Topic topic, @Nullable RoomId roomId) {
+    this(userId, topic, roomId, 0);
+  }
+
+  public static StateChange ofSidebar(UserId user, long rev) {
+    return new StateChange(user, Topic.SIDEBAR, null, rev);
+  }
 
   /** What changed. The names are sent to clients and to other servers. */
   public enum Topic {
@@ -21,6 +30,8 @@ public record StateChange(UserId userId, Topic topic, @Nullable RoomId roomId) {
     BLOCKS,
     ROOM_SETTINGS,
     SETTINGS,
+    /** Sent as a {@code sidebar} frame. */
+    SIDEBAR,
     /** Changes may have been lost. */
     ALL;
 

@@ -91,6 +91,10 @@ public final class Intake {
     if (rules.of(room).blocked()) {
       return rejectByRule(message, new Rejected(Reason.BLOCKED));
     }
+    if (!rules.of(room).allowsPost(author.userId(), submission.placement())
+        && !author.isWebhook()) {
+      return rejectByRule(message, new Rejected(Reason.ADMINS_ONLY));
+    }
     if (rules.hasBlockedWord(submission.content())) {
       return rejectByRule(message, new Rejected(Reason.BLOCKED_WORD));
     }

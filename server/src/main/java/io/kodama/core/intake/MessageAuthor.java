@@ -26,7 +26,9 @@ public interface MessageAuthor {
 
   boolean isMemberOf(RoomId room);
 
-  /** Returns true for an incoming webhook, which is exempt from slow mode. */
+  /**
+   * Returns true for an incoming webhook, which is exempt from slow mode and {@code posts_from}.
+   */
   default boolean isWebhook() {
     return false;
   }

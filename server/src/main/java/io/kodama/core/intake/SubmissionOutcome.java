@@ -44,6 +44,7 @@ public sealed interface SubmissionOutcome {
     NOT_MEMBER("You are not a member of this room."),
     ARCHIVED("The room is archived and read-only."),
     BLOCKED("This conversation is read-only because one user has blocked the other."),
+    ADMINS_ONLY("Only room admins can post in this room. You can reply in a thread."),
     BLOCKED_WORD("The message contains a blocked word. Remove it and try again."),
     EMPTY("content must contain visible characters"),
     TOO_LONG(

@@ -2,6 +2,7 @@ package io.kodama.core.delivery;
 
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -47,7 +48,7 @@ public final class TestHints {
 
   public static Room room(RoomId id, @Nullable String name) {
     Instant created = Instant.ofEpochMilli(1_780_000_000_001L);
-    return new Room(id, RoomType.GROUP, name, 3, 17, 4, created, true, 300);
+    return new Room(id, RoomType.GROUP, name, 3, 17, 4, created, true, 300, "お茶", PostsFrom.ADMINS);
   }
 
   /** Returns the room IDs from {@code from}, inclusive, to {@code to}, exclusive. */

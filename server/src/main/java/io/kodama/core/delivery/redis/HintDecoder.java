@@ -7,6 +7,7 @@ import io.kodama.core.delivery.StateChange;
 import io.kodama.model.DraftRejection;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -50,6 +51,7 @@ final class HintDecoder {
               new ConnectionDirective.DraftRejected(
                   in.fixed(), room(in), in.uuid(), DraftRejection.valueOf(in.text())));
       case STATE_CHANGED -> new ReceivedHint.State(stateChange(in));
+      case SIDEBAR_CHANGED -> new ReceivedHint.State(StateChange.ofSidebar(user(in), in.varint()));
       case REPLACED -> new ReceivedHint.Direct(new ConnectionDirective.Replaced(in.fixed()));
     };
   }
@@ -129,7 +131,9 @@ final class HintDecoder {
             in.varint(),
             room.createdAt(),
             in.hasMore() && in.octet() == 1,
-            in.hasMore() ? (int) in.varint() : 0)
+            in.hasMore() ? (int) in.varint() : 0,
+            in.hasMore() ? in.text() : "",
+            PostsFrom.of(in.hasMore() && in.octet() == 1))
         : room;
   }
 

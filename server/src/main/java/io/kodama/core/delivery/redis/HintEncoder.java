@@ -5,6 +5,7 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.model.Message;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -137,6 +138,11 @@ final class HintEncoder {
   }
 
   static EncodedBytes stateChanged(StateChange change) {
+    if (change.topic() == StateChange.Topic.SIDEBAR) {
+      return item(
+          HintType.SIDEBAR_CHANGED,
+          new WireWriter(32).fixed(change.userId().value()).varint(change.rev()));
+    }
     // Earlier versions fail on a topic that they do not know. They read ALL and ignore the rest.
     boolean isNewTopic = change.topic() == StateChange.Topic.BLOCKS;
     StateChange.Topic known = isNewTopic ? StateChange.Topic.ALL : change.topic();
@@ -175,7 +181,11 @@ final class HintEncoder {
 
   /** Writes the fields that earlier versions do not read, which must come last. */
   private static WireWriter writeTrailingFields(WireWriter out, Room room) {
-    return out.varint(room.lastRev()).octet(room.archived() ? 1 : 0).varint(room.slowModeSeconds());
+    return out.varint(room.lastRev())
+        .octet(room.archived() ? 1 : 0)
+        .varint(room.slowModeSeconds())
+        .text(room.topic())
+        .octet(room.postsFrom() == PostsFrom.ADMINS ? 1 : 0);
   }
 
   private static void write(WireWriter out, List<UserId> users) {

@@ -20,7 +20,8 @@ enum HintType {
   MESSAGES_CHANGED(11),
   READ_AGAIN(12),
   MARKED_UNREAD(13),
-  STATE_CHANGED(14);
+  STATE_CHANGED(14),
+  SIDEBAR_CHANGED(15);
 
   private final int code;
 

@@ -6,6 +6,7 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Right;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -82,7 +83,9 @@ public final class Rows {
         row.getLong(6),
         SqlValues.instant(row, 7),
         row.getBoolean(8),
-        row.getInt("slow_mode_s"));
+        row.getInt("slow_mode_s"),
+        row.getString("topic"),
+        PostsFrom.of(row.getBoolean("admins_only")));
   }
 
   public static AccountStatus accountStatus(ResultSet row) throws SQLException {
