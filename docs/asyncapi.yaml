@@ -74,7 +74,8 @@ info:
     |---|---|
     | Slow mode | `not_allowed` with `retry_after_ms`. The wait applies to this room only, so keep sending to other rooms. |
     | Either user of a direct room has blocked the other | `not_allowed` |
-    | The content contains a blocked word | `bad_request` |
+    | A member sends to an announcement room, except a thread reply without `in_room` | `not_allowed` |
+    | The content, the forwarded text or a poll option contains a blocked word | `bad_request` |
     | A banned user watches the channel | `not_allowed` |
 
     A guest sees only their own rooms and the current members of those rooms. In `watch`, presence and `people` frames, other users and
@@ -82,8 +83,9 @@ info:
 
     ## Message changes
 
-    A message's `seq` never changes. Edits, deletions, reactions and pins (all made over HTTP) and thread replies give the message the
-    room's next revision number, `rev`. Of two versions of a message, the one with the higher `rev` is current.
+    A message's `seq` never changes. Edits, deletions, reactions, pins, votes and confirmations (all made over HTTP), link previews and
+    thread replies give the message the room's next revision number, `rev`. Of two versions of a message, the one with the higher
+    `rev` is current.
 
     If `hello` set `"changes": true`, the connection receives `changes` frames. A change never arrives before the message that it
     applies to. Other connections see changes the next time they read the history. In a room with 500 or more members online, a
@@ -250,6 +252,7 @@ channels:
       presence: {$ref: "#/components/messages/presence"}
       people: {$ref: "#/components/messages/people"}
       state: {$ref: "#/components/messages/state"}
+      sidebar: {$ref: "#/components/messages/sidebar"}
       event_told: {$ref: "#/components/messages/event_told"}
       room: {$ref: "#/components/messages/room"}
       reconnect: {$ref: "#/components/messages/reconnect"}
@@ -353,6 +356,7 @@ operations:
       - $ref: "#/channels/live/messages/presence"
       - $ref: "#/channels/live/messages/people"
       - $ref: "#/channels/live/messages/state"
+      - $ref: "#/channels/live/messages/sidebar"
       - $ref: "#/channels/live/messages/event_told"
       - $ref: "#/channels/live/messages/room"
       - $ref: "#/channels/live/messages/reconnect"
@@ -385,7 +389,7 @@ components:
             type: [array, "null"]
             items: {type: string}
             description: |
-              The optional features to use: `state` and `focus`. Unknown values are ignored. Only the first `hello` sets this field.
+              The optional features to use: `state`, `focus` and `sidebar`. Unknown values are ignored. Only the first `hello` sets this field.
       examples:
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1}
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1, batch: true, changes: true, people: true}
@@ -401,7 +405,7 @@ components:
           content:
             type: string
             maxLength: 32768
-            description: The message content, with the same rules as in `message`. Can be omitted or empty if files are attached.
+            description: The message content, with the same rules as in `message`. Can be omitted or empty with `file_ids` or `forward`.
           file_ids:
             description: |
               The files to attach. The user must have uploaded them with `POST /rooms/{room_id}/files`, and they must not be attached to
@@ -424,6 +428,14 @@ components:
             type: [boolean, "null"]
             default: false
             description: "If true, the message is silent: it does not count as unread and triggers no notification."
+          poll:
+            oneOf: [{$ref: "#/components/schemas/NewPoll"}, {type: "null"}]
+          confirm:
+            type: [boolean, "null"]
+            default: false
+            description: Whether to ask the members to confirm the message. It then has `confirmations`.
+          forward:
+            oneOf: [{$ref: "#/components/schemas/ForwardSource"}, {type: "null"}]
       examples:
         - payload:
             type: send
@@ -700,6 +712,10 @@ components:
           group_mentions: {$ref: "#/components/schemas/GroupMentions"}
           files: {$ref: "#/components/schemas/Files"}
           buttons: {$ref: "#/components/schemas/Buttons"}
+          poll: {$ref: "#/components/schemas/Poll"}
+          confirmations: {$ref: "#/components/schemas/Confirmations"}
+          forwarded: {$ref: "#/components/schemas/Forwarded"}
+          links: {$ref: "#/components/schemas/LinkPreviews"}
           rev: {$ref: "#/components/schemas/Rev"}
           edited_at: {$ref: "#/components/schemas/Timestamp"}
           pinned_at: {$ref: "#/components/schemas/Timestamp"}
@@ -798,12 +814,26 @@ components:
               | `mentions`, `room_settings` | `GET /rooms/{room_id}` |
               | `threads` | `GET /rooms/{room_id}` and `GET /threads` |
               | `saved` | `GET /saved` |
+              | `reminders` | `GET /saved`. A reminder is due, and its message has a new `reminded_at`. |
+              | `scheduled` | `GET /scheduled` |
               | `settings` | `GET /users/me/notifications` |
               | `blocks` | `GET /blocks` |
               | `all` | All of the above, because the server may have lost frames |
           room_id: {$ref: "#/components/schemas/Id"}
       examples:
         - payload: {type: state, changed: mentions, room_id: "18236051738700"}
+    sidebar:
+      summary: |
+        Reports that the user's favorites or sidebar sections changed. Sent to the user's connections that requested the `sidebar`
+        feature. Fetch `GET /users/me/sidebar` if the client has a different `rev`, and after each reconnect.
+      payload:
+        type: object
+        required: [type, rev]
+        properties:
+          type: {const: sidebar}
+          rev: {$ref: "#/components/schemas/Seq"}
+      examples:
+        - payload: {type: sidebar, rev: 3}
     typing_told:
       summary: Reports that a member started or stopped typing. Sent to the room's other members, subject to `focus`, but not to that member's own devices.
       payload:
@@ -939,6 +969,8 @@ components:
               last_rev: {$ref: "#/components/schemas/Seq"}
               archived: {const: true, description: Present if the room is archived (read-only).}
               slow_mode_s: {type: integer, minimum: 1, maximum: 21600, description: The minimum seconds between a member's messages. Absent if slow mode is off.}
+              topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
+              posts_from: {const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
           - type: object
             required: [type, room_id, change, user_id, role]
             properties:
@@ -1058,6 +1090,10 @@ components:
         group_mentions: {$ref: "#/components/schemas/GroupMentions"}
         files: {$ref: "#/components/schemas/Files"}
         buttons: {$ref: "#/components/schemas/Buttons"}
+        poll: {$ref: "#/components/schemas/Poll"}
+        confirmations: {$ref: "#/components/schemas/Confirmations"}
+        forwarded: {$ref: "#/components/schemas/Forwarded"}
+        links: {$ref: "#/components/schemas/LinkPreviews"}
         rev: {$ref: "#/components/schemas/Rev"}
         edited_at: {$ref: "#/components/schemas/Timestamp"}
         pinned_at: {$ref: "#/components/schemas/Timestamp"}
@@ -1165,6 +1201,81 @@ components:
               Whether the receiving user added this reaction. A `message` frame includes the field only for users who have reacted to
               the message. A pushed `changes` frame includes it only for users whose own reactions changed. If it is absent, keep the
               previous value, or assume `false` for a new reaction.
+    NewPoll:
+      type: object
+      description: Adds a poll to a `text` message, whose `content` is the question. The options cannot be changed later.
+      required: [options]
+      properties:
+        options: {type: array, minItems: 2, maxItems: 20, items: {type: string, minLength: 1, maxLength: 100}}
+        multiple: {type: [boolean, "null"], default: false, description: Whether a user can choose several options.}
+        anonymous: {type: [boolean, "null"], default: false, description: Whether to hide who voted for which option.}
+    Poll:
+      type: object
+      required: [options]
+      properties:
+        options:
+          type: array
+          minItems: 2
+          maxItems: 20
+          items:
+            type: object
+            required: [text, count]
+            properties:
+              text: {type: string, minLength: 1, maxLength: 100}
+              count: {type: integer, minimum: 0}
+              user_ids:
+                type: array
+                maxItems: 3
+                description: The last three voters, most recent first. Absent in an anonymous poll.
+                items: {$ref: "#/components/schemas/Id"}
+              mine: {type: boolean, description: "Whether the receiving user chose this option. If absent, keep the previous value, as for reactions."}
+        multiple: {const: true, description: Present if a user can choose several options.}
+        anonymous: {const: true, description: Present if the voters are hidden.}
+        closed: {const: true, description: Present if voting has ended.}
+    Confirmations:
+      type: object
+      description: Present if the message was sent with `confirm`.
+      required: [count]
+      properties:
+        count: {type: integer, minimum: 0}
+        mine: {type: boolean, description: "Whether the receiving user has confirmed. If absent, keep the previous value, as for reactions."}
+    ForwardSource:
+      type: object
+      description: |
+        The message to forward. It must be a `text` or `file` message that the sender can read. Without `content`, the new message has
+        the forwarded text, which mentions nobody. Forwarding fails with `busy` while the database is unavailable.
+      required: [room_id, seq]
+      properties:
+        room_id: {$ref: "#/components/schemas/Id"}
+        seq: {$ref: "#/components/schemas/Seq"}
+    Forwarded:
+      type: object
+      description: |
+        A copy of the forwarded message. The copy and its files belong to the new room, so edits, deletion and retention of the source
+        do not affect them. `user_id`, `room_id` and `seq` are present only if the source is a channel.
+      required: [timestamp, content]
+      properties:
+        timestamp: {$ref: "#/components/schemas/Timestamp"}
+        content: {$ref: "#/components/schemas/Content"}
+        files: {$ref: "#/components/schemas/Files"}
+        user_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/Id"}
+        seq: {$ref: "#/components/schemas/Seq"}
+    LinkPreviews:
+      type: array
+      maxItems: 3
+      description: |
+        Previews of the first three links of a `text` message, in order, if the `link_previews` setting is on. The server adds them in a
+        later change and updates them after an edit. Links that could not be fetched are omitted. Display all fields as plain text.
+      items:
+        type: object
+        required: [url]
+        properties:
+          url: {type: string}
+          title: {type: string}
+          description: {type: string}
+          site: {type: string, description: The name of the website.}
+          image_url: {type: string, description: The URL of the image on this server. Resolve it against the server's base URL.}
     ErrorCode:
       enum: [bad_request, not_member, too_large, rate_limited, busy, not_found, not_allowed, unknown_rev, internal]
       description: |

@@ -61,8 +61,10 @@ info:
     | 409 | `last_admin` | This is the last administrator. Make another user an administrator first. |
     | 409 | `taken` | The file is attached to a message. Delete the message instead. |
     | 409 | `other_offset` | The upload offset is wrong. Get the current offset with `HEAD` and resume from there. |
-    | 409 | `changed` | The message was changed concurrently. `message` contains its current state. |
+    | 409 | `changed` | The message or sidebar was changed concurrently. For a message, `message` contains its current state. |
     | 409 | `deleted` | The message has been deleted. |
+    | 409 | `closed` | The poll is closed and accepts no more votes. |
+    | 409 | `sent` | The scheduled message has already been sent. Edit or delete it in its room. |
     | 409 | `managed` | A directory or identity provider manages the password or the group's members. Make the change there. |
     | 409 | `not_configured` | LDAP is not configured. Add the `ldap.*` settings and restart the server. |
     | 409 | `sync_running` | A directory sync is in progress. Wait until it finishes. |
@@ -117,7 +119,9 @@ info:
     | Edit own messages | Yes | Yes | Yes |
     | Delete a message | Own messages only | Yes | Yes |
     | Pin a message | Yes, except in channels (403) | Yes | Yes |
-    | Rename the room, set slow mode, add, remove and ban members | 403 | Yes | Yes |
+    | Close a poll | Own polls only | Yes | Yes |
+    | Send to an announcement room | Thread replies only | Yes | Yes |
+    | Rename the room, set its topic or slow mode, add, remove and ban members | 403 | Yes | Yes |
     | Promote, demote and remove room admins | 403 | 403 | Yes |
     | Delete the room | 403 | 403 | Yes |
 
@@ -381,6 +385,117 @@ paths:
         "403": {$ref: "#/components/responses/ResetInvalid"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "409": {$ref: "#/components/responses/Managed"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /auth/qr-code:
+    post:
+      operationId: createSignInCode
+      x-permission: user_write
+      tags: [accounts]
+      summary: Create a QR sign-in code
+      description: |
+        Returns a code that signs another device in to the caller's account. Show `url` as a QR code. The code is valid for one use
+        within two minutes. It replaces the session's previous code, and ends with the session or a password change.
+
+        The caller must reauthenticate with `password`, or with a passkey if the account has no password. Returns 403 `not_allowed` for
+        API keys, for tokens from `POST /admin/tokens`, and for users whose only sign-in method is single sign-on.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/CurrentPassword"}
+            examples:
+              full:
+                value: {password: correct horse battery}
+      responses:
+        "201":
+          description: The code.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/SignInCode"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/WrongPassword"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: revokeSignInCode
+      x-permission: user_write
+      tags: [accounts]
+      summary: Revoke the QR sign-in code
+      description: Revokes the unused code of the caller's session, if there is one.
+      responses:
+        "204":
+          description: The session has no code.
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /auth/qr-code/account:
+    post:
+      operationId: getSignInCodeAccount
+      x-permission: public
+      tags: [accounts]
+      summary: Get the account of a QR sign-in code
+      description: |
+        Does not consume the code. Ask the user to confirm this account before signing in, because the link may come from another
+        person. Returns 404 if the code is unknown, used, revoked or expired.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/SignInCodeRequest"}
+            examples:
+              full:
+                value: {code: 4bxl0k3w8qk1t9z5}
+      responses:
+        "200":
+          description: The account.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/SignInCodeAccount"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /auth/qr-code/sign-in:
+    post:
+      operationId: signInByCode
+      x-permission: public
+      tags: [accounts]
+      summary: Sign in with a QR sign-in code
+      description: |
+        Consumes the code and starts a session. The code replaces only the password: with two-factor authentication, the response is 401
+        `second_step_required`, as for `POST /auth/login`. Returns 404 if the code is unknown, used, revoked or expired.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/SignInCodeRequest"}
+            examples:
+              full:
+                value: {code: 4bxl0k3w8qk1t9z5, device_id: phone-1}
+      responses:
+        "200":
+          description: The user is signed in.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Session"}
+        "401": {$ref: "#/components/responses/WrongCredentials"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -1388,6 +1503,57 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /users/me/sidebar:
+    get:
+      operationId: getSidebar
+      x-permission: user_read
+      tags: [rooms]
+      summary: Get the sidebar
+      description: |
+        Returns the caller's favorites and sidebar sections.
+      responses:
+        "200":
+          description: The sidebar.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Sidebar"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    put:
+      operationId: replaceSidebar
+      x-permission: user_write
+      tags: [rooms]
+      summary: Replace the sidebar
+      description: |
+        Send the current `rev`. The server increments it, drops rooms that the caller is not a member of, and sends a `sidebar` frame to
+        the caller's connections.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Sidebar"}
+            examples:
+              typical:
+                value: {rev: 0, sections: [{name: Projects, room_ids: ["18236051738700"]}], favorites: []}
+      responses:
+        "200":
+          description: The stored sidebar.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Sidebar"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/SidebarChanged"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -2621,6 +2787,166 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/readers:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    get:
+      operationId: listReaders
+      x-permission: read
+      tags: [messages]
+      summary: List who has read or confirmed a message
+      description: |
+        Returns the room's current members in the given state, except the author and bots. A member who marks the message as unread still
+        counts as having read it.
+      parameters:
+        - {name: state, in: query, schema: {enum: [read, unread, confirmed, unconfirmed], default: read}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of members.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ReaderPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/confirmation:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    put:
+      operationId: confirmMessage
+      x-permission: write
+      tags: [messages]
+      summary: Confirm a message
+      description: |
+        Adds the caller's confirmation, which gives the message a new `rev`. Returns 422 if the message was sent without `confirm`, or if
+        the caller is its author.
+      responses:
+        "204": {description: The message is confirmed.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Changed"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: withdrawConfirmation
+      x-permission: write
+      tags: [messages]
+      summary: Withdraw a confirmation
+      responses:
+        "204": {description: The confirmation is withdrawn.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/vote:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    put:
+      operationId: vote
+      x-permission: write
+      tags: [messages]
+      summary: Vote in a poll
+      description: |
+        Replaces the caller's vote, which gives the message a new `rev`. An empty list withdraws the vote. Returns 422 for a message
+        without a poll, an unknown index, or several options in a poll without `multiple`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Vote"}
+            examples:
+              typical:
+                value: {options: [0]}
+      responses:
+        "204": {description: The vote is stored.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/PollClosed"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/poll/close:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    post:
+      operationId: closePoll
+      x-permission: write
+      tags: [messages]
+      summary: Close a poll
+      description: |
+        Ends voting permanently. Requires the author or a room admin. Returns 422 for a message without a poll.
+      responses:
+        "204": {description: The poll is closed.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/Changed"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/links:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    delete:
+      operationId: removeLinkPreviews
+      x-permission: write
+      tags: [messages]
+      summary: Remove the link previews of a message
+      description: |
+        Only the author can remove the previews. An edit does not restore them.
+      responses:
+        "204": {description: The previews are removed.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /link-images/{token}:
+    parameters:
+      - {name: token, in: path, required: true, description: The unguessable token from `image_url`., schema: {type: string}}
+    get:
+      operationId: getLinkImage
+      x-permission: public
+      tags: [messages]
+      summary: Get a link preview image
+      description: Returns the server's copy of the image for use in an `img` element. No access token is required.
+      security: []
+      responses:
+        "200":
+          description: The image.
+          content:
+            "image/*":
+              schema: {type: string, format: binary}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/pins:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -3472,6 +3798,119 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /scheduled:
+    post:
+      operationId: scheduleMessage
+      x-permission: write
+      tags: [messages]
+      summary: Schedule a message
+      description: |
+        The server sends the message exactly once, under its `client_id`, within 5 seconds after `send_at` or after the server is
+        available again. The message is validated now, and again with the sender's rights at the time of sending. Its files are kept until
+        then.
+
+        A user can have at most 500 waiting messages (422).
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ScheduledMessageRequest"}
+            examples:
+              typical:
+                value: {room_id: "18236051738700", client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f, content: Good morning, send_at: "2027-05-01T00:00:00.000Z"}
+      responses:
+        "200":
+          description: This `client_id` was already scheduled in this room. Nothing is changed.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduledMessage"}
+        "201":
+          description: The message is scheduled.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduledMessage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    get:
+      operationId: listScheduledMessages
+      x-permission: read
+      tags: [messages]
+      summary: List scheduled messages
+      description: |
+        Returns the caller's waiting and failed messages, soonest first.
+      parameters:
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of scheduled messages.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduledMessagePage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /scheduled/{scheduled_id}:
+    parameters:
+      - {name: scheduled_id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
+    patch:
+      operationId: updateScheduledMessage
+      x-permission: write
+      tags: [messages]
+      summary: Update a scheduled message
+      description: |
+        Omitted fields are unchanged. A failed message becomes `waiting` again. Without a new `send_at`, it is retried immediately.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ScheduledMessageUpdate"}
+            examples:
+              typical:
+                value: {content: Good afternoon}
+      responses:
+        "200":
+          description: The updated message.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduledMessage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/AlreadySent"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: cancelScheduledMessage
+      x-permission: write
+      tags: [messages]
+      summary: Cancel a scheduled message
+      description: |
+        Its files can then be attached to another message. Its `client_id` cannot be scheduled again.
+      responses:
+        "204": {description: The message will not be sent.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/AlreadySent"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /saved:
     get:
       operationId: listSaved
@@ -3489,7 +3928,7 @@ paths:
           description: A page of messages in their current state.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/MessageList"}
+              schema: {$ref: "#/components/schemas/SavedMessageList"}
               examples:
                 none:
                   value: {messages: []}
@@ -3510,11 +3949,23 @@ paths:
       description: |
         Saved messages are private to the caller. Saving a message again does not change its position in the list. Returns 409 `deleted`
         if the message has been deleted.
+
+        With `remind_at`, the server sends one push notification within 5 seconds of that time. It then replaces `remind_at` with
+        `reminded_at` and moves the message to the top of the list.
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/SaveRequest"}
+            examples:
+              typical:
+                value: {remind_at: "2027-05-01T00:00:00.000Z"}
       responses:
         "204": {description: The message is saved.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
         "409": {$ref: "#/components/responses/Changed"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -3739,6 +4190,182 @@ paths:
         "204": {description: The settings are updated.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
+  /push/test:
+    post:
+      operationId: sendTestNotification
+      x-permission: user_write
+      tags: [notifications]
+      summary: Send a test notification
+      description: |
+        Sends a push notification to each of the caller's subscribed devices, regardless of notification settings, and waits up to 15
+        seconds for the push services. It is not retried. Limited to 3 at once, then one every 20 seconds.
+      responses:
+        "200":
+          description: The result for each subscribed device.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/TestNotificationResult"}
+              examples:
+                typical:
+                  value: {devices: [{device_id: phone, push: fcm, outcome: accepted}]}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
+  /rooms/{room_id}/messages/{seq}/delivery:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    get:
+      operationId: getMessageDelivery
+      x-permission: user_read
+      tags: [notifications]
+      summary: Get the delivery report of a message
+      description: |
+        Explains whether the caller was notified of a message of the last three days, and why.
+      responses:
+        "200":
+          description: The report.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/MessageDelivery"}
+              examples:
+                typical:
+                  value: {room_id: "5", seq: 12, author_id: "7", stored_at: "2026-05-01T12:00:00.000Z", read: false, status: muted, devices: []}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
+  /admin/users/{user_id}/deliveries:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    get:
+      operationId: listUserDeliveries
+      x-permission: admin_read
+      tags: [notifications]
+      summary: List a user's delivery reports
+      description: |
+        Returns the reports of the 20 newest messages that others sent to the user's rooms in the last three days, newest first. With
+        `room_id` and `seq`, returns the report of that message. Reports never contain message content.
+      parameters:
+        - {name: room_id, in: query, description: Only messages of this room., schema: {$ref: "#/components/schemas/Id"}}
+        - {name: seq, in: query, description: Only this message. Requires `room_id`., schema: {$ref: "#/components/schemas/Seq"}}
+      responses:
+        "200":
+          description: The reports.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/MessageDeliveryList"}
+              examples:
+                typical:
+                  value: {deliveries: [{room_id: "5", seq: 12, author_id: "7", stored_at: "2026-05-01T12:00:00.000Z", read: false, status: muted, devices: []}]}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
+  /users/me/notifications/email:
+    get:
+      operationId: getEmailNotificationSettings
+      x-permission: user_read
+      tags: [notifications]
+      summary: Get email notification settings
+      responses:
+        "200":
+          description: The settings.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/EmailNotificationSettings"}
+              examples:
+                typical:
+                  value: {enabled: true, available: true, language: en, delay_s: 900}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    patch:
+      operationId: updateEmailNotificationSettings
+      x-permission: user_write
+      tags: [notifications]
+      summary: Update email notification settings
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/EmailNotificationChange"}
+            examples:
+              japanese:
+                value: {enabled: true, language: ja}
+      responses:
+        "204": {description: The settings are updated.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
+  /email/unsubscribe/{token}:
+    parameters:
+      - {name: token, in: path, required: true, description: The token from the email's unsubscribe link., schema: {type: string}}
+    get:
+      operationId: getUnsubscribePage
+      x-permission: public
+      tags: [notifications]
+      summary: Get the unsubscribe page
+      description: |
+        Changes nothing, because mail scanners open links.
+      security: [{}]
+      responses:
+        "200":
+          description: A page that asks for confirmation.
+          content:
+            text/html:
+              schema: {type: string}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    post:
+      operationId: unsubscribeFromEmail
+      x-permission: public
+      tags: [notifications]
+      summary: Unsubscribe from email notifications
+      description: |
+        One-click unsubscribe (RFC 8058). Mail providers send `List-Unsubscribe=One-Click` as a URL-encoded or multipart form. The
+        token alone authorizes the request, and the body is ignored.
+      security: [{}]
+      responses:
+        "200":
+          description: Email notifications are turned off.
+          content:
+            text/html:
+              schema: {type: string}
+        "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -6723,6 +7350,33 @@ components:
             properties:
               status: {const: 409}
               code: {enum: [changed, deleted]}
+    PollClosed:
+      description: The poll is closed or its message has been deleted.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 409}
+              code: {enum: [closed, deleted]}
+    AlreadySent:
+      description: The scheduled message has already been sent.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 409}
+              code: {const: sent}
+    SidebarChanged:
+      description: Another device changed the sidebar. Fetch it and apply the change again.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 409}
+              code: {const: changed}
     TooLarge:
       description: The request body or message content exceeds the size limit.
       content:
@@ -6854,6 +7508,8 @@ components:
             - range_not_satisfiable
             - changed
             - deleted
+            - closed
+            - sent
             - managed
             - not_configured
             - sync_running
@@ -7160,6 +7816,25 @@ components:
               client: {type: string, description: The `User-Agent` of the client that created the passkey.}
               created_at: {$ref: "#/components/schemas/Timestamp"}
               last_used_at: {$ref: "#/components/schemas/Timestamp"}
+    SignInCode:
+      type: object
+      required: [code, url, expires_in]
+      properties:
+        code: {type: string}
+        url: {type: string, description: "The web app's sign-in page, with the code in the fragment."}
+        expires_in: {type: integer, description: Seconds until the code expires.}
+    SignInCodeRequest:
+      type: object
+      required: [code]
+      properties:
+        code: {type: string}
+        device_id: {$ref: "#/components/schemas/DeviceId"}
+    SignInCodeAccount:
+      type: object
+      required: [username, display_name]
+      properties:
+        username: {type: string}
+        display_name: {type: string}
     RefreshToken:
       type: object
       required: [refresh_token]
@@ -7387,6 +8062,8 @@ components:
           description: The number of the room's threads that the caller follows and that have unread replies.
         notification_settings: {$ref: "#/components/schemas/RoomNotificationSettings"}
         slow_mode_s: {type: integer, minimum: 1, maximum: 21600, description: The minimum seconds between a member's messages. Absent if slow mode is off.}
+        topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
+        posts_from: {const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
     ReadMentions:
       type: object
       properties:
@@ -7418,6 +8095,12 @@ components:
           minimum: 0
           maximum: 21600
           description: The minimum seconds between a member's messages. 0 turns slow mode off. Room admins and incoming webhooks are exempt.
+        topic: {type: [string, "null"], maxLength: 250, description: An empty string removes the topic.}
+        posts_from:
+          enum: [members, admins, null]
+          description: |
+            `admins` makes this an announcement room: a member's message returns 403, except a thread reply without `in_room`. Members
+            can still react, vote and confirm. Room admins and incoming webhooks are exempt. The default is `members`.
     EventsFrom:
       enum: [members, admins, backend]
       description: Who can publish live events to a room. `backend` allows only `POST /admin/events`.
@@ -7585,12 +8268,12 @@ components:
     MessageRequest:
       type: object
       required: [client_id]
-      properties:
+      properties: &messageRequest
         client_id: {$ref: "#/components/schemas/ClientId"}
         content:
           type: string
           maxLength: 32768
-          description: The message content, with the same rules as in `Message`. Can be omitted or empty if files are attached.
+          description: The message content, with the same rules as in `Message`. Can be omitted or empty with `file_ids` or `forward`.
         file_ids:
           description: |
             The files to attach. The caller must have uploaded them to this room, and they must not be attached to another message.
@@ -7616,6 +8299,14 @@ components:
         buttons:
           description: Interactive buttons. Only bots can send them. The bot receives a callback for each press.
           oneOf: [{type: array, maxItems: 5, items: {$ref: "#/components/schemas/Button"}}, {type: "null"}]
+        poll:
+          oneOf: [{$ref: "#/components/schemas/NewPoll"}, {type: "null"}]
+        confirm:
+          type: [boolean, "null"]
+          default: false
+          description: Whether to ask the members to confirm the message. It then has `confirmations`.
+        forward:
+          oneOf: [{$ref: "#/components/schemas/ForwardSource"}, {type: "null"}]
     Accepted:
       type: object
       required: [client_id, status, timestamp]
@@ -7673,6 +8364,10 @@ components:
         group_mentions: {$ref: "#/components/schemas/GroupMentions"}
         files: {type: array, maxItems: 10, items: {$ref: "#/components/schemas/File"}}
         buttons: {type: array, maxItems: 5, description: The interactive buttons shown below the message., items: {$ref: "#/components/schemas/Button"}}
+        poll: {$ref: "#/components/schemas/Poll"}
+        confirmations: {$ref: "#/components/schemas/Confirmations"}
+        forwarded: {$ref: "#/components/schemas/Forwarded"}
+        links: {$ref: "#/components/schemas/LinkPreviews"}
         rev:
           type: integer
           format: int64
@@ -7727,6 +8422,166 @@ components:
             $ref: "#/components/schemas/Id"
             description: The mentioned user group. Absent for `@here`.
           here: {const: true, description: Present for `@here`.}
+    NewPoll:
+      type: object
+      description: Adds a poll to a `text` message, whose `content` is the question. The options cannot be changed later.
+      required: [options]
+      properties:
+        options: {type: array, minItems: 2, maxItems: 20, items: {type: string, minLength: 1, maxLength: 100}}
+        multiple: {type: [boolean, "null"], default: false, description: Whether a user can choose several options.}
+        anonymous: {type: [boolean, "null"], default: false, description: Whether to hide who voted for which option.}
+    Poll:
+      type: object
+      required: [options]
+      properties:
+        options:
+          type: array
+          minItems: 2
+          maxItems: 20
+          items:
+            type: object
+            required: [text, count]
+            properties:
+              text: {type: string, minLength: 1, maxLength: 100}
+              count: {type: integer, minimum: 0}
+              user_ids:
+                type: array
+                maxItems: 3
+                description: The last three voters, most recent first. Absent in an anonymous poll.
+                items: {$ref: "#/components/schemas/Id"}
+              mine: {type: boolean, description: "Whether the caller chose this option."}
+        multiple: {const: true, description: Present if a user can choose several options.}
+        anonymous: {const: true, description: Present if the voters are hidden.}
+        closed: {const: true, description: Present if voting has ended.}
+    Confirmations:
+      type: object
+      description: Present if the message was sent with `confirm`.
+      required: [count]
+      properties:
+        count: {type: integer, minimum: 0}
+        mine: {type: boolean, description: "Whether the caller has confirmed."}
+    ForwardSource:
+      type: object
+      description: |
+        The message to forward. It must be a `text` or `file` message that the sender can read. Without `content`, the new message has
+        the forwarded text, which mentions nobody. Forwarding fails with `busy` while the database is unavailable.
+      required: [room_id, seq]
+      properties:
+        room_id: {$ref: "#/components/schemas/Id"}
+        seq: {$ref: "#/components/schemas/Seq"}
+    Forwarded:
+      type: object
+      description: |
+        A copy of the forwarded message. The copy and its files belong to the new room, so edits, deletion and retention of the source
+        do not affect them. `user_id`, `room_id` and `seq` are present only if the source is a channel.
+      required: [timestamp, content]
+      properties:
+        timestamp: {$ref: "#/components/schemas/Timestamp"}
+        content: {$ref: "#/components/schemas/Content"}
+        files: {type: array, maxItems: 10, items: {$ref: "#/components/schemas/File"}}
+        user_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/Id"}
+        seq: {$ref: "#/components/schemas/Seq"}
+    LinkPreviews:
+      type: array
+      maxItems: 3
+      description: |
+        Previews of the first three links of a `text` message, in order, if the `link_previews` setting is on. The server adds them in a
+        later change and updates them after an edit. Links that could not be fetched are omitted. Display all fields as plain text.
+      items:
+        type: object
+        required: [url]
+        properties:
+          url: {type: string}
+          title: {type: string}
+          description: {type: string}
+          site: {type: string, description: The name of the website.}
+          image_url: {type: string, description: The URL of the image on this server. Resolve it against the server's base URL.}
+    Vote:
+      type: object
+      required: [options]
+      properties:
+        options: {type: array, description: "The indexes of the chosen options, from 0.", items: {type: integer, minimum: 0, maximum: 19}}
+    ReaderPage:
+      type: object
+      required: [users, count]
+      properties:
+        users: {type: array, items: {$ref: "#/components/schemas/KnownUser"}}
+        count: {type: integer, minimum: 0, description: The total on all pages.}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    ScheduledMessageRequest:
+      type: object
+      required: [room_id, client_id, send_at]
+      properties:
+        <<: *messageRequest
+        room_id: {$ref: "#/components/schemas/Id"}
+        send_at: {type: string, format: date-time, description: A future time within one year.}
+    ScheduledMessage:
+      type: object
+      required: [scheduled_id, room_id, client_id, content, send_at, state]
+      properties:
+        <<: *messageRequest
+        scheduled_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/Id"}
+        send_at: {$ref: "#/components/schemas/Timestamp"}
+        state:
+          enum: [waiting, failed, sent, cancelled]
+          description: Only a repeated `POST /scheduled` returns `sent` or `cancelled`.
+        reason: {type: string, description: "The error code of a failed message, such as `not_found`, `not_allowed` or `blocked_word`."}
+    ScheduledMessageUpdate:
+      type: object
+      properties:
+        content: {type: [string, "null"], maxLength: 32768}
+        send_at: {type: [string, "null"], format: date-time, description: A future time within one year.}
+    ScheduledMessagePage:
+      type: object
+      required: [scheduled]
+      properties:
+        scheduled: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/ScheduledMessage"}}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    SaveRequest:
+      type: object
+      properties:
+        remind_at:
+          type: [string, "null"]
+          description: A future time in RFC 3339 format. An empty string removes the reminder. If omitted, the reminder is unchanged.
+    SavedMessage:
+      type: object
+      required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
+      properties:
+        <<: *message
+        remind_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the reminder is due.
+        reminded_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the last reminder was sent. Setting or removing `remind_at` clears it.
+    SavedMessageList:
+      type: object
+      required: [messages]
+      properties:
+        messages:
+          description: A page ends after 256 KiB but includes at least one message.
+          type: array
+          maxItems: 200
+          items: {$ref: "#/components/schemas/SavedMessage"}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    Sidebar:
+      type: object
+      required: [rev, sections, favorites]
+      properties:
+        rev: {type: integer, format: int64, minimum: 0, description: The sidebar's revision. It starts at 0.}
+        sections:
+          type: array
+          maxItems: 50
+          items:
+            type: object
+            required: [name, room_ids]
+            properties:
+              name: {type: string, minLength: 1}
+              room_ids: {type: array, items: {$ref: "#/components/schemas/Id"}}
+              collapsed: {type: [boolean, "null"], default: false}
+        favorites: {type: array, description: The IDs of the favorite rooms., items: {$ref: "#/components/schemas/Id"}}
     MessagePage:
       type: object
       required: [messages, has_more, rev]
@@ -7943,6 +8798,70 @@ components:
             Mutes the room until this time. Messages sent before then never trigger a notification. Null if the room is not muted.
           oneOf: [{type: string, format: date-time}, {type: "null"}]
 
+    DeviceDelivery:
+      type: object
+      description: What happened on one device.
+      required: [device_id]
+      properties:
+        device_id: {$ref: "#/components/schemas/DeviceId"}
+        client: {type: string, description: "The client of the device's session, as in the list of sessions."}
+        push: {$ref: "#/components/schemas/PushKind"}
+        received: {type: boolean, description: "True if the device has reported the message as delivered, at any time. Absent if there is no such record."}
+        outcome:
+          type: string
+          enum: [accepted, rejected, gone, unavailable, misconfigured, quiet_hours, pending]
+          description: |
+            The result of the push notification; absent if there was none. `gone`: the subscription has expired. `unavailable`: the push
+            service failed temporarily. `quiet_hours`: it was postponed. `pending`: there is no result yet.
+        detail: {type: string, description: "The push service's status code or error, in English."}
+        at: {$ref: "#/components/schemas/Timestamp"}
+        retry_at: {$ref: "#/components/schemas/Timestamp"}
+    TestNotificationResult:
+      type: object
+      description: The results of a test notification.
+      required: [devices]
+      properties:
+        devices: {type: array, items: {$ref: "#/components/schemas/DeviceDelivery"}}
+    MessageDelivery:
+      type: object
+      description: Whether a user was notified of a message, and why.
+      required: [room_id, seq, author_id, stored_at, read, status, devices]
+      properties:
+        room_id: {$ref: "#/components/schemas/Id"}
+        room_name: {type: string, description: Absent for a room without a name.}
+        seq: {$ref: "#/components/schemas/Seq"}
+        author_id: {$ref: "#/components/schemas/Id"}
+        stored_at: {$ref: "#/components/schemas/Timestamp"}
+        read: {type: boolean, description: Whether the user has read the message by now.}
+        status:
+          type: string
+          enum: [sent, failed, pending, quiet_hours, cancelled, expired, shown, read, no_device, own_message, not_member, imported, silent,
+                 deleted, blocked, muted, room_off, notifications_off, mentions_only, thread_not_followed, too_old, unknown]
+          description: |
+            The result, or the rule that suppressed the notification when the message was stored. docs/admin/troubleshooting.md
+            explains each value. Treat other values as `unknown`.
+        devices: {type: array, items: {$ref: "#/components/schemas/DeviceDelivery"}}
+    MessageDeliveryList:
+      type: object
+      description: Delivery reports, newest first.
+      required: [deliveries]
+      properties:
+        deliveries: {type: array, items: {$ref: "#/components/schemas/MessageDelivery"}}
+    EmailNotificationSettings:
+      type: object
+      description: Email for missed mentions and direct messages.
+      required: [enabled, available, language]
+      properties:
+        enabled: {type: boolean, description: The user's choice. True by default.}
+        available: {type: boolean, description: Whether the server sends such email and the account has an address.}
+        language: {type: string, enum: [en, ja], description: "Defaults to the language of the newest push subscription, or else English."}
+        delay_s: {type: integer, description: How long a message must stay unread. Absent if the server sends no such email.}
+    EmailNotificationChange:
+      type: object
+      description: Absent fields stay unchanged.
+      properties:
+        enabled: {type: boolean}
+        language: {type: string, enum: [en, ja]}
     Cursors:
       type: object
       required: [rooms]
@@ -8681,6 +9600,7 @@ components:
         file_quota: {type: integer, format: int64, minimum: 0, description: "The storage quota for all files, in bytes. The default, 0, means unlimited."}
         file_quota_per_person:
           {type: integer, format: int64, minimum: 0, description: "The storage quota per user, in bytes. The default, 0, means unlimited."}
+        link_previews: {type: boolean, description: Whether the server fetches previews of links in messages. Defaults to false.}
         blocked_words: {type: array, maxItems: 1000, items: {type: string}, description: The words and phrases that messages must not contain.}
         fixed:
           description: |
@@ -8710,6 +9630,7 @@ components:
           items: {type: string, maxLength: 256}
         file_quota: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
         file_quota_per_person: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
+        link_previews: {type: [boolean, "null"]}
         blocked_words:
           description: |
             Replaces the blocked words. Sending or editing a message that contains one returns 422 `blocked_word`. Text is normalized as in
@@ -8880,7 +9801,8 @@ components:
             - Users: `user_registered`, `user_created`, `user_changed`, `user_deactivated`, `user_reactivated`, `user_removed`,
               `admin_named`, `admin_ended`, `invite_made`, `invite_ended`
             - Sign-in: `reset_made`, `password_reset`, `identity_linked`, `identity_removed`, `second_step_on`, `second_step_off`,
-              `recovery_code_used`, `passkey_added`, `passkey_removed`, `sign_in_refused`, `sign_in_ended`
+              `recovery_code_used`, `passkey_added`, `passkey_removed`, `sign_in_refused`, `sign_in_ended`, `sign_in_code_created`,
+              `sign_in_code_used`
             - Credentials: `api_key_made`, `api_key_revoked`, `token_issued`, `credential_revoked`, `assistant_added`,
               `assistant_removed`
             - Rooms: `room_archived`, `room_restored`, `room_handed_over`, `room_deleted`
