@@ -1,9 +1,11 @@
-import type { Room, RoomNotificationSettings } from "@kodama/client";
+import type { Room } from "@kodama/client";
 import { useEffect } from "react";
 import { currentTranslator, type Translate, useT } from "../../i18n/i18n";
 import type { Chat } from "../chat";
 import { useChat, useChatState } from "../context";
 import type { ChatState } from "./store";
+
+export { isMuted } from "./muted";
 
 /** The number of members used to identify an unnamed group in a search. */
 const MAX_SEARCH_MEMBERS = 20;
@@ -123,14 +125,6 @@ export function useName(userId: string): string {
 export function useOnline(userId: string | undefined): boolean | undefined {
   return useChatState((state) =>
     userId === undefined ? undefined : state.presence.get(userId)?.status === "online",
-  );
-}
-
-/** Whether a room is muted, temporarily or permanently. */
-export function isMuted(settings: RoomNotificationSettings | undefined, now = Date.now()): boolean {
-  return (
-    settings?.level === "none" ||
-    (typeof settings?.mutedUntil === "string" && Date.parse(settings.mutedUntil) > now)
   );
 }
 

@@ -1,4 +1,5 @@
 import { Bookmark, BookmarkX } from "lucide-react";
+import type { ReactNode } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
@@ -8,11 +9,12 @@ import { MessageListItem } from "../messages/MessageListItem";
 import { ServerListView } from "../messages/ServerListView";
 
 /** The page with the user's saved messages. */
-export default function SavedPage() {
+export default function SavedPage({ scheduledSlot }: { readonly scheduledSlot?: ReactNode }) {
   const t = useT();
   const chat = useChat();
   return (
     <Page title={t("saved.title")}>
+      {scheduledSlot}
       <ServerListView
         list={chat.saved.list}
         label={t("saved.title")}
