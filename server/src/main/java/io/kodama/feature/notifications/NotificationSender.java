@@ -11,6 +11,8 @@ import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.feature.notifications.store.PendingNotificationStore.LeaseResult;
 import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
+import io.kodama.feature.notifications.store.PushLog;
+import io.kodama.feature.notifications.store.PushResult;
 import io.kodama.model.Message;
 import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
@@ -28,8 +30,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -102,6 +106,7 @@ final class NotificationSender {
     List<NotificationDetails> cases = store.loadDetails(batch, now);
     List<LeaseResult> settled = new ArrayList<>(withdrawn(batch, cases, now));
     List<OutgoingNotification> outgoing = new ArrayList<>();
+    Queue<PushLog.Attempt> attempts = new ConcurrentLinkedQueue<>();
     DeliveredSeqs delivered = DeliveredSeqs.read(receipts, members(cases));
     Map<Range, List<Message>> messages =
         store.findNewestMessages(
@@ -126,13 +131,24 @@ final class NotificationSender {
         settled.add(new LeaseResult(pending.lease(), pending.newestSeq(), now, 0));
       } else if (quietUntil.isPresent()) {
         settled.add(new LeaseResult(pending.lease(), 0, quietUntil.get(), LeaseResult.UNCHANGED));
+        attempts.add(
+            attempt(pending, digest.get(), new PushResult(PushResult.Type.QUIET_HOURS, null)));
       } else {
         boolean names = addressees.isMentioned(digest.get().newest(), pending.member());
         outgoing.add(new OutgoingNotification(pending, digest.get(), names));
       }
     }
-    settled.addAll(deliver(outgoing));
-    store.release(settled, now());
+    settled.addAll(deliver(outgoing, attempts));
+    try {
+      new PushLog(store.database()).append(List.copyOf(attempts), now());
+    } finally {
+      store.release(settled, now());
+    }
+  }
+
+  private static PushLog.Attempt attempt(
+      NotificationDetails pending, NotificationDigest digest, PushResult result) {
+    return new PushLog.Attempt(pending.lease(), result, digest.since(), digest.newest().seq());
   }
 
   /** Returns the current time at the store's precision. */
@@ -191,7 +207,8 @@ final class NotificationSender {
         .toList();
   }
 
-  private Collection<LeaseResult> deliver(List<OutgoingNotification> outgoing)
+  private Collection<LeaseResult> deliver(
+      List<OutgoingNotification> outgoing, Queue<PushLog.Attempt> attempts)
       throws InterruptedException {
     DisplayNames names =
         DisplayNames.load(outgoing.stream().map(next -> next.digest().newest()).toList(), users);
@@ -206,7 +223,7 @@ final class NotificationSender {
               badges.get(next.notice().lease().userId()),
               rules,
               clock.instant());
-      calls.add(() -> deliver(next, notification));
+      calls.add(() -> deliver(next, notification, attempts));
     }
     List<LeaseResult> settled = new ArrayList<>(outgoing.size());
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -245,7 +262,8 @@ final class NotificationSender {
         : store.countUnread(userIds, now, now.minus(rules.expiry()));
   }
 
-  private LeaseResult deliver(OutgoingNotification next, PushNotification notification)
+  private LeaseResult deliver(
+      OutgoingNotification next, PushNotification notification, Queue<PushLog.Attempt> attempts)
       throws InterruptedException {
     NotificationDetails pending = next.notice();
     PushCaller.Result result =
@@ -259,6 +277,7 @@ final class NotificationSender {
                 messageToPush.accept(Duration.between(next.digest().since(), clock.instant()));
               }
             });
+    attempts.add(attempt(pending, next.digest(), result.describe(service.kind())));
     return outcomeHandler.settle(pending, result, now());
   }
 }

@@ -6,6 +6,9 @@ import io.kodama.core.feature.ExternalService;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.feature.notifications.diagnostics.DeliveryReports;
+import io.kodama.feature.notifications.diagnostics.DiagnosticsRoutes;
+import io.kodama.feature.notifications.diagnostics.TestNotifications;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushConfig;
 import io.kodama.feature.notifications.push.PushService;
@@ -14,6 +17,7 @@ import io.kodama.feature.notifications.push.memory.MemoryNotificationQueue;
 import io.kodama.feature.notifications.push.rabbit.RabbitNotificationQueue;
 import io.kodama.feature.notifications.push.webpush.VapidKey;
 import io.kodama.feature.notifications.store.DeviceStore;
+import io.kodama.feature.notifications.store.DirectPushStore;
 import io.kodama.feature.notifications.store.MessageConsumer;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.UserId;
@@ -22,13 +26,17 @@ import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.InstanceName;
+import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** Push notifications, devices and notification settings. */
 public record NotificationsFeature(CoreServices core) implements Feature {
 
   private static final String VAPID_KEY = "push.vapid-key";
+  private static final Duration PRUNE_INTERVAL = Duration.ofMinutes(10);
 
   @Override
   public void start() throws StartupException {
@@ -52,16 +60,51 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     PushNotifier notifier = new PushNotifier(ports, services, config, core.clock(), core.metrics());
     core.lifecycle().onStop("notifications", notifier::close);
     notifier.start();
+    PeriodicTask pruning = new PeriodicTask("push-pruning", PRUNE_INTERVAL, this::prune);
+    core.lifecycle().onStop("the pruning of notification records", pruning::close);
+    pruning.startDelayed();
+  }
+
+  private void prune() {
+    Instant now = core.clock().instant();
+    new DirectPushStore(core.database()).prune(now);
+    DeliveryReports.prune(core.database(), now);
+  }
+
+  /** Returns when any process of this installation first called this method with the key. */
+  private Instant firstUse(String key) {
+    return Instant.parse(
+        core.database()
+            .findInstallationValue(key)
+            .orElseGet(
+                () ->
+                    core.database()
+                        .getOrSetInstallationValue(key, core.clock().instant().toString())));
   }
 
   @Override
-  public void registerRoutes(ApiContext api) {
+  public void registerRoutes(ApiContext api) throws StartupException {
     DeviceStore devices = new DeviceStore(core.database());
     PushOptions offer =
         new PushOptions(
             PushServices.kinds(core.config().get(PushSettings.GROUP)), vapidKey().publicKey());
     api.add(new DeviceRoutes(devices, offer, core.clock()));
     api.add(new NotificationSettingsRoutes(devices, api.roomChanges()));
+    DeliveryReports reports =
+        new DeliveryReports(
+            core.database(),
+            core.stores().messages(),
+            core.adapters().receipts(),
+            core.config().get(PushSettings.GROUP).expiry(),
+            firstUse("push.reports-since"),
+            core.clock());
+    api.add(
+        new DiagnosticsRoutes(
+            reports,
+            new TestNotifications(core.database(), core.clock()),
+            core.stores().users(),
+            api.access(),
+            api.limits()));
   }
 
   @Override

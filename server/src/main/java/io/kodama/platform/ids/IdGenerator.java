@@ -1,5 +1,6 @@
 package io.kodama.platform.ids;
 
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -54,6 +55,11 @@ public final class IdGenerator implements LongSupplier {
   private long nextTick() {
     long now = Math.max(1, clock.millis() - EPOCH_MILLIS) << COUNTER_BITS;
     return last.updateAndGet(previous -> Math.max(previous + 1, now));
+  }
+
+  /** Returns when an ID was generated. */
+  public static Instant timeOf(long id) {
+    return Instant.ofEpochMilli(EPOCH_MILLIS + (id >>> (NODE_BITS + COUNTER_BITS)));
   }
 
   private static long id(long tick, int number) {

@@ -2,6 +2,7 @@ package io.kodama.core.receipts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.List;
@@ -29,6 +30,27 @@ public abstract class DeliveryReceiptsContractTest {
         .orTimeout(60, TimeUnit.SECONDS)
         .join()
         .getOrDefault(room, List.of());
+  }
+
+  protected void flushDevices() {}
+
+  @Test
+  void shouldReturnHighestSeqOfEachDevice() {
+    DeviceId phone = new DeviceId("phone");
+    DeviceId laptop = new DeviceId("laptop");
+    RoomId room = new RoomId(8);
+    receipts().delivered(room, ANN, phone, 7);
+    receipts().delivered(room, ANN, phone, 5);
+    receipts().delivered(room, BOB, laptop, 9);
+    flushDevices();
+
+    assertThat(
+            receipts()
+                .deliveredToDevices(room, ANN, List.of(laptop, phone))
+                .toCompletableFuture()
+                .join())
+        .containsExactly(0L, 7L);
+    assertThat(deliveredSeqs(room, ANN)).containsExactly(7L);
   }
 
   @Test

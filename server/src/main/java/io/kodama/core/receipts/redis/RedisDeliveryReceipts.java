@@ -1,82 +1,75 @@
 package io.kodama.core.receipts.redis;
 
 import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.redis.RedisClients;
-import io.lettuce.core.ScoredValue;
-import io.lettuce.core.ZAddArgs;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 
 /**
- * Stores delivery receipts in one sorted set per room. Receipts are batched for 200 ms and written
- * with one command per room, keeping only each user's latest.
+ * Stores delivery receipts in Redis. Thread-safe.
  *
- * <p>Keys: {@code kodama:delivered:<room>}, with user ids as members and {@code seq} as scores. A
- * key expires {@link DeliveryReceipts#RETENTION} after its last write. At most 100,000 receipts are
- * buffered; beyond that, and while Redis is unavailable, they are dropped. Thread-safe.
+ * <p>{@code kodama:delivered:<room>} has user ids as members and is written every 200 ms. {@code
+ * kodama:received:<period>:<room>} has {@code <user>:<device>} and is written every 5 s. Each
+ * period starts a new set, so that former devices do not accumulate in an active room.
  */
 public final class RedisDeliveryReceipts implements DeliveryReceipts, AutoCloseable {
-
   private static final String PREFIX = "kodama:delivered:";
   private static final Duration FLUSH_INTERVAL = Duration.ofMillis(200);
-  private static final int MAX_PENDING = 100_000;
+  private static final Duration DEVICE_FLUSH_INTERVAL = Duration.ofSeconds(5);
 
-  private record Key(RoomId room, UserId user) {}
+  private record UserDevice(UserId user, DeviceId device) {
+    @Override
+    public String toString() {
+      return user + ":" + device;
+    }
+  }
 
-  private final RedisClients redis;
-  private final Map<Key, Long> pending = new ConcurrentHashMap<>();
-  private final Future<?> flushTask;
+  private final ReceiptSets<UserId> ofUsers;
+  private final ReceiptSets<UserDevice> ofDevices;
+  private final List<Future<?>> flushTasks;
 
   /**
    * @param redis not closed by this object
    */
   public RedisDeliveryReceipts(RedisClients redis) {
-    this.redis = redis;
-    flushTask = redis.every(FLUSH_INTERVAL, this::write);
+    ofUsers = new ReceiptSets<>(redis, RETENTION);
+    ofDevices = new ReceiptSets<>(redis, DEVICE_RETENTION);
+    flushTasks =
+        List.of(
+            redis.every(FLUSH_INTERVAL, () -> ofUsers.flush(PREFIX)),
+            redis.every(DEVICE_FLUSH_INTERVAL, () -> ofDevices.flush(devicePrefix(0))));
+  }
+
+  private static String devicePrefix(int periodsAgo) {
+    return "kodama:received:"
+        + (System.currentTimeMillis() / DEVICE_RETENTION.toMillis() - periodsAgo)
+        + ":";
   }
 
   @Override
   public void delivered(RoomId room, UserId user, long seq) {
-    if (pending.size() < MAX_PENDING) {
-      pending.merge(new Key(room, user), seq, Math::max);
-    }
+    ofUsers.add(room, user, seq);
   }
 
-  private void write() {
-    Map<RoomId, Map<UserId, Long>> rooms = new HashMap<>();
-    for (Key reader : List.copyOf(pending.keySet())) {
-      Long seq = pending.remove(reader);
-      if (seq != null) {
-        rooms.computeIfAbsent(reader.room(), _ -> new HashMap<>()).put(reader.user(), seq);
-      }
-    }
-    rooms.forEach(this::write);
-  }
-
-  private void write(RoomId room, Map<UserId, Long> seqs) {
-    @SuppressWarnings({"unchecked", "rawtypes"}) // generic array creation
-    ScoredValue<byte[]>[] values =
-        seqs.entrySet().stream()
-            .map(entry -> ScoredValue.just((double) entry.getValue(), bytes(entry.getKey())))
-            .toArray(ScoredValue[]::new);
-    String key = PREFIX + room;
-    redis.send(commands -> commands.zadd(key, ZAddArgs.Builder.gt(), values));
-    redis.send(commands -> commands.expire(key, RETENTION));
+  @Override
+  public void delivered(RoomId room, UserId user, DeviceId device, long seq) {
+    delivered(room, user, seq);
+    ofDevices.add(room, new UserDevice(user, device), seq);
   }
 
   @Override
   public CompletionStage<Map<RoomId, List<Long>>> delivered(Map<RoomId, List<UserId>> members) {
     Map<RoomId, CompletableFuture<List<Long>>> responses = new HashMap<>();
-    members.forEach((room, users) -> responses.put(room, read(room, users)));
+    members.forEach((room, users) -> responses.put(room, ofUsers.read(PREFIX, room, users)));
     return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new))
         .thenApply(
             _ -> {
@@ -86,23 +79,26 @@ public final class RedisDeliveryReceipts implements DeliveryReceipts, AutoClosea
             });
   }
 
-  private CompletableFuture<List<Long>> read(RoomId room, List<UserId> users) {
-    byte[][] names = users.stream().map(RedisDeliveryReceipts::bytes).toArray(byte[][]::new);
-    return redis
-        .send(commands -> commands.zmscore(PREFIX + room, names))
-        .thenApply(
-            scores ->
-                scores.stream().map(score -> score == null ? 0L : score.longValue()).toList());
-  }
-
-  private static byte[] bytes(UserId user) {
-    return user.toString().getBytes(StandardCharsets.US_ASCII);
+  @Override
+  public CompletionStage<List<Long>> deliveredToDevices(
+      RoomId room, UserId user, List<DeviceId> devices) {
+    List<UserDevice> members =
+        devices.stream().map(device -> new UserDevice(user, device)).toList();
+    return ofDevices
+        .read(devicePrefix(0), room, members)
+        .thenCombine(
+            ofDevices.read(devicePrefix(1), room, members),
+            (newer, older) ->
+                IntStream.range(0, members.size())
+                    .mapToObj(i -> Math.max(newer.get(i), older.get(i)))
+                    .toList());
   }
 
   /** Flushes the pending receipts. */
   @Override
   public void close() {
-    flushTask.cancel(false);
-    write();
+    flushTasks.forEach(task -> task.cancel(false));
+    ofUsers.flush(PREFIX);
+    ofDevices.flush(devicePrefix(0));
   }
 }

@@ -64,5 +64,7 @@ UPDATE room_members SET notify = :notify, muted_until = :muted_until
   WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL
 
 -- name: erase_user
-WITH deleted_pushes AS (DELETE FROM direct_pushes WHERE user_id = :user_id)
+WITH deleted_pushes AS (DELETE FROM direct_pushes WHERE user_id = :user_id),
+  deleted_log AS (DELETE FROM push_log WHERE user_id = :user_id),
+  deleted_history AS (DELETE FROM notification_rule_history WHERE user_id = :user_id)
 DELETE FROM notification_settings WHERE user_id = :user_id

@@ -50,6 +50,11 @@ class RedisReceiptsIT extends DeliveryReceiptsContractTest {
   }
 
   @Override
+  protected void flushDevices() {
+    time.advance(Duration.ofSeconds(5));
+  }
+
+  @Override
   protected void flush() {
     time.advance(Duration.ofMillis(200));
   }
