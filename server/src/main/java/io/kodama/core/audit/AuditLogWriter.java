@@ -35,6 +35,7 @@ public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
           Action.BOT_ADDED,
           Action.BOT_RENEWED,
           Action.PASSKEY_ADDED,
+          Action.SIGN_IN_CODE_CREATED,
           Action.IDENTITY_LINKED);
 
   public void add(Action action, String target) throws SQLException {

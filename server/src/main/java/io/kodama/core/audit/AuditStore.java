@@ -114,6 +114,8 @@ public record AuditStore(ChatDatabase database) {
     SIGN_IN_ENDED,
     PASSKEY_ADDED,
     PASSKEY_REMOVED,
+    SIGN_IN_CODE_CREATED,
+    SIGN_IN_CODE_USED,
     RETENTION_CHANGED,
     HOLD_MADE,
     HOLD_RELEASED,

@@ -175,7 +175,8 @@ public final class AccountService {
     };
   }
 
-  private SignInResult completeSignIn(User user, SignInOrigin origin, long epoch) {
+  /** Starts a session after the first factor, or requests the second factor if the user has one. */
+  SignInResult completeSignIn(User user, SignInOrigin origin, long epoch) {
     return twoFactor
         .challenge(user, origin.device(), epoch)
         .<SignInResult>map(SignInResult.TwoFactorRequired::new)

@@ -60,6 +60,10 @@ public record Reauthenticator(
     return true;
   }
 
+  boolean hasPasswordOrPasskey(UserId user) {
+    return accounts.hasPassword(user) || !passkeys.list(user).isEmpty();
+  }
+
   /**
    * Requires the correct password, or an empty one from a verified user who has none.
    *

@@ -162,6 +162,9 @@ public final class SignInFeature implements Feature {
             api.membershipPublisher()));
     api.add(new AuthRoutes(accounts, limits, audit, clock));
     api.add(new SessionRoutes(accounts, credentials(), proof, api.limits()));
+    api.add(
+        new SignInCodeRoutes(
+            new SignInCodeStore(core.database()), accounts, proof, limits, api.urls(), clock));
     api.add(new AdminSessionRoutes(accounts, credentials(), audit, clock));
     api.add(
         new TwoFactorRoutes(

@@ -121,6 +121,13 @@ class SingleSignOnIT {
   }
 
   @Test
+  void shouldNotCreateQrSignInCodeWithoutPasswordOrPasskey() {
+    ApiUser user = person(register(identity(), Map.of()));
+
+    assertThat(user.post("/auth/qr-code", Map.of("password", "")).code()).isEqualTo("not_allowed");
+  }
+
+  @Test
   void shouldSignInOnlyToExplicitlyLinkedAccount() {
     ApiUser ann = api.registerUser().withClient(server);
     Consumer<JWTClaimsSet.Builder> lookalike =

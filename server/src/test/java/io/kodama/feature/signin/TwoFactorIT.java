@@ -62,6 +62,17 @@ class TwoFactorIT {
   }
 
   @Test
+  void shouldRequireCodeAfterQrSignIn() {
+    enableTwoFactor();
+    var qrCode = Map.of("code", ann.post("/auth/qr-code", PASSWORD).text("code"));
+
+    TestResponse challenge = api.client.call(null, "POST", "/auth/qr-code/sign-in", qrCode);
+
+    assertThat(challenge.code()).isEqualTo("second_step_required");
+    assertThat(submitCode(challenge.text("ticket"), app.code(now, 0)).status()).isEqualTo(200);
+  }
+
+  @Test
   void shouldRequireCodeAfterPasswordAndRejectReuse() {
     enableTwoFactor();
     TestResponse challenge = login();
