@@ -267,7 +267,7 @@ export class KodamaClient {
     if (this.#closing) {
       throw new ClosedError("client closed");
     }
-    if (content !== "" || !options.files?.length) {
+    if (content !== "" || !(options.files?.length || options.forward)) {
       checkContent(content, options.messageType ?? "text", this.#limits);
     }
     const entry = this.#outbox.add(roomId, content, options);
@@ -516,6 +516,9 @@ export class KodamaClient {
         this.#events.emit("state", change);
         break;
       }
+      case "sidebar":
+        this.#events.emit("sidebar", { rev: frame.rev });
+        break;
       case "typing":
         this.#signals.onTyping(frame);
         break;

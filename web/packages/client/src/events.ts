@@ -37,6 +37,8 @@ export interface KodamaEvents {
   unread: MarkedUnread;
   /** Requires the feature `state`. Not repeated after a reconnect. */
   state: StateChange;
+  /** The sidebar changed. Requires the feature `sidebar`. Not repeated after a reconnect. */
+  sidebar: { readonly rev: number };
   /** `isTyping: false` is emitted automatically when an indicator expires. */
   typing: Typing;
   presence: UserPresence;

@@ -20,6 +20,7 @@ import { ModerationApi } from "./moderation/moderation-api.js";
 import { NotificationMethods } from "./notifications/methods.js";
 import { RoomMethods } from "./rooms/methods.js";
 import { SavedMessageMethods } from "./saved/methods.js";
+import { ScheduledApi } from "./scheduled/scheduled-api.js";
 import { SearchMethods } from "./search/methods.js";
 import { AccessApi } from "./signin/access-api.js";
 import { SignInMethods } from "./signin/methods.js";
@@ -67,7 +68,7 @@ export class KodamaApi extends ApiBase {
   readonly admin: AdminApi;
   /** Single sign-on, passkeys and two-factor authentication. */
   readonly access: AccessApi;
-  /** Editing, deleting, reacting and pinning. */
+  /** Editing, deleting, reacting, pinning, voting and confirming. */
   readonly changes: MessageChangesApi;
   /** The threads that the caller follows. */
   readonly threads: ThreadsApi;
@@ -81,6 +82,8 @@ export class KodamaApi extends ApiBase {
   readonly groups: GroupsApi;
   /** Blocks, reports and bans. */
   readonly moderation: ModerationApi;
+  /** Scheduled messages. */
+  readonly scheduled: ScheduledApi;
 
   constructor(options: ApiOptions = {}) {
     const baseUrl = options.baseUrl ?? globalThis.location?.origin ?? "";
@@ -102,6 +105,7 @@ export class KodamaApi extends ApiBase {
     this.bots = new BotsApi(http);
     this.groups = new GroupsApi(http);
     this.moderation = new ModerationApi(http);
+    this.scheduled = new ScheduledApi(http);
   }
 
   /** Returns server statistics. For administrators. */

@@ -1,4 +1,4 @@
-import type { ChangePage, Message, Placement } from "../api/messages/types.js";
+import type { ChangePage, Message, Placement, SendExtras } from "../api/messages/types.js";
 import type { User, UserPresence } from "../api/users/types.js";
 import { fromWire, toWire } from "../http/json.js";
 import type { Keep, LiveEvent } from "../live-events/types.js";
@@ -29,7 +29,8 @@ export type ClientFrame =
       OutboxEntry,
       "clientId" | "roomId" | "content" | "messageType"
     > &
-      Placement)
+      Placement &
+      SendExtras)
   | { type: "sync"; roomId: string; afterSeq: number; limit: number }
   | { type: "sync_changes"; roomId: string; afterRev: number; minSeq?: number; limit?: number }
   | { type: "read"; roomId: string; seq: number }
@@ -53,6 +54,7 @@ export type ServerFrame =
   | ({ type: "read" } & ReadMark)
   | ({ type: "unread" } & MarkedUnread)
   | ({ type: "state" } & StateChange)
+  | { type: "sidebar"; rev: number }
   | ({ type: "typing" } & Typing)
   | ({ type: "presence" } & UserPresence)
   | { type: "people"; users: readonly User[] }
@@ -152,6 +154,7 @@ const VALIDATORS = new Map<string, (frame: Fields) => boolean>([
   ["read", (f) => text(f["roomId"], f["userId"]) && isCount(f["seq"])],
   ["unread", (f) => text(f["roomId"]) && isCount(f["readSeq"], f["unread"])],
   ["state", (f) => text(f["changed"])],
+  ["sidebar", (f) => isCount(f["rev"])],
   ["typing", (f) => text(f["roomId"], f["userId"]) && typeof f["isTyping"] === "boolean"],
   ["presence", (f) => text(f["userId"], f["status"])],
   ["people", (f) => Array.isArray(f["users"]) && f["users"].every(isUser)],

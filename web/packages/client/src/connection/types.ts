@@ -1,4 +1,4 @@
-import type { Role, RoomType } from "../api/rooms/types.js";
+import type { PostsFrom, Role, RoomType } from "../api/rooms/types.js";
 
 /** The state of the WebSocket connection. */
 export type ConnectionState =
@@ -85,6 +85,10 @@ export interface RoomChange {
   readonly archived?: true;
   /** The minimum seconds between a member's messages; absent if slow mode is off. */
   readonly slowModeS?: number;
+  /** Absent if the room has no topic. */
+  readonly topic?: string;
+  /** `admins` in an announcement room; otherwise absent. */
+  readonly postsFrom?: PostsFrom;
   /** The user whose role changed; present together with `role`. */
   readonly userId?: string;
   readonly role?: Role;
@@ -123,10 +127,10 @@ export interface Welcome {
 }
 
 /**
- * An optional part of the protocol. `state` enables the `state` event. `focus` limits other users'
- * `read` and `typing` events to the rooms passed to `KodamaClient.focus`.
+ * An optional part of the protocol. `state` and `sidebar` enable the events of those names. `focus`
+ * limits other users' `read` and `typing` events to the rooms passed to `KodamaClient.focus`.
  */
-export type Feature = "state" | "focus";
+export type Feature = "state" | "focus" | "sidebar";
 
 /**
  * The user changed their own state on some device, possibly this one, or a thread that they follow
@@ -138,6 +142,8 @@ export interface StateChange {
     | "mentions"
     | "threads"
     | "saved"
+    | "reminders"
+    | "scheduled"
     | "room_settings"
     | "settings"
     | "blocks"

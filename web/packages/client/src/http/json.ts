@@ -39,11 +39,15 @@ export function fromWire(value: unknown): unknown {
   return value;
 }
 
-/** Returns a shallow copy with snake_case keys. `JSON.stringify` later drops undefined fields. */
+/**
+ * Returns a copy with snake_case keys. Of the nested objects, only `forward` is converted.
+ * `JSON.stringify` later drops undefined fields.
+ */
 export function toWire(value: object): Record<string, unknown> {
   const result: Record<string, unknown> = {};
   for (const [key, field] of Object.entries(value)) {
-    result[key.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)] = field;
+    result[key.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)] =
+      key === "forward" && field ? toWire(field) : field;
   }
   return result;
 }

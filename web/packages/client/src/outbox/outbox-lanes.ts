@@ -1,3 +1,4 @@
+import { extrasOf } from "../api/messages/extras.js";
 import { placementOf } from "../api/messages/placement.js";
 import type { FrameSender } from "../connection/connection.js";
 import type { Backoff } from "../runtime/backoff.js";
@@ -181,6 +182,7 @@ export class OutboxLanes {
     const message = {
       ...{ clientId, roomId, content, messageType },
       ...placementOf(entry),
+      ...extrasOf(entry),
       ...(files && { fileIds: files.map((file) => file.fileId) }),
     };
     return this.#link?.send({ type: "send", ...message }) ?? false;

@@ -1,3 +1,4 @@
+import { extrasOf } from "../api/messages/extras.js";
 import { placementOf } from "../api/messages/placement.js";
 import type { Message } from "../api/messages/types.js";
 import type { FrameSender } from "../connection/connection.js";
@@ -105,6 +106,7 @@ export class Outbox {
     const message = {
       ...{ clientId, roomId, content, messageType, createdAtMs: Date.now() },
       ...placementOf(options),
+      ...extrasOf(options),
       ...(options.files?.length && { files: options.files }),
     };
     const item = this.#createItem({ ...message, state: "queued" }, false, false);
@@ -385,6 +387,7 @@ function toStored(entry: OutboxEntry): Omit<StoredEntry, "owner" | "order"> {
   return {
     ...{ clientId, roomId, content, messageType, createdAtMs },
     ...placementOf(entry),
+    ...extrasOf(entry),
     ...(files && { files }),
     ...(refusal && { refusal }),
   };

@@ -1,5 +1,5 @@
 import type { Attachment } from "../api/attachments/types.js";
-import type { Placement } from "../api/messages/types.js";
+import type { Placement, SendExtras } from "../api/messages/types.js";
 import type { Refusal } from "../connection/types.js";
 
 /** The state of an outgoing message. */
@@ -16,7 +16,7 @@ export type OutboxState =
   | "refused";
 
 /** An outgoing message that has not been assigned a `seq` yet. */
-export interface OutboxEntry extends Placement {
+export interface OutboxEntry extends Placement, SendExtras {
   readonly clientId: string;
   readonly roomId: string;
   readonly content: string;
@@ -31,7 +31,7 @@ export interface OutboxEntry extends Placement {
   readonly refusal?: Refusal;
 }
 
-export interface SendOptions extends Placement {
+export interface SendOptions extends Placement, SendExtras {
   /** Default `text`; 1 to 32 of `a-z 0-9 _ . -`. */
   readonly messageType?: string | undefined;
   /**
@@ -52,7 +52,7 @@ export interface StoredItem {
 }
 
 /** The persisted form of an outgoing message. */
-export interface StoredEntry extends StoredItem, Placement {
+export interface StoredEntry extends StoredItem, Placement, SendExtras {
   readonly roomId: string;
   readonly content: string;
   readonly messageType: string;

@@ -42,7 +42,7 @@ export class MessageChangeTracker implements ChangeListener {
   #latestRev = 0;
   /**
    * Whether the last page ended before the newest change. A message that changed again is then
-   * deferred to the next page, together with the `mine` flags of its reactions.
+   * deferred to the next page, together with its `mine` flags.
    */
   #isTruncated = false;
   /** Whether the room's revision may differ from the known one. */
@@ -147,19 +147,33 @@ export class MessageChangeTracker implements ChangeListener {
 
 /**
  * Returns the newer of two states of a message. The server may omit an unchanged `mine` flag of a
- * reaction, so it is copied from the current state.
+ * reaction, poll option or confirmation, so it is copied from the current state.
  */
 export function mergeNewer(current: Message, state: Message): Message {
   if ((state.rev ?? 0) <= (current.rev ?? 0)) {
     return current;
   }
-  if (state.reactions === undefined) {
-    return state;
-  }
-  const mine = new Map(current.reactions?.map((known) => [known.reaction, known.mine]));
-  const reactions = state.reactions.map((reaction) => ({
-    ...reaction,
-    mine: reaction.mine ?? mine.get(reaction.reaction) ?? false,
-  }));
-  return { ...state, reactions };
+  const { reactions, poll, confirmations } = state;
+  return {
+    ...state,
+    ...(reactions && {
+      reactions: reactions.map((next) =>
+        keepMine(
+          next,
+          current.reactions?.find(({ reaction }) => reaction === next.reaction),
+        ),
+      ),
+    }),
+    ...(poll && {
+      poll: {
+        ...poll,
+        options: poll.options.map((next, i) => keepMine(next, current.poll?.options[i])),
+      },
+    }),
+    ...(confirmations && { confirmations: keepMine(confirmations, current.confirmations) }),
+  };
+}
+
+function keepMine<T extends { readonly mine?: boolean }>(next: T, known: T | undefined): T {
+  return { ...next, mine: next.mine ?? known?.mine ?? false };
 }

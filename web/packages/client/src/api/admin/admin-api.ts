@@ -11,6 +11,8 @@ import { AdminBotsApi } from "../integrations/admin-bots-api.js";
 import { AdminInvitationMethods } from "../invitations/admin-methods.js";
 import { AdminLdapApi } from "../ldap/admin-ldap-api.js";
 import { AdminReportsApi } from "../moderation/admin-reports-api.js";
+import type { MessageDelivery } from "../notifications/types.js";
+import { adminUserPath } from "../paths.js";
 import { AdminRoomsApi } from "../rooms/admin-rooms-api.js";
 import type { NewRoom } from "../rooms/types.js";
 import { AdminSignInMethods } from "../signin/admin-methods.js";
@@ -50,6 +52,19 @@ export class AdminApi extends ApiBase {
   /** Returns the storage used by all files on the server. */
   files(options?: CallOptions): Promise<StoredFiles> {
     return this.http.get("/admin/files", options);
+  }
+
+  /** Returns a user's 20 newest delivery reports, optionally of one room or one of its messages. */
+  deliveries(
+    userId: string,
+    filter: { readonly roomId?: string | undefined; readonly seq?: number | undefined } = {},
+    options?: CallOptions,
+  ): Promise<readonly MessageDelivery[]> {
+    const path = withQuery(`${adminUserPath(userId)}/deliveries`, {
+      room_id: filter.roomId,
+      seq: filter.seq,
+    });
+    return this.http.list(path, "deliveries", options);
   }
 
   settings(options?: CallOptions): Promise<ServerSettings> {

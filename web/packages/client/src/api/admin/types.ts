@@ -27,6 +27,8 @@ export interface EditableSettings {
   readonly fileQuotaPerPerson: number;
   /** Up to 1,000 words that messages must not contain. Older servers omit the field. */
   readonly blockedWords?: readonly string[];
+  /** Whether the server fetches link previews. Older servers omit the field. */
+  readonly linkPreviews?: boolean;
 }
 
 export interface ServerSettings extends EditableSettings {

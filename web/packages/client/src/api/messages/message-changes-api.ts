@@ -2,11 +2,18 @@ import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { messagePath, roomPath } from "../paths.js";
-import type { ChangePage, ChangeRange, Message, ReactorPage } from "./types.js";
+import type {
+  ChangePage,
+  ChangeRange,
+  Message,
+  ReactorPage,
+  ReaderPage,
+  ReaderState,
+} from "./types.js";
 
 /**
- * Edits, deletes, reacts to and pins messages. Every call is idempotent and resolves after the
- * change is stored.
+ * Edits, deletes, reacts to, pins, votes on and confirms messages. Every call is idempotent and
+ * resolves after the change is stored.
  */
 export class MessageChangesApi extends ApiBase {
   /** Returns the current state of a message. */
@@ -81,6 +88,46 @@ export class MessageChangesApi extends ApiBase {
       min_seq: range.minSeq,
       limit: range.limit,
     });
+    return this.http.get(path, options);
+  }
+
+  /** Replaces the caller's vote with these option indexes. An empty list withdraws it. */
+  vote(
+    roomId: string,
+    seq: number,
+    indexes: readonly number[],
+    options?: CallOptions,
+  ): Promise<void> {
+    return this.http.put(`${messagePath(roomId, seq)}/vote`, { options: indexes }, options);
+  }
+
+  /** Ends voting permanently. For the author and room admins. */
+  closePoll(roomId: string, seq: number, options?: CallOptions): Promise<void> {
+    return this.http.post(`${messagePath(roomId, seq)}/poll/close`, undefined, options);
+  }
+
+  /** Confirms another user's message that was sent with `confirm`. */
+  confirm(roomId: string, seq: number, options?: CallOptions): Promise<void> {
+    return this.http.put(`${messagePath(roomId, seq)}/confirmation`, undefined, options);
+  }
+
+  unconfirm(roomId: string, seq: number, options?: CallOptions): Promise<void> {
+    return this.http.delete(`${messagePath(roomId, seq)}/confirmation`, options);
+  }
+
+  /** Permanently removes the link previews from one of the caller's messages. */
+  removeLinks(roomId: string, seq: number, options?: CallOptions): Promise<void> {
+    return this.http.delete(`${messagePath(roomId, seq)}/links`, options);
+  }
+
+  /** Returns the members in a state (default `read`), except the author and bots. */
+  readers(
+    roomId: string,
+    seq: number,
+    range: PageRange & { readonly state?: ReaderState | undefined } = {},
+    options?: CallOptions,
+  ): Promise<ReaderPage> {
+    const path = withQuery(`${messagePath(roomId, seq)}/readers`, { ...range });
     return this.http.get(path, options);
   }
 }

@@ -1,4 +1,6 @@
 import type { Attachment } from "../attachments/types.js";
+import type { Confirmations, NewPoll, Poll } from "../polls/types.js";
+import type { User } from "../users/types.js";
 
 /** The optional fields that relate a message to a quote or a thread, or make it silent. */
 export interface Placement {
@@ -10,6 +12,16 @@ export interface Placement {
   readonly inRoom?: boolean | undefined;
   /** Whether the message is silent: it does not count as unread and triggers no notification. */
   readonly quiet?: boolean | undefined;
+}
+
+/** The optional fields that add a poll, a confirmation request or a forward to an outgoing message. */
+export interface SendExtras {
+  /** The content is then the question. */
+  readonly poll?: NewPoll | undefined;
+  /** Whether to ask the members to confirm the message. */
+  readonly confirm?: boolean | undefined;
+  /** The `text` or `file` message to forward. The content is then an optional comment. */
+  readonly forward?: Pick<Message, "roomId" | "seq"> | undefined;
 }
 
 export interface Message extends Placement {
@@ -45,6 +57,42 @@ export interface Message extends Placement {
   readonly files?: readonly Attachment[];
   /** The buttons below the message; at most 5. */
   readonly buttons?: readonly MessageButton[];
+  readonly poll?: Poll;
+  /** Present if the author asked for confirmation. */
+  readonly confirmations?: Confirmations;
+  /** If the sender added no comment, `content` equals `forwarded.content`. */
+  readonly forwarded?: Forwarded;
+  /** Up to three link previews. The server adds them in a later change. */
+  readonly links?: readonly LinkPreview[];
+}
+
+/** A copy of a forwarded message. `userId`, `roomId` and `seq` are present only from a channel. */
+export interface Forwarded {
+  readonly timestamp: string;
+  readonly content: string;
+  readonly files?: readonly Attachment[];
+  readonly userId?: string;
+  readonly roomId?: string;
+  readonly seq?: number;
+}
+
+/** The fields come from another website. Display them as plain text. */
+export interface LinkPreview {
+  readonly url: string;
+  readonly title?: string;
+  readonly description?: string;
+  readonly site?: string;
+  /** The server's copy of the image. Resolve it against `KodamaApi.baseUrl`. */
+  readonly imageUrl?: string;
+}
+
+export type ReaderState = "read" | "unread" | "confirmed" | "unconfirmed";
+
+/** `count` is the total on all pages. `nextCursor` is absent on the last page. */
+export interface ReaderPage {
+  readonly users: readonly User[];
+  readonly count: number;
+  readonly nextCursor?: string;
 }
 
 /** A button below a message of a bot or webhook. The server reports presses to that integration. */
@@ -139,10 +187,10 @@ export interface DeviceCursor {
   readonly lastSeq: number;
 }
 
-export interface NewMessage extends Placement {
+export interface NewMessage extends Placement, SendExtras {
   /** A UUID. Retry with the same id until the call succeeds; the message is stored only once. */
   readonly clientId: string;
-  /** 1 to 4,000 Unicode code points. May be empty if the message has attachments. */
+  /** 1 to 4,000 Unicode code points. May be empty with `fileIds` or `forward`. */
   readonly content: string;
   /** Default `text`. */
   readonly messageType?: string | undefined;

@@ -1,16 +1,20 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import { roomPath } from "../paths.js";
+import { messagePath, roomPath } from "../paths.js";
 import type {
   Device,
+  DeviceDelivery,
+  EmailNotificationChange,
+  EmailNotificationSettings,
+  MessageDelivery,
   NotificationSettings,
   PushCapabilities,
   PushRequest,
   RoomNotificationSettings,
 } from "./types.js";
 
-/** The `KodamaApi` methods for push notifications. */
+/** The `KodamaApi` methods for push and email notifications. */
 export abstract class NotificationMethods extends ApiBase {
   /** Returns the push services that the server supports, and its VAPID public key. */
   pushOffer(options?: CallOptions): Promise<PushCapabilities> {
@@ -62,6 +66,28 @@ export abstract class NotificationMethods extends ApiBase {
     options?: CallOptions,
   ): Promise<void> {
     return this.http.put(`${roomPath(roomId)}/notifications`, toWire(settings), options);
+  }
+
+  /** Returns whether the caller was notified of a message of the last three days, and why. */
+  messageDelivery(roomId: string, seq: number, options?: CallOptions): Promise<MessageDelivery> {
+    return this.http.get(`${messagePath(roomId, seq)}/delivery`, options);
+  }
+
+  /** Notifies each of the caller's subscribed devices. The results can take 15 seconds. */
+  async sendTestNotification(options?: CallOptions): Promise<readonly DeviceDelivery[]> {
+    return (await this.http.post<{ devices: DeviceDelivery[] }>("/push/test", undefined, options))
+      .devices;
+  }
+
+  emailNotificationSettings(options?: CallOptions): Promise<EmailNotificationSettings> {
+    return this.http.get("/users/me/notifications/email", options);
+  }
+
+  changeEmailNotificationSettings(
+    change: EmailNotificationChange,
+    options?: CallOptions,
+  ): Promise<void> {
+    return this.http.patch("/users/me/notifications/email", change, options);
   }
 }
 

@@ -53,3 +53,77 @@ export interface RoomNotificationSettings {
   readonly level?: NotificationLevel | null | undefined;
   readonly mutedUntil?: string | null | undefined;
 }
+
+/** Explains whether a user was notified of a message. It has no message content. */
+export interface MessageDelivery {
+  readonly roomId: string;
+  readonly roomName?: string;
+  readonly seq: number;
+  readonly authorId: string;
+  readonly storedAt: string;
+  /** Whether the user has read the message by now. */
+  readonly read: boolean;
+  /** The result, or the rule that suppressed the notification. Treat other values as `unknown`. */
+  readonly status:
+    | "sent"
+    | "failed"
+    | "pending"
+    | "quiet_hours"
+    | "cancelled"
+    | "expired"
+    | "shown"
+    | "read"
+    | "no_device"
+    | "own_message"
+    | "not_member"
+    | "imported"
+    | "silent"
+    | "deleted"
+    | "blocked"
+    | "muted"
+    | "room_off"
+    | "notifications_off"
+    | "mentions_only"
+    | "thread_not_followed"
+    | "too_old"
+    | "unknown";
+  readonly devices: readonly DeviceDelivery[];
+}
+
+export interface DeviceDelivery {
+  readonly deviceId: string;
+  /** The client of the device's session, as in the list of sessions. */
+  readonly client?: string;
+  /** Absent if the device is not subscribed. */
+  readonly push?: PushKind;
+  /** True if the device reported the message as delivered; absent if there is no such record. */
+  readonly received?: boolean;
+  /** The result of the push notification; absent if there was none. */
+  readonly outcome?:
+    | "accepted"
+    | "rejected"
+    | "gone"
+    | "unavailable"
+    | "misconfigured"
+    | "quiet_hours"
+    | "pending";
+  /** The push service's status code or error, in English. */
+  readonly detail?: string;
+  readonly at?: string;
+  readonly retryAt?: string;
+}
+
+/** Email for missed mentions and direct messages. */
+export interface EmailNotificationSettings {
+  readonly enabled: boolean;
+  /** Whether the server sends such email and the account has an address. */
+  readonly available: boolean;
+  readonly language: "en" | "ja";
+  /** The seconds that a message must stay unread; absent if the server sends no such email. */
+  readonly delayS?: number;
+}
+
+/** Absent fields are unchanged. */
+export type EmailNotificationChange = Partial<
+  Pick<EmailNotificationSettings, "enabled" | "language">
+>;

@@ -10,10 +10,12 @@ import type {
   EventsFrom,
   MemberPage,
   NewRoom,
+  PostsFrom,
   Role,
   Room,
   RoomPage,
   RoomRange,
+  SidebarLayout,
 } from "./types.js";
 
 /** The `KodamaApi` methods for rooms and their members. */
@@ -43,6 +45,9 @@ export abstract class RoomMethods extends ApiBase {
       readonly eventsFrom?: EventsFrom | undefined;
       /** The minimum seconds between a member's messages, up to 21,600; 0 turns slow mode off. */
       readonly slowModeS?: number | undefined;
+      /** Up to 250 characters. An empty string removes the topic. */
+      readonly topic?: string | undefined;
+      readonly postsFrom?: PostsFrom | undefined;
     },
     options?: CallOptions,
   ): Promise<Room> {
@@ -96,6 +101,17 @@ export abstract class RoomMethods extends ApiBase {
 
   removeMember(roomId: string, userId: string, options?: CallOptions): Promise<void> {
     return this.http.delete(memberPath(roomId, userId), options);
+  }
+
+  /** Returns the caller's favorites and sidebar sections. */
+  sidebar(options?: CallOptions): Promise<SidebarLayout> {
+    return this.http.get("/users/me/sidebar", options);
+  }
+
+  /** Replaces the sidebar. Rejects with the code `changed` unless `rev` is the current one. */
+  setSidebar(sidebar: SidebarLayout, options?: CallOptions): Promise<SidebarLayout> {
+    const body = { ...sidebar, sections: sidebar.sections.map(toWire) };
+    return this.http.put("/users/me/sidebar", body, options);
   }
 }
 

@@ -41,6 +41,10 @@ export interface Room {
   readonly peer?: User;
   /** The minimum seconds between a member's messages; absent if slow mode is off. */
   readonly slowModeS?: number;
+  /** Absent if the room has no topic. */
+  readonly topic?: string;
+  /** `admins` in an announcement room; otherwise absent. */
+  readonly postsFrom?: PostsFrom;
 }
 
 /** A message that mentions the caller and that no client has reported as seen. */
@@ -174,3 +178,22 @@ export interface RoomRange extends PageRange {
 
 /** The permitted senders of live events in a room. `backend` allows only `AdminApi.sendEvents`. */
 export type EventsFrom = "members" | "admins" | "backend";
+
+/** The permitted senders of messages. With `admins`, members can still reply in threads. */
+export type PostsFrom = "members" | "admins";
+
+/** A user's arrangement of the room list, shared by all of their devices. */
+export interface SidebarLayout {
+  /** Starts at 0 and increases with each update. */
+  readonly rev: number;
+  /** At most 50. */
+  readonly sections: readonly SidebarSection[];
+  /** The ids of the favorite rooms. */
+  readonly favorites: readonly string[];
+}
+
+export interface SidebarSection {
+  readonly name: string;
+  readonly roomIds: readonly string[];
+  readonly collapsed?: boolean | undefined;
+}

@@ -1,7 +1,7 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { MessageList } from "../messages/types.js";
+import type { SavedMessageList } from "./types.js";
 
 /** The `KodamaApi` methods for saved messages. */
 export abstract class SavedMessageMethods extends ApiBase {
@@ -15,8 +15,13 @@ export abstract class SavedMessageMethods extends ApiBase {
   }
 
   /** Returns the current state of the caller's saved messages, most recently saved first. */
-  savedMessages(range: PageRange = {}, options?: CallOptions): Promise<MessageList> {
+  savedMessages(range: PageRange = {}, options?: CallOptions): Promise<SavedMessageList> {
     return this.http.get(withQuery("/saved", { ...range }), options);
+  }
+
+  /** Saves a message with a reminder at a future time. An empty string removes the reminder. */
+  setReminder(messageId: string, remindAt: string, options?: CallOptions): Promise<void> {
+    return this.http.put(savedPath(messageId), { remind_at: remindAt }, options);
   }
 }
 

@@ -15,12 +15,14 @@ import type {
   Proof,
   ProviderCallback,
   ProviderRedirect,
+  SignInCode,
+  SignInCodeAccount,
   TwoFactorSetup,
   TwoFactorStatus,
 } from "./types.js";
 
 /**
- * Single sign-on (OpenID Connect), passkeys and two-factor authentication.
+ * Single sign-on (OpenID Connect), passkeys, QR codes and two-factor authentication.
  *
  * A method that returns a `Grant` does not start a session. Call it through `Session.enter`.
  */
@@ -149,6 +151,25 @@ export class AccessApi extends ApiBase {
 
   disableTwoFactor(password: string, options?: CallOptions): Promise<void> {
     return this.http.post("/auth/second-step/end", { password }, options);
+  }
+
+  /** Creates a single-use code that signs another device in. Show its `url` as a QR code. */
+  createSignInCode(proof: Proof, options?: CallOptions): Promise<SignInCode> {
+    return this.http.post("/auth/qr-code", proofBody(proof), options);
+  }
+
+  revokeSignInCode(options?: CallOptions): Promise<void> {
+    return this.http.delete("/auth/qr-code", options);
+  }
+
+  /** Returns the account of a code without consuming it. Ask the user to confirm the account. */
+  signInCodeAccount(code: string, options?: CallOptions): Promise<SignInCodeAccount> {
+    return this.http.post("/auth/qr-code/account", { code }, options);
+  }
+
+  /** Consumes a code. Two-factor authentication applies as for a password. */
+  signInByCode(code: string, deviceId?: string, options?: CallOptions): Promise<Grant> {
+    return this.http.post("/auth/qr-code/sign-in", toWire({ code, deviceId }), options);
   }
 
   /** @deprecated Use {@link signInByTwoFactor}. */

@@ -224,3 +224,16 @@ export interface CredentialPage {
   /** Absent on the last page. */
   readonly nextCursor?: string;
 }
+
+export interface SignInCode {
+  readonly code: string;
+  /** The web app's sign-in page, with the code in the fragment. */
+  readonly url: string;
+  /** The seconds until the code expires. */
+  readonly expiresIn: number;
+}
+
+export interface SignInCodeAccount {
+  readonly username: string;
+  readonly displayName: string;
+}

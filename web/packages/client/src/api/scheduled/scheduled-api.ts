@@ -1,0 +1,40 @@
+import { withQuery } from "../../http/http-client.js";
+import { toWire } from "../../http/json.js";
+import type { CallOptions, PageRange } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import type {
+  NewScheduledMessage,
+  ScheduledMessage,
+  ScheduledMessagePage,
+  ScheduledMessageUpdate,
+} from "./types.js";
+
+/** Messages that the server sends later. `update` and `cancel` reject with `sent` once it has. */
+export class ScheduledApi extends ApiBase {
+  /** Schedules a message. A retry with the same room and `clientId` returns the existing one. */
+  create(message: NewScheduledMessage, options?: CallOptions): Promise<ScheduledMessage> {
+    return this.http.post("/scheduled", toWire(message), options);
+  }
+
+  /** Returns the caller's waiting and failed messages, soonest first. */
+  list(range: PageRange = {}, options?: CallOptions): Promise<ScheduledMessagePage> {
+    return this.http.get(withQuery("/scheduled", { ...range }), options);
+  }
+
+  /** Updates a message. A failed one is retried, immediately unless `sendAt` is given. */
+  update(
+    scheduledId: string,
+    change: ScheduledMessageUpdate,
+    options?: CallOptions,
+  ): Promise<ScheduledMessage> {
+    return this.http.patch(scheduledPath(scheduledId), toWire(change), options);
+  }
+
+  cancel(scheduledId: string, options?: CallOptions): Promise<void> {
+    return this.http.delete(scheduledPath(scheduledId), options);
+  }
+}
+
+function scheduledPath(scheduledId: string): string {
+  return `/scheduled/${encodeURIComponent(scheduledId)}`;
+}
