@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *     themselves be replies
  * @param fileIds the files requested by the sender, which may be gone
  * @param buttons the buttons shown below it
+ * @param extras its poll, confirmation request and forwarded message
+ * @param imported whether it comes from an import, which bypasses the ingest log and fetches no
+ *     link previews
  */
 public record Draft(
     RoomId roomId,
@@ -30,7 +33,36 @@ public record Draft(
     @Nullable Origin origin,
     Placement placement,
     List<FileId> fileIds,
-    List<Button> buttons) {
+    List<Button> buttons,
+    MessageExtras extras,
+    boolean imported) {
+
+  /** Creates a draft without extras. */
+  public Draft(
+      RoomId roomId,
+      UserId userId,
+      UUID clientId,
+      String messageType,
+      String content,
+      Instant acceptedAt,
+      @Nullable Origin origin,
+      Placement placement,
+      List<FileId> fileIds,
+      List<Button> buttons) {
+    this(
+        roomId,
+        userId,
+        clientId,
+        messageType,
+        content,
+        acceptedAt,
+        origin,
+        placement,
+        fileIds,
+        buttons,
+        MessageExtras.NONE,
+        false);
+  }
 
   /** Creates a draft without buttons. */
   public Draft(
@@ -79,6 +111,22 @@ public record Draft(
       Instant acceptedAt,
       @Nullable Origin origin) {
     this(roomId, userId, clientId, messageType, content, acceptedAt, origin, Placement.PLAIN);
+  }
+
+  public Draft asImported(MessageExtras importedExtras) {
+    return new Draft(
+        roomId,
+        userId,
+        clientId,
+        messageType,
+        content,
+        acceptedAt,
+        origin,
+        placement,
+        fileIds,
+        buttons,
+        importedExtras,
+        true);
   }
 
   /**

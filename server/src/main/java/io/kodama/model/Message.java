@@ -3,6 +3,7 @@ package io.kodama.model;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,14 @@ public record Message(
         && buttons.isEmpty()
         && extras.isEmpty()
         && revision.equals(Revision.NONE);
+  }
+
+  /** Returns the message's own files, followed by the forwarded ones. */
+  public List<Attachment> allFiles() {
+    MessageExtras.Forwarded forwarded = extras.forwarded();
+    return forwarded == null
+        ? files
+        : Stream.concat(files.stream(), forwarded.files().stream()).toList();
   }
 
   public boolean isDeleted() {

@@ -1,23 +1,126 @@
 package io.kodama.model;
 
+import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rarely used fields of a message. All stores and the delivery hints keep them as one JSON
  * object.
  *
  * @param groupMentions in text order
+ * @param confirmations null unless the author asked for confirmation
+ * @param links the link previews, in text order
+ * @param linksRemoved whether the author has removed the link previews permanently
  */
-public record MessageExtras(List<GroupMention> groupMentions) {
-  public static final MessageExtras NONE = new MessageExtras(List.of());
+public record MessageExtras(
+    List<GroupMention> groupMentions,
+    @Nullable Poll poll,
+    @Nullable Confirmations confirmations,
+    @Nullable Forwarded forwarded,
+    List<Link> links,
+    boolean linksRemoved) {
+  public static final MessageExtras NONE =
+      new MessageExtras(List.of(), null, null, null, List.of(), false);
 
   public boolean isEmpty() {
-    return groupMentions.isEmpty();
+    return groupMentions.isEmpty()
+        && !acceptsResponses()
+        && forwarded == null
+        && links.isEmpty()
+        && !linksRemoved;
+  }
+
+  /** Returns true for a poll or a confirmation request. */
+  public boolean acceptsResponses() {
+    return poll != null || confirmations != null;
+  }
+
+  /** Returns true if there is a vote or a confirmation. */
+  public boolean hasResponses() {
+    return (confirmations != null && confirmations.count() > 0)
+        || (poll != null && poll.options().stream().anyMatch(option -> option.count() > 0));
+  }
+
+  /** Returns the content, or "" if it only repeats the forwarded text, which mentions nobody. */
+  public String ownText(String content) {
+    return forwarded != null && forwarded.content().equals(content) ? "" : content;
   }
 
   public MessageExtras withGroupMentions(List<GroupMention> mentions) {
-    return new MessageExtras(mentions);
+    return new MessageExtras(mentions, poll, confirmations, forwarded, links, linksRemoved);
   }
+
+  public MessageExtras withPoll(@Nullable Poll value) {
+    return new MessageExtras(groupMentions, value, confirmations, forwarded, links, linksRemoved);
+  }
+
+  public MessageExtras withConfirmations(@Nullable Confirmations value) {
+    return new MessageExtras(groupMentions, poll, value, forwarded, links, linksRemoved);
+  }
+
+  public MessageExtras withForwarded(@Nullable Forwarded value) {
+    return new MessageExtras(groupMentions, poll, confirmations, value, links, linksRemoved);
+  }
+
+  public MessageExtras withLinks(List<Link> value) {
+    return new MessageExtras(groupMentions, poll, confirmations, forwarded, value, linksRemoved);
+  }
+
+  public MessageExtras withLinksRemoved() {
+    return new MessageExtras(groupMentions, poll, confirmations, forwarded, List.of(), true);
+  }
+
+  /**
+   * @param mine whether the reader has confirmed; null if not specified
+   */
+  public record Confirmations(long count, @Nullable Boolean mine) {
+    public static final Confirmations REQUESTED = new Confirmations(0, null);
+  }
+
+  /**
+   * The copy of a forwarded message. The last three components are null unless it is from a
+   * channel.
+   *
+   * @param files in a draft, the source's files; in a message, their copies
+   */
+  public record Forwarded(
+      Instant timestamp,
+      String content,
+      List<Attachment> files,
+      @Nullable UserId userId,
+      @Nullable RoomId roomId,
+      @Nullable Long seq) {
+
+    /**
+     * Copies a message. The files that it has forwarded itself are included, as far as they fit.
+     */
+    public static Forwarded of(Message source, boolean fromChannel) {
+      List<Attachment> files =
+          source.allFiles().stream().limit(Attachment.MAX_PER_MESSAGE).toList();
+      return fromChannel
+          ? new Forwarded(
+              source.timestamp(),
+              source.content(),
+              files,
+              source.userId(),
+              source.roomId(),
+              source.seq())
+          : new Forwarded(source.timestamp(), source.content(), files, null, null, null);
+    }
+
+    public Forwarded withFiles(List<Attachment> copies) {
+      return new Forwarded(timestamp, content, copies, userId, roomId, seq);
+    }
+  }
+
+  /** A link preview. */
+  public record Link(
+      String url,
+      @Nullable String title,
+      @Nullable String description,
+      @Nullable String site,
+      @Nullable String imageUrl) {}
 
   /**
    * A mention of a user group or of the online members, with its range as in {@link Mention}.

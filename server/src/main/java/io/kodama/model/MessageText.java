@@ -68,7 +68,8 @@ public final class MessageText {
     return isText(type) && VisibleText.isBlank(content);
   }
 
-  private static boolean isText(@Nullable String type) {
+  /** Returns true for {@link #DEFAULT_TYPE} and for null. */
+  public static boolean isText(@Nullable String type) {
     return type == null || type.equals(DEFAULT_TYPE);
   }
 

@@ -97,7 +97,9 @@ public final class MessageChangeService {
           case Change.Edit _, Change.BotUpdate _ -> true;
           case Change.React react -> react.on();
           case Change.Pin pin -> pin.on();
-          case Change.Delete _ -> false;
+          case Change.Response response -> response.choices() != 0;
+          case Change.Delete _, Change.ClosePoll _, Change.SetLinks _, Change.RemoveLinks _ ->
+              false;
         };
     if (addsContent && rules.of(room).blocked()) {
       throw ApiException.notAllowed(Reason.BLOCKED.text());
@@ -170,6 +172,16 @@ public final class MessageChangeService {
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, Reason.TOO_LONG.text());
       case BLANK -> ApiException.invalid("content must contain visible characters");
       case DELETED -> ApiException.of(Code.DELETED, "The message was deleted.");
+      case NO_POLL -> ApiException.invalid("The message has no poll.");
+      case POLL_CLOSED -> ApiException.of(Code.CLOSED, "The poll is closed.");
+      case BAD_VOTE ->
+          ApiException.invalid(
+              "options must be indexes of the poll's options, and only one unless it allows several");
+      case CANNOT_CLOSE ->
+          ApiException.notAllowed("Only the author or a room admin can close this poll.");
+      case CANNOT_CONFIRM ->
+          ApiException.invalid(
+              "You can confirm only another user's message that asks for confirmation.");
       case TOO_MANY_REACTIONS ->
           ApiException.invalid(
               "A message can have at most "

@@ -14,9 +14,12 @@ import io.kodama.core.user.ProfileStore;
 import io.kodama.model.Button;
 import io.kodama.model.FileId;
 import io.kodama.model.Placement;
+import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
+import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +41,37 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
       @Nullable Boolean inRoom,
       @Nullable Boolean quiet,
       @Nullable List<@Nullable String> fileIds,
-      @Nullable List<@Nullable ButtonFields> buttons) {
+      @Nullable List<@Nullable ButtonFields> buttons,
+      @Nullable PollFields poll,
+      @Nullable Boolean confirm,
+      @Nullable ForwardFields forward) {
+
+    /** Converts the body, or throws 422 for a missing or malformed field. */
+    public MessageSubmission toSubmission(RoomId room, UserId sender, ProfileStore profiles) {
+      List<FileId> files = RequestFields.files(fileIds);
+      return new MessageSubmission(
+          room,
+          RequestFields.clientId(RequestFields.required(clientId, "client_id")),
+          messageType,
+          files.isEmpty() && forward == null
+              ? RequestFields.required(content, "content")
+              : Objects.requireNonNullElse(content, ""),
+          placement(),
+          files,
+          parseButtons(sender, profiles),
+          new SendOptions(
+              poll == null ? null : poll.toPoll(),
+              Boolean.TRUE.equals(confirm),
+              forward == null ? null : forward.toSource()));
+    }
+
+    private List<Button> parseButtons(UserId sender, ProfileStore profiles) {
+      List<Button> parsed = RequestFields.buttons(buttons);
+      if (!parsed.isEmpty() && !profiles.getProfile(sender).bot()) {
+        throw ApiException.invalid("Only bots can send messages with buttons.");
+      }
+      return parsed;
+    }
 
     Placement placement() {
       return new Placement(
@@ -49,12 +82,29 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
     }
   }
 
-  private List<Button> parseButtons(SendMessageRequest body, UserId sender) {
-    List<Button> buttons = RequestFields.buttons(body.buttons());
-    if (!buttons.isEmpty() && !profiles.getProfile(sender).bot()) {
-      throw ApiException.invalid("Only bots can send messages with buttons.");
+  public record PollFields(
+      @Nullable List<@Nullable String> options,
+      @Nullable Boolean multiple,
+      @Nullable Boolean anonymous) {
+    Poll toPoll() {
+      if (options == null) {
+        throw ApiException.invalid("poll.options is required");
+      }
+      List<String> texts = new ArrayList<>();
+      for (String text : options) {
+        texts.add(Objects.requireNonNullElse(text, ""));
+      }
+      return Poll.of(texts, Boolean.TRUE.equals(multiple), Boolean.TRUE.equals(anonymous));
     }
-    return buttons;
+  }
+
+  public record ForwardFields(@Nullable String roomId, @Nullable Long seq) {
+    SendOptions.ForwardSource toSource() {
+      return new SendOptions.ForwardSource(
+          RoomId.parse(RequestFields.required(roomId, "forward.room_id"))
+              .orElseThrow(() -> ApiException.invalid("forward.room_id must be a room ID")),
+          RequestFields.required(seq, "forward.seq"));
+    }
   }
 
   record SendMessageResponse(String clientId, String status, Instant timestamp) {}
@@ -63,18 +113,7 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
     RoomId room = request.roomInPath();
     SendMessageRequest body = request.body(SendMessageRequest.class);
     String clientText = RequestFields.required(body.clientId(), "client_id");
-    List<FileId> files = RequestFields.files(body.fileIds());
-    MessageSubmission submission =
-        new MessageSubmission(
-            room,
-            RequestFields.clientId(clientText),
-            body.messageType(),
-            files.isEmpty()
-                ? RequestFields.required(body.content(), "content")
-                : Objects.requireNonNullElse(body.content(), ""),
-            body.placement(),
-            files,
-            parseButtons(body, request.userId()));
+    MessageSubmission submission = body.toSubmission(room, request.userId(), profiles);
     return ApiResponse.accepted(
         new SendMessageResponse(
             clientText, "accepted", submitter.send(submission, request.userId())));

@@ -80,7 +80,8 @@ public final class MessageSubmitter {
     };
   }
 
-  private static ApiException toProblem(Reason reason) {
+  /** Returns the HTTP error for a rejection. */
+  public static ApiException toProblem(Reason reason) {
     return switch (reason) {
       case NOT_MEMBER -> RoomAccess.notFound();
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, reason.text());
@@ -93,6 +94,9 @@ public final class MessageSubmitter {
           NO_SUCH_MESSAGE,
           NO_SUCH_FILE,
           TOO_MANY_FILES,
+          BAD_POLL,
+          TEXT_TYPE_REQUIRED,
+          NOT_FORWARDABLE,
           UNSTORABLE ->
           ApiException.invalid(reason.text());
     };

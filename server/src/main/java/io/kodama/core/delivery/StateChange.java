@@ -27,6 +27,8 @@ public record StateChange(UserId userId, Topic topic, @Nullable RoomId roomId, l
     MENTIONS,
     THREADS,
     SAVED,
+    SCHEDULED,
+    REMINDERS,
     BLOCKS,
     ROOM_SETTINGS,
     SETTINGS,

@@ -12,6 +12,7 @@ import io.kodama.core.api.MessageRoutes;
 import io.kodama.core.api.MessageSubmitter;
 import io.kodama.core.api.ReactionRoutes;
 import io.kodama.core.api.ReadStateRoutes;
+import io.kodama.core.api.ResponseRoutes;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.api.RoomViews;
@@ -139,6 +140,7 @@ public record ApiContext(
     add(new ReadStateRoutes(stores, access, roomChanges));
     add(new MessageChangeRoutes(stores.changes(), messageChanges, access));
     add(new ReactionRoutes(stores, messageChanges, access));
+    add(new ResponseRoutes(messageChanges, access));
     add(new HistoryRoutes(stores, access, status));
     add(new ThreadRoutes(stores, access, limits, roomChanges));
     add(new MentionRoutes(new MentionStore(stores.database()), stores.changes()));

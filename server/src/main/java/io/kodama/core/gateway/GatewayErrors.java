@@ -30,6 +30,9 @@ final class GatewayErrors {
           NO_SUCH_MESSAGE,
           NO_SUCH_FILE,
           TOO_MANY_FILES,
+          BAD_POLL,
+          TEXT_TYPE_REQUIRED,
+          NOT_FORWARDABLE,
           NAMES_TOO_MANY,
           UNSTORABLE ->
           ErrorCode.BAD_REQUEST;

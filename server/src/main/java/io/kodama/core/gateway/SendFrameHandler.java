@@ -15,6 +15,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,9 @@ public final class SendFrameHandler {
             send.messageType(),
             send.content(),
             send.placement(),
-            send.fileIds());
+            send.fileIds(),
+            List.of(),
+            send.options());
     MessageAuthor author =
         new ConnectionAuthor(
             connection, identity.userId(), new Draft.Origin(gatewayId, connection.id()), archive);

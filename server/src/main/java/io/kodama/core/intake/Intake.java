@@ -14,18 +14,19 @@ import io.kodama.core.store.MessageStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageKey;
 import io.kodama.model.MessageText;
+import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
+import io.kodama.model.SendOptions;
 import io.kodama.platform.telemetry.MessageTracer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,7 +96,7 @@ public final class Intake {
         && !author.isWebhook()) {
       return rejectByRule(message, new Rejected(Reason.ADMINS_ONLY));
     }
-    if (rules.hasBlockedWord(submission.content())) {
+    if (hasBlockedWord(submission)) {
       return rejectByRule(message, new Rejected(Reason.BLOCKED_WORD));
     }
     if (!admissionControl.admits(message)) {
@@ -120,6 +121,12 @@ public final class Intake {
     };
   }
 
+  private boolean hasBlockedWord(MessageSubmission submission) {
+    SendOptions options = submission.options();
+    return rules.hasBlockedWord(submission.content())
+        || (options.poll() != null && options.texts().stream().anyMatch(rules::hasBlockedWord));
+  }
+
   private Instant now() {
     return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
@@ -133,25 +140,25 @@ public final class Intake {
     SubmissionQueue queue = author.submissionQueue();
     long newest = submission.placement().isPlain() ? 0 : author.newestSeq(message.roomId());
     boolean needsCheck = validator.needsCheck(submission, newest);
-    if (queue.isIdle() && !needsCheck) {
-      return appendUnlessTooSoon(message, submission, author);
+    if (queue.isIdle() && !needsCheck && submission.options().forward() == null) {
+      return appendUnlessTooSoon(message, submission, submission.options().toExtras(), author);
     }
     CompletableFuture<SubmissionOutcome> outcome = new CompletableFuture<>();
-    Supplier<CompletionStage<Optional<SubmissionOutcome>>> check =
-        needsCheck
-            ? () -> validator.check(message, submission, newest)
-            : () -> CompletableFuture.completedStage(Optional.empty());
     queue.add(
         () ->
-            check
-                .get()
+            validator
+                .resolve(message, submission, newest)
                 .thenAcceptAsync(
-                    rejection ->
-                        rejection.ifPresentOrElse(
-                            outcome::complete,
-                            () ->
-                                appendUnlessTooSoon(message, submission, author)
-                                    .thenAccept(outcome::complete)),
+                    resolution -> {
+                      CompletionStage<SubmissionOutcome> next =
+                          switch (resolution) {
+                            case SubmissionValidator.Proceed(MessageExtras extras) ->
+                                appendUnlessTooSoon(message, submission, extras, author);
+                            case SubmissionValidator.Respond(SubmissionOutcome response) ->
+                                CompletableFuture.completedStage(response);
+                          };
+                      next.thenAccept(outcome::complete);
+                    },
                     queue.executor()));
     return outcome;
   }
@@ -162,21 +169,30 @@ public final class Intake {
     if (type != null && MessageText.isReserved(type)) {
       return Reason.RESERVED_TYPE;
     }
-    return MessageText.isBlank(type, submission.content()) && !submission.isFilesOnly()
+    return MessageText.isBlank(type, submission.content()) && submission.needsText()
         ? Reason.EMPTY
         : null;
   }
 
-  private static @Nullable Reason validate(MessageSubmission submission) {
+  /** Returns the reason why the format of a submission is invalid, or null. */
+  public static @Nullable Reason validate(MessageSubmission submission) {
     if (submission.messageType() != null && !MessageText.isValidType(submission.messageType())) {
       return Reason.BAD_TYPE;
     }
     if (submission.fileIds().size() > Attachment.MAX_PER_MESSAGE) {
       return Reason.TOO_MANY_FILES;
     }
+    Poll poll = submission.options().poll();
+    if (poll != null && !poll.isValid()) {
+      return Reason.BAD_POLL;
+    }
+    if ((poll != null || submission.options().forward() != null)
+        && !MessageText.isText(submission.messageType())) {
+      return Reason.TEXT_TYPE_REQUIRED;
+    }
     return switch (MessageText.check(submission.messageType(), submission.content())) {
       case OK -> null;
-      case EMPTY -> submission.isFilesOnly() ? null : Reason.EMPTY;
+      case EMPTY -> submission.needsText() ? Reason.EMPTY : null;
       case TOO_LONG -> Reason.TOO_LONG;
       case NOT_TEXT -> Reason.NOT_TEXT;
     };
@@ -184,19 +200,22 @@ public final class Intake {
 
   /** Applies slow mode. It is the last check, because only accepted messages start an interval. */
   private CompletionStage<SubmissionOutcome> appendUnlessTooSoon(
-      MessageKey message, MessageSubmission submission, MessageAuthor author) {
+      MessageKey message,
+      MessageSubmission submission,
+      MessageExtras extras,
+      MessageAuthor author) {
     Duration interval = rules.of(message.roomId()).slowModeFor(message.userId());
     if (interval.isZero()
-        || author.isWebhook()
+        || author.isExemptFromSlowMode()
         || rules.recentMessages().find(message) == RecentMessages.State.ACCEPTED) {
-      return appendToLog(message, submission, author, now());
+      return appendToLog(message, submission, extras, author, now());
     }
     SlowModeTracker.Post post = new SlowModeTracker.Post(message, now());
     Duration wait = rules.slowMode().tryAcquire(post, interval);
     if (wait != null) {
       return rejectByRule(message, new SubmissionOutcome.SlowMode(wait));
     }
-    return appendToLog(message, submission, author, post.acceptedAt())
+    return appendToLog(message, submission, extras, author, post.acceptedAt())
         .whenComplete(
             (outcome, _) -> {
               if (!(outcome instanceof Accepted)) {
@@ -206,7 +225,11 @@ public final class Intake {
   }
 
   private CompletionStage<SubmissionOutcome> appendToLog(
-      MessageKey message, MessageSubmission submission, MessageAuthor author, Instant acceptedAt) {
+      MessageKey message,
+      MessageSubmission submission,
+      MessageExtras extras,
+      MessageAuthor author,
+      Instant acceptedAt) {
     int slot = rules.recentMessages().add(message);
     String type = submission.isFilesOnly() ? Message.FILE_TYPE : submission.messageType();
     return ingest
@@ -216,12 +239,14 @@ public final class Intake {
                 author.userId(),
                 submission.clientId(),
                 type == null ? MessageText.DEFAULT_TYPE : type,
-                submission.isFilesOnly() ? "" : submission.content(),
+                submission.storedContent(extras),
                 acceptedAt,
                 author.origin(),
                 submission.placement(),
                 submission.fileIds(),
-                submission.buttons()))
+                submission.buttons(),
+                extras,
+                false))
         .handle(
             (receipt, failure) -> {
               rules.recentMessages().complete(slot, message, receipt instanceof Receipt.Durable);

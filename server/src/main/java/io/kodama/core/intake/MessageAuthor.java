@@ -33,6 +33,10 @@ public interface MessageAuthor {
     return false;
   }
 
+  default boolean isExemptFromSlowMode() {
+    return isWebhook();
+  }
+
   /** Returns true if a room is read-only. Called only for rooms of which the author is a member. */
   boolean isArchived(RoomId room);
 

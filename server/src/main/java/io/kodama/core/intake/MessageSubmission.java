@@ -2,9 +2,11 @@ package io.kodama.core.intake;
 
 import io.kodama.model.Button;
 import io.kodama.model.FileId;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
+import io.kodama.model.SendOptions;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param clientId the author's id for the message; with the room and the author, it identifies the
  *     message permanently
  * @param messageType null for {@link MessageText#DEFAULT_TYPE}
- * @param content may be empty if there are files
+ * @param content may be empty if there are files or a forwarded message
  * @param placement the messages it replies to, if any
  * @param fileIds the uploaded files to attach, if any
  * @param buttons the buttons shown below it; the caller has checked that the author may add them
@@ -28,7 +30,20 @@ public record MessageSubmission(
     String content,
     Placement placement,
     List<FileId> fileIds,
-    List<Button> buttons) {
+    List<Button> buttons,
+    SendOptions options) {
+
+  /** Creates a submission without options. */
+  public MessageSubmission(
+      @Nullable RoomId roomId,
+      UUID clientId,
+      @Nullable String messageType,
+      String content,
+      Placement placement,
+      List<FileId> fileIds,
+      List<Button> buttons) {
+    this(roomId, clientId, messageType, content, placement, fileIds, buttons, SendOptions.NONE);
+  }
 
   /** Creates a submission without buttons. */
   public MessageSubmission(
@@ -53,6 +68,21 @@ public record MessageSubmission(
 
   /** Returns true if the message has files and no text. */
   boolean isFilesOnly() {
-    return !fileIds.isEmpty() && (content.isEmpty() || MessageText.isBlank(messageType, content));
+    return !fileIds.isEmpty()
+        && options.forward() == null
+        && (content.isEmpty() || MessageText.isBlank(messageType, content));
+  }
+
+  /** Returns true if the content must not be blank. A poll always needs its question. */
+  boolean needsText() {
+    return options.poll() != null || (fileIds.isEmpty() && options.forward() == null);
+  }
+
+  /** Returns the content to store. A forward without a comment has the forwarded text. */
+  String storedContent(MessageExtras extras) {
+    if (extras.forwarded() != null && MessageText.isBlank(messageType, content)) {
+      return extras.forwarded().content();
+    }
+    return isFilesOnly() ? "" : content;
   }
 }

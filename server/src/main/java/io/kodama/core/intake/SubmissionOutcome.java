@@ -3,6 +3,7 @@ package io.kodama.core.intake;
 import io.kodama.model.Attachment;
 import io.kodama.model.DraftRejection;
 import io.kodama.model.MessageText;
+import io.kodama.model.Poll;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -60,6 +61,14 @@ public sealed interface SubmissionOutcome {
     NO_SUCH_FILE(
         "file_ids must refer to files that you uploaded to this room and have not attached to"
             + " another message"),
+    BAD_POLL(
+        "A poll must have 2 to "
+            + Poll.MAX_OPTIONS
+            + " options of 1 to "
+            + Poll.MAX_OPTION_CODE_POINTS
+            + " characters."),
+    TEXT_TYPE_REQUIRED("message_type must be text for a poll or a forward"),
+    NOT_FORWARDABLE("forward must refer to a text or file message that you can read"),
     TOO_MANY_FILES("A message can have at most " + Attachment.MAX_PER_MESSAGE + " files."),
     NAMES_TOO_MANY("Only room admins can mention this many users with @all, @here or a group."),
     UNSTORABLE("The message cannot be stored.");

@@ -4,12 +4,15 @@ import io.kodama.core.intake.SubmissionOutcome.Accepted;
 import io.kodama.core.intake.SubmissionOutcome.Busy;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.intake.SubmissionOutcome.Rejected;
+import io.kodama.core.rules.RecentMessages;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Attachment;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageKey;
 import io.kodama.model.Placement;
+import io.kodama.model.SendOptions;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -43,6 +46,9 @@ final class SubmissionValidator {
   /** The store is considered unavailable after this time. */
   private static final Duration STORE_TIMEOUT = Duration.ofSeconds(1);
 
+  /** A forward cannot proceed without its source, so it waits longer. */
+  private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(3);
+
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   private final MessageStore messages;
@@ -63,13 +69,70 @@ final class SubmissionValidator {
     return queryAsync(() -> rejectUnlessStored(message, rejection), new Busy(RETRY_AFTER));
   }
 
+  /** The result of {@link #resolve}. */
+  sealed interface Resolution {}
+
+  record Proceed(MessageExtras extras) implements Resolution {}
+
+  record Respond(SubmissionOutcome outcome) implements Resolution {}
+
+  /** Runs {@link #check} if it is needed, and reads the source of a forward. */
+  CompletionStage<Resolution> resolve(
+      MessageKey message, MessageSubmission submission, long newestSeq) {
+    if (!needsCheck(submission, newestSeq)) {
+      return resolveExtras(message, submission.options());
+    }
+    return check(message, submission, newestSeq)
+        .thenCompose(
+            outcome ->
+                outcome.isPresent()
+                    ? CompletableFuture.<Resolution>completedStage(new Respond(outcome.get()))
+                    : resolveExtras(message, submission.options()));
+  }
+
+  private CompletionStage<Resolution> resolveExtras(MessageKey message, SendOptions options) {
+    SendOptions.ForwardSource source = options.forward();
+    if (source == null) {
+      return CompletableFuture.completedStage(new Proceed(options.toExtras()));
+    }
+    Resolution busy = new Respond(new Busy(RETRY_AFTER));
+    RecentMessages.State earlier = rules.recentMessages().find(message);
+    if (earlier == RecentMessages.State.ACCEPTED) {
+      return CompletableFuture.completedStage(new Respond(accepted()));
+    }
+    return queryAsync(() -> readForward(message, source, options.toExtras()), busy)
+        .completeOnTimeout(busy, FORWARD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        // The earlier attempt may still be accepted, so this one must not be rejected.
+        .thenApply(
+            result ->
+                earlier == RecentMessages.State.PENDING && result instanceof Respond
+                    ? busy
+                    : result);
+  }
+
+  private Resolution readForward(
+      MessageKey message, SendOptions.ForwardSource source, MessageExtras extras) {
+    try {
+      MessageExtras.Forwarded copy =
+          messages.readForForward(message.userId(), source.roomId(), source.seq()).orElse(null);
+      if (copy != null && !rules.hasBlockedWord(copy.content())) {
+        return new Proceed(extras.withForwarded(copy));
+      }
+      Reason reason = copy == null ? Reason.NOT_FORWARDABLE : Reason.BLOCKED_WORD;
+      return new Respond(rejectUnlessStored(message, new Rejected(reason)));
+    } catch (StoreUnavailableException e) {
+      LOG.atDebug().log("Cannot read the source of a forward: {}", e.toString());
+      return new Respond(new Busy(RETRY_AFTER));
+    }
+  }
+
   /**
    * Validates a message against the store. An empty result means that it may proceed. It also
    * proceeds if the store is unavailable; the worker then drops the invalid parts.
    *
    * @param newestSeq the newest sequence number known to have reached the author
    */
-  CompletionStage<Optional<SubmissionOutcome>> check(
+  private CompletionStage<Optional<SubmissionOutcome>> check(
       MessageKey message, MessageSubmission submission, long newestSeq) {
     Supplier<Optional<SubmissionOutcome>> query =
         () ->
@@ -120,13 +183,15 @@ final class SubmissionValidator {
 
   private SubmissionOutcome rejectUnlessStored(MessageKey message, SubmissionOutcome rejection) {
     try {
-      return messages.findStoredKeys(List.of(message)).isEmpty()
-          ? rejection
-          : new Accepted(clock.instant().truncatedTo(ChronoUnit.MILLIS));
+      return messages.findStoredKeys(List.of(message)).isEmpty() ? rejection : accepted();
     } catch (RuntimeException e) {
       LOG.warn("Cannot determine whether a message was already stored: {}", e.toString());
       return new Busy(RETRY_AFTER);
     }
+  }
+
+  private Accepted accepted() {
+    return new Accepted(clock.instant().truncatedTo(ChronoUnit.MILLIS));
   }
 
   private <T> CompletableFuture<T> queryAsync(Supplier<T> query, T busy) {

@@ -5,6 +5,7 @@ import io.kodama.model.DeviceId;
 import io.kodama.model.FileId;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
+import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,8 @@ public sealed interface ClientFrame {
       String content,
       @Nullable String messageType,
       Placement placement,
-      List<FileId> fileIds)
+      List<FileId> fileIds,
+      SendOptions options)
       implements ClientFrame {}
 
   /** A request for the history of a room. */

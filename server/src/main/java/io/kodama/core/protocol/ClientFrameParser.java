@@ -11,6 +11,7 @@ import io.kodama.model.FileId;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
+import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ public final class ClientFrameParser {
   private ClientFrameParser() {}
 
   /** Thrown for a field that is missing or has the wrong type. */
-  private static final class InvalidFieldException extends Exception {
+  static final class InvalidFieldException extends Exception {
     private static final long serialVersionUID = 1L;
 
     InvalidFieldException(String message) {
@@ -124,10 +125,13 @@ public final class ClientFrameParser {
                 () -> new InvalidFieldException("client_id must be a UUID in canonical form"));
     String type = fields.get("message_type") == null ? null : text(fields, "message_type");
     List<FileId> files = fields.get("file_ids") == null ? List.of() : files(fields);
+    SendOptions options = SendOptionsParser.parse(fields);
     String content =
-        files.isEmpty() || fields.get("content") != null ? text(fields, "content") : "";
+        (files.isEmpty() && options.forward() == null) || fields.get("content") != null
+            ? text(fields, "content")
+            : "";
     return new ClientFrame.Send(
-        uuid, clientId, room(fields), content, type, placement(fields), files);
+        uuid, clientId, room(fields), content, type, placement(fields), files, options);
   }
 
   private static List<FileId> files(Map<String, Object> fields) throws InvalidFieldException {
@@ -288,7 +292,11 @@ public final class ClientFrameParser {
       Map<String, Object> fields = new HashMap<>();
       while (parser.nextToken() == JsonToken.FIELD_NAME) {
         String name = parser.currentName();
-        Object value = name.equals("data") ? raw(parser, frame) : value(parser);
+        Object value =
+            switch (name) {
+              case "data", "poll", "confirm", "forward" -> raw(parser, frame);
+              default -> value(parser);
+            };
         if (value != null) {
           fields.put(name, value);
         }

@@ -5,7 +5,6 @@ import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
-import io.kodama.model.MessageExtras.GroupMention;
 import io.kodama.model.Placement;
 import io.kodama.model.Reaction;
 import io.kodama.model.Revision;
@@ -37,22 +36,26 @@ public final class MessageJson {
       writeMentions(json, message.mentions());
     }
     if (!message.extras().isEmpty()) {
-      writeGroupMentions(json, message.extras().groupMentions());
+      MessageExtrasFields.write(json, message.extras());
     }
-    if (!message.files().isEmpty()) {
-      json.writeArrayFieldStart("files");
-      for (Attachment file : message.files()) {
-        json.writeStartObject();
-        writeFields(json, file);
-        json.writeEndObject();
-      }
-      json.writeEndArray();
-    }
+    writeFiles(json, message.files());
     if (!message.buttons().isEmpty()) {
       writeButtons(json, message.buttons());
     }
     if (message.revision().rev() > 0 || message.revision().editedAt() != null) {
       writeRevision(json, message.revision());
+    }
+  }
+
+  static void writeFiles(JsonGenerator json, List<Attachment> files) throws IOException {
+    if (!files.isEmpty()) {
+      json.writeArrayFieldStart("files");
+      for (Attachment file : files) {
+        json.writeStartObject();
+        writeFields(json, file);
+        json.writeEndObject();
+      }
+      json.writeEndArray();
     }
   }
 
@@ -121,23 +124,6 @@ public final class MessageJson {
     json.writeEndArray();
   }
 
-  private static void writeGroupMentions(JsonGenerator json, List<GroupMention> mentions)
-      throws IOException {
-    json.writeArrayFieldStart("group_mentions");
-    for (GroupMention mention : mentions) {
-      json.writeStartObject();
-      json.writeNumberField("from", mention.from());
-      json.writeNumberField("to", mention.to());
-      if (mention.groupId() == GroupMention.HERE) {
-        json.writeBooleanField("here", true);
-      } else {
-        json.writeStringField("group_id", Long.toString(mention.groupId()));
-      }
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
   private static void writeRevision(JsonGenerator json, Revision revision) throws IOException {
     json.writeNumberField("rev", revision.rev());
     if (revision.editedAt() != null) {
@@ -167,7 +153,7 @@ public final class MessageJson {
     json.writeEndObject();
   }
 
-  private static void writeUsers(JsonGenerator json, List<UserId> users) throws IOException {
+  static void writeUsers(JsonGenerator json, List<UserId> users) throws IOException {
     json.writeArrayFieldStart("user_ids");
     for (UserId user : users) {
       json.writeString(user.toString());

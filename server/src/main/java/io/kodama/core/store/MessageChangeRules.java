@@ -47,13 +47,25 @@ public final class MessageChangeRules {
    *
    * @param mentions the mentions in the new text
    * @param reacted whether the user currently has the reaction that the change refers to
+   * @param choices the user's current choices, for a vote or a confirmation
    * @param pins the number of pinned messages in the room
    */
   public static Verdict evaluate(
-      Message message, ChangeRequest request, List<Mention> mentions, boolean reacted, int pins) {
+      Message message,
+      ChangeRequest request,
+      List<Mention> mentions,
+      boolean reacted,
+      int choices,
+      int pins) {
     return switch (request.change()) {
       case Change.Edit edit -> edit(message, request, edit, mentions);
       case Change.BotUpdate update -> applyBotUpdate(message, request, update, mentions);
+      case Change.Vote vote -> MessageExtrasRules.vote(message, request.userId(), vote, choices);
+      case Change.Confirm confirm ->
+          MessageExtrasRules.confirm(message, request.userId(), confirm, choices);
+      case Change.ClosePoll() -> MessageExtrasRules.closePoll(message, request);
+      case Change.SetLinks links -> MessageExtrasRules.setLinks(message, links);
+      case Change.RemoveLinks() -> MessageExtrasRules.removeLinks(message, request.userId());
       case Change.Delete() -> delete(message, request);
       case Change.React(String reaction, boolean on) when on == reacted ->
           on && message.isDeleted() ? rejected(RejectionReason.DELETED) : new Verdict.Unchanged();
@@ -77,7 +89,11 @@ public final class MessageChangeRules {
     }
     String type = message.typeWithText();
     boolean isEmpty = edit.content().isEmpty() || MessageText.isBlank(type, edit.content());
-    boolean leavesFiles = isEmpty && !message.files().isEmpty();
+    boolean leavesFiles =
+        isEmpty
+            && !message.files().isEmpty()
+            && message.extras().poll() == null
+            && message.extras().forwarded() == null;
     boolean isSame =
         leavesFiles
             ? message.messageType().equals(Message.FILE_TYPE)

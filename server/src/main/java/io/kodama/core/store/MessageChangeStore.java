@@ -2,19 +2,23 @@ package io.kodama.core.store;
 
 import io.kodama.model.Button;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Edits, deletions, reactions and pins of sent messages. A message keeps its {@code seq}. Each
- * change assigns it the room's next {@code rev}, under the lock that also assigns {@code seq}. A
- * reader that has a room's messages as of one {@code rev} and applies all later changes ends up
- * with the result of a fresh read.
+ * Edits, deletions, reactions, votes, confirmations, pins and link previews of sent messages. A
+ * message keeps its {@code seq}. Each change assigns it the room's next {@code rev}, under the lock
+ * that also assigns {@code seq}. A reader that has a room's messages as of one {@code rev} and
+ * applies all later changes ends up with the result of a fresh read.
  */
 public interface MessageChangeStore {
 
@@ -53,12 +57,61 @@ public interface MessageChangeStore {
     record React(String reaction, boolean on) implements Change {}
 
     record Pin(boolean on) implements Change {}
+
+    /** A change of the member's own vote or confirmation. */
+    sealed interface Response extends Change {
+      /** Returns {@link OwnReaction#VOTE} or {@link OwnReaction#CONFIRMATION}. */
+      String kind();
+
+      /** Returns the new {@link OwnReaction#choices}. */
+      int choices();
+    }
+
+    /**
+     * Replaces the member's vote.
+     *
+     * @param options indexes from 0; empty to withdraw the vote
+     */
+    record Vote(Set<Integer> options) implements Response {
+      @Override
+      public String kind() {
+        return OwnReaction.VOTE;
+      }
+
+      @Override
+      public int choices() {
+        return options.stream().mapToInt(index -> 1 << index).sum();
+      }
+    }
+
+    record Confirm(boolean on) implements Response {
+      @Override
+      public String kind() {
+        return OwnReaction.CONFIRMATION;
+      }
+
+      @Override
+      public int choices() {
+        return on ? 1 : 0;
+      }
+    }
+
+    record ClosePoll() implements Change {}
+
+    /**
+     * Sets the link previews, unless the content is no longer {@code forContent} or the author has
+     * removed them. The server requests it, so no rights are checked.
+     */
+    record SetLinks(String forContent, List<MessageExtras.Link> links) implements Change {}
+
+    /** Removes the link previews permanently. */
+    record RemoveLinks() implements Change {}
   }
 
   /**
    * A request to change one message.
    *
-   * @param isModerator whether the member may delete other users' messages
+   * @param isModerator whether the member may delete other users' messages and close their polls
    * @param notBefore messages older than this can no longer be edited
    */
   record ChangeRequest(
@@ -97,6 +150,14 @@ public interface MessageChangeStore {
     /** The new text mentions all members of a large room, which only room admins may do. */
     NAMES_TOO_MANY,
     DELETED,
+    NO_POLL,
+    POLL_CLOSED,
+    /** An option does not exist, or the poll allows only one. */
+    BAD_VOTE,
+    /** The member is neither the author of the poll nor a room admin. */
+    CANNOT_CLOSE,
+    /** The message does not ask for confirmation, or the member is its author. */
+    CANNOT_CONFIRM,
     /** The message already has {@link MessageChangeRules#MAX_REACTIONS} distinct reactions. */
     TOO_MANY_REACTIONS,
     /** The room already has {@link MessageChangeRules#MAX_PINS} pinned messages. */
@@ -124,11 +185,49 @@ public interface MessageChangeStore {
   List<OwnReaction> listReactionChanges(RoomId room, long afterRev, long toRev);
 
   /**
-   * One user's reaction.
+   * One user's reaction, vote or confirmation.
    *
-   * @param on true if it was last added, false if it was removed
+   * @param reaction a reaction, which never contains a slash, or one of the constants
+   * @param choices 0 if it was removed; otherwise 1, or for a vote the choices as in {@link Poll}
    */
-  record OwnReaction(long seq, String reaction, UserId userId, boolean on) {}
+  record OwnReaction(long seq, String reaction, UserId userId, int choices) {
+    public static final String VOTE = "/vote";
+    public static final String CONFIRMATION = "/confirmation";
+
+    public OwnReaction(long seq, String reaction, UserId userId, boolean on) {
+      this(seq, reaction, userId, on ? 1 : 0);
+    }
+
+    public boolean on() {
+      return choices != 0;
+    }
+
+    /** Returns the indexes of a vote's options. */
+    public List<Integer> options() {
+      return IntStream.range(0, Poll.MAX_OPTIONS)
+          .filter(i -> Poll.isChosen(choices, i))
+          .boxed()
+          .toList();
+    }
+
+    /** Sets {@code mine} from one user's vote and confirmation of a message. Later entries win. */
+    public static Message markResponses(Message message, List<OwnReaction> own) {
+      MessageExtras extras = message.extras();
+      for (OwnReaction one : own) {
+        if (extras.poll() != null && one.reaction.equals(VOTE)) {
+          extras = extras.withPoll(extras.poll().withMine(one.choices));
+        } else if (extras.confirmations() != null && one.reaction.equals(CONFIRMATION)) {
+          extras =
+              extras.withConfirmations(
+                  new MessageExtras.Confirmations(extras.confirmations().count(), one.on()));
+        }
+      }
+      return message.with(extras);
+    }
+  }
+
+  /** Returns the confirmations and the votes that are not anonymous, oldest first. */
+  List<OwnReaction> listPublicResponses(RoomId room, List<Message> messages);
 
   /**
    * Returns the current per-user reactions to messages of a room. Messages without reactions are
@@ -136,7 +235,7 @@ public interface MessageChangeStore {
    */
   List<OwnReaction> listReactions(RoomId room, List<Message> messages);
 
-  /** Returns the messages with the reader's own reactions marked. */
+  /** Returns the messages with the reader's own reactions, votes and confirmations marked. */
   List<Message> withOwnReactions(UserId reader, List<Message> messages);
 
   /** Returns a room's pinned messages, most recently pinned first. */

@@ -3,6 +3,7 @@ package io.kodama.core.store;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The ordered messages of all rooms. */
@@ -77,4 +79,7 @@ public interface MessageStore {
    * order.
    */
   List<Message> readRange(RoomId room, long fromSeq, long toSeq, int limit);
+
+  /** Returns a copy of a text or file message, if the reader is a member of its room. */
+  Optional<MessageExtras.Forwarded> readForForward(UserId reader, RoomId room, long seq);
 }

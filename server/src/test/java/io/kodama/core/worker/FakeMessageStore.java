@@ -9,6 +9,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageId;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -123,6 +125,11 @@ final class FakeMessageStore implements MessageStore {
 
   @Override
   public List<Message> readRange(RoomId room, long fromSeq, long toSeq, int limit) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Optional<MessageExtras.Forwarded> readForForward(UserId reader, RoomId room, long seq) {
     throw new UnsupportedOperationException();
   }
 }

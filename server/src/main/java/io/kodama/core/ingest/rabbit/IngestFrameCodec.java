@@ -1,5 +1,6 @@
 package io.kodama.core.ingest.rabbit;
 
+import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
@@ -25,15 +26,16 @@ import org.jspecify.annotations.Nullable;
  * draft     = length:varint roomId:i64 userId:i64 clientId:2×i64 acceptedAt:i64
  *             type:text content:text origin placement?
  * origin    = 0:u8 | 1:u8 gatewayId:text connectionId:i64
- * placement = flags:u8 quoteSeq:i64? threadSeq:i64? files? buttons?
+ * placement = flags:u8 quoteSeq:i64? threadSeq:i64? files? buttons? extras:text?
  * files     = count:u8 fileId:i64+
  * buttons   = count:u8 (style:u8 id:text label:text)+
  * text      = length:varint UTF-8
  * </pre>
  *
  * <p>A plain message has no placement. The flags are: has a quote (1), is in a thread (2), is also
- * shown in the room (4), is quiet (8), has files (16), and has buttons (32). A button's style is
- * its 1-based position in the enum, or 0 for none.
+ * shown in the room (4), is quiet (8), has files (16), has buttons (32), and has extras (64), in
+ * the form of {@link MessageExtrasJson}. A button's style is its 1-based position in the enum, or 0
+ * for none.
  *
  * <p>Numbers are big-endian, and {@code acceptedAt} is in epoch milliseconds. A varint has seven
  * bits per byte, least significant first, with the high bit set in all bytes but the last. Bytes
@@ -52,6 +54,7 @@ public final class IngestFrameCodec {
   private static final int QUIET = 8;
   private static final int HAS_FILES = 16;
   private static final int HAS_BUTTONS = 32;
+  private static final int HAS_EXTRAS = 64;
 
   private static final int FIXED_BYTES = 5 * Long.BYTES;
   private static final int MAX_VARINT_BYTES = 5;
@@ -76,12 +79,15 @@ public final class IngestFrameCodec {
     byte[] gateway =
         origin == null ? new byte[0] : origin.gatewayId().getBytes(StandardCharsets.UTF_8);
     int originBytes = origin == null ? 1 : 1 + textBytes(gateway) + Long.BYTES;
+    String extrasJson = MessageExtrasJson.write(draft.extras());
+    byte[] extras = extrasJson == null ? null : utf8(extrasJson);
     int length =
         FIXED_BYTES
             + textBytes(type)
             + textBytes(content)
             + originBytes
-            + (isPlain(draft) ? 0 : placementBytes(draft));
+            + (isPlain(draft) ? 0 : placementBytes(draft))
+            + (extras == null ? 0 : textBytes(extras));
 
     ByteBuffer out = ByteBuffer.allocate(varintBytes(length) + length);
     putVarint(out, length);
@@ -102,11 +108,17 @@ public final class IngestFrameCodec {
     if (!isPlain(draft)) {
       putPlacement(out, draft);
     }
+    if (extras != null) {
+      putText(out, extras);
+    }
     return out.array();
   }
 
   private static boolean isPlain(Draft draft) {
-    return draft.placement().isPlain() && draft.fileIds().isEmpty() && draft.buttons().isEmpty();
+    return draft.placement().isPlain()
+        && draft.fileIds().isEmpty()
+        && draft.buttons().isEmpty()
+        && draft.extras().isEmpty();
   }
 
   private static int placementBytes(Draft draft) {
@@ -143,7 +155,8 @@ public final class IngestFrameCodec {
                 | (placement.inRoom() ? IN_ROOM : 0)
                 | (placement.quiet() ? QUIET : 0)
                 | (files.isEmpty() ? 0 : HAS_FILES)
-                | (draft.buttons().isEmpty() ? 0 : HAS_BUTTONS)));
+                | (draft.buttons().isEmpty() ? 0 : HAS_BUTTONS)
+                | (draft.extras().isEmpty() ? 0 : HAS_EXTRAS)));
     if (quoteSeq != null) {
       out.putLong(quoteSeq);
     }
@@ -217,7 +230,9 @@ public final class IngestFrameCodec {
         origin,
         placement,
         (flags & HAS_FILES) == 0 ? List.of() : getFiles(in),
-        (flags & HAS_BUTTONS) == 0 ? List.of() : getButtons(in));
+        (flags & HAS_BUTTONS) == 0 ? List.of() : getButtons(in),
+        MessageExtrasJson.read((flags & HAS_EXTRAS) == 0 ? null : getText(in)),
+        false);
   }
 
   private static List<Button> getButtons(ByteBuffer in) throws CharacterCodingException {

@@ -38,20 +38,11 @@ final class AppendBatch {
       Sql.of(RemoteAppendBatch.class, "set_short_lock_timeout");
   private static final Sql APPEND = Sql.of("append_messages");
 
-  private static final Sql APPEND_PLAIN =
-      Sql.combine(
-          Sql.of(RemoteAppendBatch.class, "lock_rooms"),
-          APPEND,
-          Sql.of(ChangeBatch.class, "commit"));
-
-  /** Fails entirely if a room stays locked beyond the short lock timeout. */
-  private static final Sql APPEND_PLAIN_UNLESS_LOCKED =
-      Sql.combine(SET_SHORT_LOCK_TIMEOUT, APPEND_PLAIN);
-
-  private static final Sql APPEND_WITH_DETAILS = Sql.combine(MessageDetailBatch.READ, APPEND);
-  private static final Sql APPEND_WITH_DETAILS_UNLESS_LOCKED =
-      Sql.combine(SET_SHORT_LOCK_TIMEOUT, APPEND_WITH_DETAILS);
-
+  private static final Sql LOCK_ROOMS = Sql.of(RemoteAppendBatch.class, "lock_rooms");
+  private static final Sql COMMIT = Sql.of(ChangeBatch.class, "commit");
+  private static final Statements WITHOUT_LINKS = Statements.around(APPEND);
+  private static final Statements WITH_LINKS =
+      Statements.around(Sql.combine(APPEND, LinkPreviewQueue.QUEUE_INSERTED));
   private static final Sql FIND_MESSAGES_AT = Sql.of(ChangeBatch.class, "find_messages_at");
 
   private final Connection connection;
@@ -117,7 +108,14 @@ final class AppendBatch {
     List<MessageId> newIds = drafts.stream().map(_ -> new MessageId(ids.getAsLong())).toList();
     List<Inserted> inserted = new ArrayList<>(drafts.size());
     List<MessageRowKey> duplicates = new ArrayList<>(0);
-    Query statement = statements(details.isEmpty()).on(connection);
+    boolean hasLinks = drafts.stream().anyMatch(LinkPreviewQueue::needsJob);
+    Query statement =
+        (hasLinks ? WITH_LINKS : WITHOUT_LINKS)
+            .select(details.isEmpty(), waitForLocks)
+            .on(connection);
+    if (hasLinks) {
+      statement.setFlags("need_previews", drafts, LinkPreviewQueue::needsJob);
+    }
     bind(statement, drafts, newIds);
     if (!details.isEmpty()) {
       details.bind(statement);
@@ -144,10 +142,11 @@ final class AppendBatch {
           f -> outcomesByKey.put(MessageKey.of(f.draft()), new AppendOutcome.Stored(f.message())));
     } else {
       inserted.sort(Comparator.comparingLong(f -> f.message().seq()));
-      inserted.forEach(
-          f ->
-              outcomesByKey.put(
-                  MessageKey.of(f.draft()), details.complete(f.message(), f.draft())));
+      for (Inserted one : inserted) {
+        outcomesByKey.put(
+            MessageKey.of(one.draft()),
+            details.complete(connection, one.message(), one.draft(), ids));
+      }
       details.write(connection);
     }
     for (Message message : duplicates.isEmpty() ? List.<Message>of() : readAt(duplicates)) {
@@ -157,11 +156,25 @@ final class AppendBatch {
     }
   }
 
-  private Sql statements(boolean textsOnly) {
-    if (textsOnly) {
-      return waitForLocks ? APPEND_PLAIN : APPEND_PLAIN_UNLESS_LOCKED;
+  /** The variants of the first round trip. The last two fail if a room stays locked. */
+  private record Statements(
+      Sql plain, Sql detailed, Sql plainUnlessLocked, Sql detailedUnlessLocked) {
+    static Statements around(Sql append) {
+      Sql plain = Sql.combine(LOCK_ROOMS, append, COMMIT);
+      Sql detailed = Sql.combine(MessageDetailBatch.READ, append);
+      return new Statements(
+          plain,
+          detailed,
+          Sql.combine(SET_SHORT_LOCK_TIMEOUT, plain),
+          Sql.combine(SET_SHORT_LOCK_TIMEOUT, detailed));
     }
-    return waitForLocks ? APPEND_WITH_DETAILS : APPEND_WITH_DETAILS_UNLESS_LOCKED;
+
+    Sql select(boolean textsOnly, boolean waitForLocks) {
+      if (textsOnly) {
+        return waitForLocks ? plain : plainUnlessLocked;
+      }
+      return waitForLocks ? detailed : detailedUnlessLocked;
+    }
   }
 
   private static void bind(Query statement, List<Draft> drafts, List<MessageId> newIds) {

@@ -41,22 +41,30 @@ public final class ChangeBatch {
 
   private static final Sql FIND_MESSAGES_AT = Sql.of("find_messages_at");
 
+  private static final Sql READ_MESSAGES = Sql.combine(Sql.of("lock_rooms"), FIND_MESSAGES_AT);
+  private static final Sql WRITE_MESSAGES =
+      Sql.combine(Sql.of("update_room_revs"), Sql.of("upsert_changes"));
+  private static final Sql COMMIT = Sql.of("commit");
   private static final Sql READ =
       Sql.combine(
-          Sql.of("lock_rooms"),
-          FIND_MESSAGES_AT,
+          READ_MESSAGES,
           Sql.of("find_active_reactions"),
           Sql.of("count_pins"),
           MentionResolver.RESOLVE_MENTIONS);
-
   private static final Sql WRITE =
       Sql.combine(
-          Sql.of("update_room_revs"),
-          Sql.of("upsert_changes"),
+          WRITE_MESSAGES,
           Sql.of("update_contents"),
           Sql.of("upsert_reactions"),
           Sql.of("delete_reactions"),
-          Sql.of("commit"));
+          COMMIT);
+
+  // A batch runs the statements for votes and confirmations, those for other changes, or both.
+  private static final Sql READ_RESPONSES = Sql.combine(READ_MESSAGES, ResponseBatch.READ);
+  private static final Sql WRITE_RESPONSES =
+      Sql.combine(ResponseBatch.WRITE, WRITE_MESSAGES, COMMIT);
+  private static final Sql READ_BOTH = Sql.combine(READ, ResponseBatch.READ);
+  private static final Sql WRITE_BOTH = Sql.combine(ResponseBatch.WRITE, WRITE);
 
   private static final Sql LIST_NEWEST_REPLIES = Sql.of("list_newest_replies");
 
@@ -78,6 +86,8 @@ public final class ChangeBatch {
   private final Map<MessageRowKey, Message> messages = new HashMap<>();
   private final Map<RoomId, Integer> pins = new HashMap<>();
   private final MentionResolver mentionResolver;
+  private final ResponseBatch responses = new ResponseBatch();
+  private boolean onlyResponses;
   private final Set<ReactionKey> activeReactions = new HashSet<>();
 
   private final Set<RoomId> changedRooms = new HashSet<>();
@@ -104,6 +114,10 @@ public final class ChangeBatch {
   }
 
   public List<Outcome> apply(List<ChangeRequest> requests) throws SQLException {
+    requests.forEach(responses::add);
+    onlyResponses =
+        !responses.isEmpty()
+            && requests.stream().allMatch(request -> request.change() instanceof Change.Response);
     Set<MessageRowKey> missing = read(requests);
     if (remote != null && remote.loader().loadMissing(connection, missing)) {
       read(requests);
@@ -144,12 +158,15 @@ public final class ChangeBatch {
     ReactionKey key = reactionKey(request);
     boolean reacted = key != null && activeReactions.contains(key);
     int pinned = pins.getOrDefault(request.roomId(), 0);
-    String content = request.change().content();
+    String newContent = request.change().content();
+    String content = newContent == null ? null : message.extras().ownText(newContent);
+    int choices = responses.currentChoices(request);
     List<Mention> mentions =
         content == null
             ? List.of()
             : mentionResolver.resolve(request.roomId(), request.userId(), content);
-    return switch (MessageChangeRules.evaluate(message, request, mentions, reacted, pinned)) {
+    return switch (MessageChangeRules.evaluate(
+        message, request, mentions, reacted, choices, pinned)) {
       case Verdict.Unchanged() -> new Outcome.Done(message);
       case Verdict.Rejected(RejectionReason reason) -> new Outcome.Rejected(reason);
       case Verdict.Conflict() -> new Outcome.Conflict(message);
@@ -165,6 +182,7 @@ public final class ChangeBatch {
           state = mentionResolver.withGroupMentions(state, content);
         }
         recordChange(message, state);
+        responses.record(request, state);
         if (key != null) {
           toggles.put(key, new ReactionToggle(rev, !reacted));
           if (!activeReactions.remove(key)) {
@@ -249,25 +267,36 @@ public final class ChangeBatch {
       }
     }
     Query statement =
-        READ.on(connection)
-            .setLongs("locked_rooms", rooms, RoomId::value)
-            .setLongs("pinned_rooms", pinnedRooms, RoomId::value);
+        (onlyResponses ? READ_RESPONSES : responses.isEmpty() ? READ : READ_BOTH)
+            .on(connection)
+            .setLongs("locked_rooms", rooms, RoomId::value);
     MessageRowKey.bind(statement, "room_ids", "seqs", positions);
-    bindReactionKeys(statement, key);
-    mentionResolver.bind(statement);
+    if (!onlyResponses) {
+      statement.setLongs("pinned_rooms", pinnedRooms, RoomId::value);
+      bindReactionKeys(statement, key);
+      mentionResolver.bind(statement);
+    }
+    if (!responses.isEmpty()) {
+      responses.bindRead(statement);
+    }
     statement.results(
         results -> {
           results.next(row -> revs.put(new RoomId(row.getLong(1)), row.getLong(2)));
           results.next(Rows::messageWithDetails).forEach(m -> messages.put(MessageRowKey.of(m), m));
-          results.next(
-              row ->
-                  activeReactions.add(
-                      new ReactionKey(
-                          new MessageRowKey(new RoomId(row.getLong(1)), row.getLong(2)),
-                          new UserId(row.getLong(3)),
-                          row.getString(4))));
-          results.next(row -> pins.put(new RoomId(row.getLong(1)), row.getInt(2)));
-          mentionResolver.read(results);
+          if (!onlyResponses) {
+            results.next(
+                row ->
+                    activeReactions.add(
+                        new ReactionKey(
+                            new MessageRowKey(new RoomId(row.getLong(1)), row.getLong(2)),
+                            new UserId(row.getLong(3)),
+                            row.getString(4))));
+            results.next(row -> pins.put(new RoomId(row.getLong(1)), row.getInt(2)));
+            mentionResolver.read(results);
+          }
+          if (!responses.isEmpty()) {
+            responses.read(results);
+          }
         });
     positions.removeAll(messages.keySet());
     return positions;
@@ -308,7 +337,7 @@ public final class ChangeBatch {
     }
   }
 
-  /** Refills a reaction's list of three users after one of them removed the reaction. */
+  /** Refills the lists of three users from which a reaction or a vote was removed. */
   private void refillReactorLists() throws SQLException {
     for (Map.Entry<MessageRowKey, Message> entry : changed.entrySet()) {
       List<Reaction> reactions = new ArrayList<>(entry.getValue().revision().reactions());
@@ -318,7 +347,9 @@ public final class ChangeBatch {
           reactions.set(i, withRefilledReactors(entry.getKey(), reaction));
         }
       }
-      entry.setValue(entry.getValue().withReactions(List.copyOf(reactions)));
+      entry.setValue(
+          responses.withRefilledVoters(
+              connection, entry.getValue().withReactions(List.copyOf(reactions))));
     }
   }
 
@@ -371,11 +402,14 @@ public final class ChangeBatch {
 
   private void write() throws SQLException {
     mentionResolver.writeGroupRecipients(connection);
+    LinkPreviewQueue.add(
+        connection,
+        rewritten.stream().map(changed::get).filter(LinkPreviewQueue::needsJobAfterEdit).toList());
     Collection<Message> states = changed.values();
     List<MessageRowKey> deleted =
         states.stream().filter(Message::isDeleted).map(MessageRowKey::of).toList();
     Query statement =
-        WRITE
+        (onlyResponses ? WRITE_RESPONSES : responses.isEmpty() ? WRITE : WRITE_BOTH)
             .on(connection)
             .setLongs("changed_rooms", changedRooms, RoomId::value)
             .setLongs("last_revs", changedRooms, revs::get);
@@ -391,13 +425,18 @@ public final class ChangeBatch {
     statement.setTexts("replies", states, m -> MessageDetailsCodec.write(m.revision().replies()));
     statement.setTexts("buttons", states, m -> ButtonsJson.write(m.buttons()));
     statement.setTexts("extras", states, m -> MessageExtrasJson.write(m.extras()));
-    MessageRowKey.bind(statement, "text_rooms", "text_seqs", rewritten);
-    statement.setTexts("types", rewritten, text(Message::messageType));
-    statement.setTexts("contents", rewritten, text(Message::content));
-    bindReactionKeys(statement, toggles.keySet());
-    statement.setLongs("reacted_revs", toggles.values(), ReactionToggle::rev);
-    statement.setFlags("are_on", toggles.values(), ReactionToggle::on);
-    MessageRowKey.bind(statement, "deleted_rooms", "deleted_seqs", deleted);
+    if (!responses.isEmpty()) {
+      responses.bindWrite(statement);
+    }
+    if (!onlyResponses) {
+      MessageRowKey.bind(statement, "text_rooms", "text_seqs", rewritten);
+      statement.setTexts("types", rewritten, text(Message::messageType));
+      statement.setTexts("contents", rewritten, text(Message::content));
+      bindReactionKeys(statement, toggles.keySet());
+      statement.setLongs("reacted_revs", toggles.values(), ReactionToggle::rev);
+      statement.setFlags("are_on", toggles.values(), ReactionToggle::on);
+      MessageRowKey.bind(statement, "deleted_rooms", "deleted_seqs", deleted);
+    }
     statement.run();
   }
 

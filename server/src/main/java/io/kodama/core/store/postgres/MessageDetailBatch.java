@@ -3,9 +3,12 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.AppendOutcome.Stored;
 import io.kodama.core.store.MessageExtrasJson;
+import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
+import io.kodama.model.FileId;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.ThreadSummary;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +74,7 @@ final class MessageDetailBatch {
   private final AttachmentBatch files = new AttachmentBatch();
   private final Set<MessageRowKey> referenced = new HashSet<>();
   private final Set<RoomId> roomsNeedingTail = new HashSet<>();
-  private boolean hasButtons;
+  private boolean hasOtherDetails;
 
   private final Set<RoomId> roomsWithDetails = new HashSet<>();
   private final Map<RoomId, Long> revs = new HashMap<>();
@@ -87,9 +91,9 @@ final class MessageDetailBatch {
   MessageDetailBatch(Collection<Draft> drafts, OnlineFilter presence) {
     mentionResolver = new MentionResolver(presence);
     for (Draft draft : drafts) {
-      mentionResolver.add(draft.roomId(), draft.userId(), draft.content());
+      mentionResolver.add(draft.roomId(), draft.userId(), draft.extras().ownText(draft.content()));
       files.add(draft);
-      hasButtons |= !draft.buttons().isEmpty();
+      hasOtherDetails |= !draft.buttons().isEmpty() || !draft.extras().isEmpty();
       Placement placement = draft.placement();
       if (!placement.isPlain()) {
         addReferenced(draft.roomId(), placement.quoteSeq());
@@ -113,7 +117,7 @@ final class MessageDetailBatch {
         && referenced.isEmpty()
         && roomsNeedingTail.isEmpty()
         && files.isEmpty()
-        && !hasButtons;
+        && !hasOtherDetails;
   }
 
   void bind(Query statement) {
@@ -177,17 +181,20 @@ final class MessageDetailBatch {
    * message of the batch, in order within each room.
    *
    * @param draft the message as the sender submitted it
+   * @param ids generates the IDs of forwarded files
    */
-  Stored complete(Message message, Draft draft) {
+  Stored complete(Connection connection, Message message, Draft draft, LongSupplier ids)
+      throws SQLException {
+    MessageExtras extras = copyForwardedFiles(connection, draft.extras(), message, ids);
+    String text = extras.ownText(message.content());
     Placement requested = draft.placement();
     Placement placement =
         requested.isPlain() ? requested : resolvePlacement(message.roomId(), requested);
-    List<Mention> mentions =
-        mentionResolver.resolve(message.roomId(), message.userId(), message.content());
+    List<Mention> mentions = mentionResolver.resolve(message.roomId(), message.userId(), text);
     Message completed =
         files.complete(
             mentionResolver
-                .withGroupMentions(message, message.content())
+                .withGroupMentions(message.with(extras), text)
                 .with(placement, mentions)
                 .withButtons(draft.buttons()),
             draft.fileIds());
@@ -209,6 +216,18 @@ final class MessageDetailBatch {
     Long thread = placement.threadSeq();
     long rev = thread == null ? 0 : addReply(completed, thread);
     return new Stored(completed, rev, threadFollowers(completed));
+  }
+
+  private static MessageExtras copyForwardedFiles(
+      Connection connection, MessageExtras extras, Message target, LongSupplier ids)
+      throws SQLException {
+    MessageExtras.Forwarded forwarded = extras.forwarded();
+    if (forwarded == null) {
+      return extras;
+    }
+    List<FileId> sources = forwarded.files().stream().map(Attachment::fileId).toList();
+    return extras.withForwarded(
+        forwarded.withFiles(FileCopies.copy(connection, sources, target, ids)));
   }
 
   /**

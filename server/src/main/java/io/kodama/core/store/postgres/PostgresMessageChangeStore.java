@@ -84,6 +84,18 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
 
   @Override
   public List<OwnReaction> listReactions(RoomId room, List<Message> messages) {
+    return Stream.concat(
+            listOnlyReactions(room, messages).stream(),
+            new ResponseReader(database).list(room, messages, true).stream())
+        .toList();
+  }
+
+  @Override
+  public List<OwnReaction> listPublicResponses(RoomId room, List<Message> messages) {
+    return new ResponseReader(database).list(room, messages, false);
+  }
+
+  private List<OwnReaction> listOnlyReactions(RoomId room, List<Message> messages) {
     List<Message> reacted = filterWithReactions(messages);
     RemoteTier remote = database.remote();
     if (remote != null) {
@@ -100,9 +112,9 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
             .all(PostgresMessageChangeStore::readOwnReaction);
   }
 
-  private static OwnReaction readOwnReaction(ResultSet row) throws SQLException {
+  static OwnReaction readOwnReaction(ResultSet row) throws SQLException {
     return new OwnReaction(
-        row.getLong(1), row.getString(2), new UserId(row.getLong(3)), row.getBoolean(4));
+        row.getLong(1), row.getString(2), new UserId(row.getLong(3)), row.getInt(4));
   }
 
   private static List<Message> filterWithReactions(List<Message> messages) {
@@ -114,7 +126,8 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
   }
 
   @Override
-  public List<Message> withOwnReactions(UserId reader, List<Message> messages) {
+  public List<Message> withOwnReactions(UserId reader, List<Message> unmarked) {
+    List<Message> messages = new ResponseReader(database).markOwn(reader, unmarked);
     List<Message> reacted = filterWithReactions(messages);
     if (reacted.isEmpty()) {
       return messages;

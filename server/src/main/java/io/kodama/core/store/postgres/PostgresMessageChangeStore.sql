@@ -16,10 +16,12 @@ LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = c.room_id AND seq = c.
 ORDER BY c.rev
 
 -- name: list_reaction_changes
-SELECT seq, reaction, user_id, is_on FROM reactions WHERE room_id = :room_id AND rev > :after_rev AND rev <= :to_rev
+SELECT seq, reaction, user_id, is_on::integer FROM reactions WHERE room_id = :room_id AND rev > :after_rev AND rev <= :to_rev
+UNION ALL
+SELECT seq, kind, user_id, choices FROM message_responses WHERE room_id = :room_id AND rev > :after_rev AND rev <= :to_rev
 
 -- name: list_message_reactions
-SELECT seq, reaction, user_id, is_on FROM reactions WHERE room_id = :room_id AND seq = ANY (:seqs::bigint[]) AND is_on
+SELECT seq, reaction, user_id, is_on::integer FROM reactions WHERE room_id = :room_id AND seq = ANY (:seqs::bigint[]) AND is_on
 
 -- name: list_reader_reactions
 SELECT r.room_id, r.seq, r.reaction FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)

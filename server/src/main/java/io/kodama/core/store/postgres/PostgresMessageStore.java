@@ -9,6 +9,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageKey;
 import io.kodama.model.MessageText;
 import io.kodama.model.RoomId;
@@ -28,6 +29,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -40,6 +42,7 @@ public final class PostgresMessageStore implements MessageStore {
   private static final Sql COUNT_UNATTACHED_FILES = Sql.of("count_unattached_files");
   private static final Sql LIST_MESSAGES_AFTER = Sql.of("list_messages_after");
   private static final Sql LIST_MESSAGES_BEFORE = Sql.of("list_messages_before");
+  private static final Sql FIND_FORWARD_ROOM = Sql.of("find_forward_room");
   private static final Sql FIND_ROOM_HEADS = Sql.of("find_room_heads");
   private static final Sql FIND_STORED_KEYS = Sql.of("find_stored_keys");
 
@@ -336,6 +339,22 @@ public final class PostgresMessageStore implements MessageStore {
             .one(row -> row.getLong(1))
             .orElse(0L)
         == files.size();
+  }
+
+  @Override
+  public Optional<MessageExtras.Forwarded> readForForward(UserId reader, RoomId room, long seq) {
+    return database
+        .query(FIND_FORWARD_ROOM)
+        .set("room_id", room)
+        .set("user_id", reader)
+        .set("seq", seq)
+        .one(row -> row.getBoolean(1))
+        .flatMap(
+            isChannel ->
+                readRange(room, seq, seq, 1).stream()
+                    .filter(source -> MessageText.isText(source.typeWithText()))
+                    .map(source -> MessageExtras.Forwarded.of(source, isChannel))
+                    .findFirst());
   }
 
   private static MessageKey readKey(ResultSet row) throws SQLException {

@@ -34,3 +34,8 @@ CROSS JOIN LATERAL (
 
 -- name: find_room_heads
 SELECT room_id, last_seq, last_rev FROM rooms WHERE room_id = ANY (:room_ids)
+
+-- name: find_forward_room
+-- Whether the room is a channel. Returns no row unless the user is a member and the message exists.
+SELECT r.room_type = 'channel' FROM room_members m JOIN rooms r ON r.room_id = m.room_id
+WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL AND :seq BETWEEN 1 AND r.last_seq

@@ -211,18 +211,25 @@ final class RemoteAppendBatch {
   private void store(List<Draft> drafts, MessageDetailBatch details, WriteNumber number)
       throws SQLException {
     List<Message> messages = new ArrayList<>(drafts.size());
+    List<Message> withLinks = new ArrayList<>(0);
     Map<RoomId, Message> first = new HashMap<>();
     Map<RoomId, Message> last = new HashMap<>();
     for (Draft draft : drafts) {
       long seq = lastSeqs.merge(draft.roomId(), 1L, Long::sum);
       Message message = AppendBatch.toMessage(draft, new MessageId(ids.getAsLong()), seq);
       AppendOutcome.Stored stored =
-          details.isEmpty() ? new AppendOutcome.Stored(message) : details.complete(message, draft);
+          details.isEmpty()
+              ? new AppendOutcome.Stored(message)
+              : details.complete(connection, message, draft, ids);
       outcomesByKey.put(MessageKey.of(draft), stored);
       messages.add(stored.message());
       first.putIfAbsent(draft.roomId(), message);
       last.put(draft.roomId(), message);
+      if (LinkPreviewQueue.needsJob(draft)) {
+        withLinks.add(message);
+      }
     }
+    LinkPreviewQueue.add(connection, withLinks);
     Set<MessageRowKey> detailed = details.detailedPositions();
     boolean acceptsNewMessages = remote.acceptsNewMessages() && number.acceptsNewMessages();
     Map<Boolean, List<Message>> byTier =

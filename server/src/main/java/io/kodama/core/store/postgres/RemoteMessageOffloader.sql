@@ -49,14 +49,16 @@ WHERE r.room_id = x.room_id
 UPDATE message_changes c SET sent_by = m.user_id, sent_at = m.accepted_at
 FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT user_id, accepted_at FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
-WHERE c.room_id = d.room_id AND c.seq = d.seq AND c.sent_by IS NULL AND (c.thread_seq IS NOT NULL OR c.files IS NOT NULL)
+WHERE c.room_id = d.room_id AND c.seq = d.seq AND c.sent_by IS NULL AND (c.thread_seq IS NOT NULL OR c.files IS NOT NULL
+  OR c.extras -> 'forwarded' IS NOT NULL)
 
 -- name: delete_details
--- Retains the rows that threads, file lists and unread counts need to find or count a message.
+-- Retains the rows that threads, file lists and unread counts need to find or count a message, and those whose
+-- deletion removes votes, confirmations or forwarded files (V61).
 DELETE FROM message_changes c USING unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT expired_seq FROM rooms WHERE room_id = d.room_id LIMIT 1) r
 WHERE c.room_id = d.room_id AND c.seq = d.seq AND num_nonnulls(c.thread_seq, c.replies, c.files, c.skipped, c.shown_seq) = 0
-  AND c.quiet IS NOT TRUE AND (NOT c.deleted OR c.seq <= r.expired_seq)
+  AND c.quiet IS NOT TRUE AND NOT has_sent_extras(c.extras) AND (NOT c.deleted OR c.seq <= r.expired_seq)
 
 -- name: delete_moved_messages
 WITH d AS (SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)),

@@ -28,11 +28,15 @@ FROM deleted_rooms ORDER BY deleted_at LIMIT 1 FOR UPDATE SKIP LOCKED
 -- Preserves the held messages of a deleted room, as the trigger does for local messages.
 WITH looked_at AS (UPDATE deleted_rooms SET held_seq = :held_seq WHERE room_id = :room_id)
 INSERT INTO held_messages (room_id, seq, message_id, user_id, message_type, content, accepted_at)
-SELECT room_id, seq, message_id, user_id, message_type, content, accepted_at
+SELECT room_id, seq, message_id, user_id, message_type, held.text, accepted_at
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :message_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[],
             :types::text[], :contents::text[], :accepted::timestamptz[])
   AS d (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
-WHERE message_type <> 'deleted' AND is_held(room_id, user_id)
+CROSS JOIN LATERAL (
+  SELECT d.content
+  UNION ALL
+  SELECT extras_text(c.extras, d.content) FROM message_changes c WHERE c.room_id = d.room_id AND c.seq = d.seq) AS held (text)
+WHERE message_type <> 'deleted' AND held.text IS NOT NULL AND is_held(room_id, user_id)
   AND NOT EXISTS (SELECT FROM messages m WHERE m.room_id = d.room_id AND m.seq = d.seq)
 
 -- name: delete_imported_messages
