@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Plugin } from "vite";
+import { build, type Plugin, type Rolldown } from "vite";
 
 /** Files in `public/` that are part of the app shell. */
 const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
@@ -25,7 +25,7 @@ const PRECACHED_CHUNKS = [
 ];
 
 /**
- * Writes `sw.js`: the service worker source with the list of app shell files and a content-derived
+ * Writes `sw.js`: the bundle of `service-worker/` with the list of app shell files and a content-derived
  * version, so that a new build replaces the old cache immediately. Each chunk is listed with its
  * static imports, because not every browser keeps those in its HTTP cache. The worker caches the
  * other chunks later, so that they do not compete with the first page load.
@@ -38,7 +38,7 @@ export function shellPrecache(): Plugin {
     configResolved(config) {
       root = config.root;
     },
-    generateBundle(_options, bundle) {
+    async generateBundle(_options, bundle) {
       const names = Object.values(bundle).map((file) => file.type === "chunk" && file.name);
       const missing = PRECACHED_CHUNKS.filter((name) => !names.includes(name));
       if (missing.length > 0) {
@@ -64,19 +64,37 @@ export function shellPrecache(): Plugin {
       const rest = Object.keys(bundle)
         .map((name) => `/${name}`)
         .filter((path) => path.endsWith(".js") && !shell.has(path));
-      const source = readFileSync(join(root, "src/sw.js"), "utf8");
+      const source = await bundleWorker(root);
       digest.update(source);
       for (const name of PUBLIC_FILES.slice(1)) {
         digest.update(readFileSync(join(root, "public", name)));
       }
+      const precache = {
+        version: digest.digest("hex").slice(0, 16),
+        shell: [...shell].sort(),
+        rest: rest.sort(),
+      };
       this.emitFile({
         type: "asset",
         fileName: "sw.js",
-        source: source
-          .replace('"__VERSION__"', JSON.stringify(digest.digest("hex").slice(0, 16)))
-          .replace('"__SHELL__"', JSON.stringify([...shell].sort()))
-          .replace('"__REST__"', JSON.stringify(rest.sort())),
+        source: `const PRECACHE=${JSON.stringify(precache)};\n${source}`,
       });
     },
   };
+}
+
+/** Bundles the worker as one classic script, because not every browser supports module workers. */
+async function bundleWorker(root: string): Promise<string> {
+  const [{ output }] = (await build({
+    root,
+    configFile: false,
+    logLevel: "warn",
+    resolve: { conditions: ["@kodama/source"] },
+    build: {
+      write: false,
+      target: "es2022",
+      lib: { entry: "service-worker/index.ts", formats: ["iife"], name: "worker" },
+    },
+  })) as [Rolldown.RolldownOutput];
+  return output[0].code;
 }

@@ -1,5 +1,4 @@
-import { afterEach, expect, test, vi } from "vitest";
-import source from "../src/sw.js?raw";
+import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 
 interface Card {
   readonly body: string;
@@ -7,10 +6,36 @@ interface Card {
   close(): void;
 }
 
+const origin = "https://chat.example";
+const listeners = new Map<string, (event: object) => void>();
+const scope = {
+  location: { origin, pathname: "/sw.js" },
+  navigator: { language: "en" },
+  addEventListener: listeners.set.bind(listeners),
+  registration: {},
+};
+
+beforeAll(async () => {
+  vi.stubGlobal("self", scope);
+  vi.stubGlobal("PRECACHE", {
+    version: "1",
+    shell: [],
+    rest: ["/assets/used.js", "/assets/unused.js"],
+  });
+  await import("../service-worker/index");
+});
+afterEach(() => vi.useRealTimers());
+afterAll(() => vi.unstubAllGlobals());
+
+function deliver(data: string): Promise<unknown> {
+  return new Promise((waitUntil) =>
+    listeners.get("push")?.({ data: { json: () => JSON.parse(data) }, waitUntil }),
+  );
+}
+
 /** Runs the service worker as on iOS, where a notification does not replace one with its tag. */
 function iphone() {
   const cards = new Set<Card>();
-  const listeners = new Map<string, (event: object) => void>();
   const registration = {
     getNotifications: async ({ tag }: { tag: string }) => [...cards].filter((c) => c.tag === tag),
     showNotification: async (_: string, { body, tag }: Card) => {
@@ -18,16 +43,9 @@ function iphone() {
       cards.add(card);
     },
   };
-  new Function("self", source.replace(/"__(SHELL|REST)__"/g, "[]"))({
-    location: { pathname: "/sw.js" },
-    addEventListener: listeners.set.bind(listeners),
-    registration,
-  });
+  scope.registration = registration;
   const push = (room: string, body: string) =>
-    new Promise((waitUntil) => {
-      const json = () => ({ title: "Kodama", body, topic: `room-${room}`, room_id: room });
-      listeners.get("push")?.({ data: { json }, waitUntil });
-    });
+    deliver(JSON.stringify({ title: "Kodama", body, topic: `room-${room}`, room_id: room }));
   return { registration, push, shown: () => [...cards].map((card) => card.body) };
 }
 
@@ -58,26 +76,23 @@ test("a notification is shown even if the earlier ones cannot be listed", async 
   expect(shown()).toEqual(["first"]);
 });
 
-afterEach(() => vi.useRealTimers());
+test.each(["", "null", "{}", "not JSON"])(
+  "the payload %j still shows a notification",
+  async (data) => {
+    const { shown } = iphone();
+
+    await deliver(data);
+
+    expect(shown()).toHaveLength(1);
+  },
+);
 
 test("unused scripts are cached after a delay, and again after a failure", async () => {
   vi.useFakeTimers();
-  const origin = "https://chat.example";
   const cached = ["/assets/used.js"];
   const add = vi.fn(async (path: string) => void cached.push(path));
   const keys = async () => cached.map((path) => ({ url: origin + path }));
-  const listeners = new Map<string, (event: object) => void>();
-  const built = source
-    .replace('"__SHELL__"', "[]")
-    .replace('"__REST__"', '["/assets/used.js", "/assets/unused.js"]');
-  new Function("self", "caches", built)(
-    {
-      location: { origin, pathname: "/sw.js" },
-      navigator: {},
-      addEventListener: listeners.set.bind(listeners),
-    },
-    { open: async () => ({ add, keys }) },
-  );
+  vi.stubGlobal("caches", { open: async () => ({ add, keys }) });
   const request = () =>
     listeners.get("fetch")?.({
       request: { method: "GET", url: `${origin}/api/v1/rooms` },

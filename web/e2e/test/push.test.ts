@@ -1,4 +1,4 @@
-import type { Browser, Page } from "playwright-core";
+import type { Browser } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
@@ -10,6 +10,13 @@ import {
   Visitor,
 } from "../src/browser.js";
 import { PushService } from "../src/push-service.js";
+import {
+  deliver,
+  dispatch,
+  serviceWorkerOf,
+  shown,
+  subscribeLocally,
+} from "../src/service-worker.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -24,63 +31,6 @@ beforeEach(async () => {
 });
 afterEach(() => service.close());
 
-/**
- * Makes the browser subscribe to the local push service, because its vendor's service is
- * unreachable offline.
- */
-async function subscribeWith(page: Page, subscription: object): Promise<void> {
-  await page.addInitScript((json) => {
-    let isSubscribed = false;
-    const subscribed = {
-      options: { applicationServerKey: null },
-      toJSON: () => json,
-      unsubscribe: async () => {
-        isSubscribed = false;
-        return true;
-      },
-    } as unknown as PushSubscription;
-    PushManager.prototype.subscribe = async () => {
-      isSubscribed = true;
-      return subscribed;
-    };
-    PushManager.prototype.getSubscription = async () => (isSubscribed ? subscribed : null);
-  }, subscription);
-}
-
-/** Delivers a decrypted push message to the service worker, as the browser would. */
-async function deliver(page: Page, data: string): Promise<void> {
-  const devtools = await page.context().newCDPSession(page);
-  const registration = new Promise<string>((resolve) => {
-    devtools.on("ServiceWorker.workerRegistrationUpdated", ({ registrations }) => {
-      const found = registrations.find(({ scopeURL }) => scopeURL.startsWith(url));
-      if (found) {
-        resolve(found.registrationId);
-      }
-    });
-  });
-  await devtools.send("ServiceWorker.enable");
-  await devtools.send("ServiceWorker.deliverPushMessage", {
-    origin: url,
-    registrationId: await registration,
-    data,
-  });
-}
-
-/**
- * Simulates a notification click in the service worker. Everything happens except focusing the
- * window, which needs a real user gesture.
- */
-const PRESS = `registration.getNotifications().then(([notification]) => {
-  dispatchEvent(new NotificationEvent("notificationclick", { notification }));
-})`;
-
-function shown(page: Page) {
-  return page.evaluate(async () => {
-    const worker = await navigator.serviceWorker.ready;
-    return (await worker.getNotifications()).map(({ title, body, tag }) => ({ title, body, tag }));
-  });
-}
-
 test("shows a notification for a message received in the background, and opens it", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
@@ -89,9 +39,9 @@ test("shows a notification for a message received in the background, and opens i
     permissions: ["notifications"],
   });
   const { page } = visitor;
-  await subscribeWith(page, service.subscription());
+  await page.addInitScript(subscribeLocally, service.subscription());
   await visitor.openSignedIn(ann);
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  const worker = await serviceWorkerOf(page);
 
   // Push is offered once by an in-app prompt. Afterwards it is a setting.
   await page.getByRole("button", { name: "Turn on" }).click();
@@ -109,15 +59,15 @@ test("shows a notification for a message received in the background, and opens i
   const payload = service.decrypt(push.body);
   expect(JSON.parse(payload)).toMatchObject({ title: ken.displayName, body: "満開です 🌸" });
 
-  await deliver(page, payload);
+  await deliver(page, url, payload);
   const expected = { title: ken.displayName, body: "満開です 🌸", tag: `room-${roomId}` };
-  await expect.poll(() => shown(page)).toEqual([expected]);
+  await expect.poll(() => shown(worker)).toEqual([expected]);
 
-  await page.context().serviceWorkers()[0]?.evaluate(PRESS);
+  await dispatch(worker, "notificationclick");
   await composer(page).waitFor();
   await message(page, "満開です 🌸").waitFor();
-  expect(new URL(page.url()).pathname).toBe(`/r/${roomId}`);
-  expect(await shown(page)).toEqual([]);
+  expect(new URL(page.url()).pathname).toBe(`/r/${roomId}/1`);
+  expect(await shown(worker)).toEqual([]);
 
   // The notification of a reply opens its thread at that reply.
   await openSettings(page);
@@ -127,9 +77,9 @@ test("shows a notification for a message received in the background, and opens i
     threadSeq: 1,
   };
   await ken.api.sendMessage(roomId, reply);
-  await deliver(page, service.decrypt((await service.next()).body));
-  await expect.poll(() => shown(page)).toHaveLength(1);
-  await page.context().serviceWorkers()[0]?.evaluate(PRESS);
+  await deliver(page, url, service.decrypt((await service.next()).body));
+  await expect.poll(() => shown(worker)).toHaveLength(1);
+  await dispatch(worker, "notificationclick");
   await message(page, "見に来て").waitFor();
   expect(new URL(page.url()).pathname).toBe(`/r/${roomId}/thread/1/2`);
   await page.context().close();

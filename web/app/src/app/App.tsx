@@ -18,6 +18,7 @@ const ChatPage = lazyPage(() => import("./ChatPage"));
 const AuthPage = lazyPage(() => import("../features/signin/AuthPage"));
 const InvitePage = lazyPage(withTexts(() => import("../features/signin/InvitePage")));
 const ResetPasswordPage = lazyPage(withTexts(() => import("../features/signin/ResetPasswordPage")));
+const QrSignInPage = lazyPage(withTexts(() => import("../features/signin/qr/QrSignInPage")));
 const SetupPage = lazyPage(withTexts(() => import("../features/signin/SetupPage")));
 const FirstInvitation = lazyPage(
   withTexts(() => import("../features/invitations/FirstInvitation")),
@@ -58,6 +59,9 @@ export function App({ session }: { readonly session: Session }) {
       route.page
     ];
     return <Page key={route.code} session={session} code={route.code} />;
+  }
+  if (state.status !== "restoring" && route.page === "qr") {
+    return <QrSignInPage session={session} />;
   }
   if (serverInfo?.first && state.status !== "restoring") {
     // The first administrator is signed in during setup and stays on this page until it is

@@ -32,6 +32,7 @@ const PAGES = [
   "ops",
   "register",
   "forgotten",
+  "qr",
 ] as const;
 
 const SEQ = "([1-9]\\d{0,14})";

@@ -4,17 +4,20 @@ import { readStorage, writeStorage } from "./storage";
 const KEY = "kodama.shared";
 
 /**
- * Stores content received through the Web Share Target until the user has signed in and chosen a
- * room.
+ * Stores the text of a `/share?text=` link until the user has signed in and chosen a room. The
+ * service worker stores a share that the system posts.
  */
 export function storeSharedText(): void {
   if (location.pathname === `${BASE}/share` && location.search !== "") {
-    const given = new URLSearchParams(location.search);
-    const parts = ["title", "text", "url"].map((name) => given.get(name)?.trim() ?? "");
-    const text = parts.filter((part, i) => part !== "" && parts.indexOf(part) === i).join("\n");
+    const text = joinSharedText(new URLSearchParams(location.search));
     writeStorage(KEY, text || null, "sessionStorage");
     history.replaceState(history.state, "", location.pathname);
   }
+}
+
+export function joinSharedText(fields: URLSearchParams | FormData): string {
+  const parts = ["title", "text", "url"].map((name) => String(fields.get(name) ?? "").trim());
+  return [...new Set(parts)].filter(Boolean).join("\n");
 }
 
 export function sharedText(): string {

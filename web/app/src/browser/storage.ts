@@ -7,6 +7,9 @@ type StorageArea = "localStorage" | "sessionStorage";
 /** The key of the cached state for the next visit. Absent unless a user has signed in. */
 export const SNAPSHOT_KEY = "kodama.lastVisit";
 
+/** The name of the cache that `workerStorage.ts` uses. */
+export const WORKER_CACHE = "kodama-worker";
+
 /**
  * Stores or removes a value. Does nothing if storage is disabled, so preferences then last until
  * the next reload.

@@ -1,6 +1,6 @@
 import type { KodamaApi } from "@kodama/client";
 import { navigate, parseRoute } from "../../browser/router";
-import { readStorage, writeStorage } from "../../browser/storage";
+import { readStorage, WORKER_CACHE, writeStorage } from "../../browser/storage";
 import type { Language } from "../../i18n/i18n";
 
 /** The state of push notifications in this browser. */
@@ -40,13 +40,8 @@ export async function enablePush(
   if (permission !== "granted") {
     return permission === "denied" ? "blocked" : "off";
   }
-  const { vapidPublicKey } = await api.pushOffer();
-  const subscription = await subscribe(worker, bytes(vapidPublicKey));
-  await api.subscribeDevice(device(), {
-    kind: "webpush",
-    subscription: subscription.toJSON(),
-    language,
-  });
+  const { subscribeDevice } = await import("./subscription");
+  await subscribeDevice(api, worker.pushManager, { userId, deviceId: pushDeviceId(), language });
   writeStorage(ENABLED_BY_KEY, userId);
   return "on";
 }
@@ -54,14 +49,14 @@ export async function enablePush(
 export async function disablePush(api: KodamaApi): Promise<PushState> {
   writeStorage(ENABLED_BY_KEY, null);
   await unsubscribePush();
-  await api.unsubscribeDevice(device());
+  await api.unsubscribeDevice(pushDeviceId());
   return "off";
 }
 
-/** Cancels the browser's push subscription until the next sign-in. */
+/** Cancels the browser's push subscription until the next sign-in, and deletes the worker's data. */
 export async function unsubscribePush(): Promise<void> {
   const subscription = await (await registration())?.pushManager.getSubscription();
-  await subscription?.unsubscribe();
+  await Promise.all([globalThis.caches?.delete(WORKER_CACHE), subscription?.unsubscribe()]);
 }
 
 /**
@@ -77,12 +72,14 @@ export async function renewPush(api: KodamaApi, userId: string, language: Langua
 /** Closes the notifications of a room that the user is viewing. */
 export async function dismissNotifications(roomId: string): Promise<void> {
   const worker = await registration();
-  for (const shown of (await worker?.getNotifications({ tag: `room-${roomId}` })) ?? []) {
-    shown.close();
+  for (const shown of (await worker?.getNotifications()) ?? []) {
+    if (shown.tag.split("/")[0] === `room-${roomId}`) {
+      shown.close();
+    }
   }
 }
 
-/** Navigates this tab to the room of a clicked notification. Call once. */
+/** Navigates this tab to the message of a clicked notification. Call once. */
 export function handleNotificationClicks(): void {
   globalThis.navigator?.serviceWorker?.addEventListener("message", (event: MessageEvent) => {
     const path: unknown = event.data?.open;
@@ -100,27 +97,8 @@ async function registration(): Promise<ServiceWorkerRegistration | undefined> {
   return await workers.getRegistration();
 }
 
-/** A subscription is bound to the server's key, so one for a different key is replaced. */
-async function subscribe(
-  worker: ServiceWorkerRegistration,
-  applicationServerKey: Uint8Array<ArrayBuffer>,
-): Promise<PushSubscription> {
-  const options = { userVisibleOnly: true, applicationServerKey };
-  const before = await worker.pushManager.getSubscription();
-  const key = before?.options.applicationServerKey;
-  if (before && key && String(new Uint8Array(key)) !== String(applicationServerKey)) {
-    await before.unsubscribe();
-  }
-  return await worker.pushManager.subscribe(options);
-}
-
-function device(): string {
+export function pushDeviceId(): string {
   const known = readStorage(DEVICE_KEY) ?? `browser-${crypto.randomUUID()}`;
   writeStorage(DEVICE_KEY, known);
   return known;
-}
-
-function bytes(base64url: string): Uint8Array<ArrayBuffer> {
-  const binary = atob(base64url.replaceAll("-", "+").replaceAll("_", "/"));
-  return Uint8Array.from(binary, (character) => character.charCodeAt(0));
 }

@@ -1,8 +1,7 @@
-import type { Room } from "@kodama/client";
 import { useEffect } from "react";
 import { useTeamName } from "../../browser/teamName";
 import { useChat, useChatState } from "../../chat/context";
-import { isMuted } from "../../chat/store/names";
+import { hasUnread } from "./badge";
 
 const MAX_TIMER_MS = 2 ** 31;
 
@@ -37,11 +36,6 @@ export function useUnreadAlerts(openRoomId: string | undefined): void {
       void navigator.clearAppBadge?.().catch(() => undefined);
     };
   }, [unread, team]);
-}
-
-/** A mention counts even in a muted room. */
-function hasUnread(room: Room): boolean {
-  return !!room.unreadMentions || (room.unread > 0 && !isMuted(room.notificationSettings));
 }
 
 /** Reloads the rooms when a timed mute ends, which the server does not announce. */

@@ -1,41 +1,48 @@
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { navigate } from "../../browser/router";
-import { clearSharedText, sharedText } from "../../browser/shareTarget";
 import { useChat, useChatState } from "../../chat/context";
 import { roomName } from "../../chat/store/names";
 import { byActivity } from "../../chat/store/rooms";
 import { useT } from "../../i18n/i18n";
 import { matchRank } from "../../text/fold";
+import { ErrorNotice } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
+import { uploadsOf } from "../attachments/plugin";
 import { draftsOf } from "../drafts/plugin";
 import { RoomItem } from "./RoomItem";
+import { clearShared, SharedContent, useShared } from "./SharedContent";
 
-/** The share target page. The user picks a room, and the shared text is added to its draft. */
+/** The share target page. The user picks a room, and the shared text and files are added to its draft. */
 export default function SharePage() {
   const t = useT();
   const chat = useChat();
   const rooms = useChatState((state) => state.rooms);
   const [query, setQuery] = useState("");
-  const text = useMemo(sharedText, []);
+  const shared = useShared();
+  if (!shared) {
+    return null;
+  }
+  const { text, files } = shared;
   const shown = byActivity(rooms).filter(
     (room) => matchRank(roomName(room, t), query) !== undefined,
   );
   const choose = (roomId: string) => {
     const draft = draftsOf(chat).get(roomId);
-    draftsOf(chat).put(roomId, draft.trim() === "" ? text : `${draft}\n${text}`);
-    clearSharedText();
+    draftsOf(chat).put(roomId, [draft, text].filter((part) => part.trim() !== "").join("\n"));
+    if (files.length > 0 && !uploadsOf(chat).add(roomId, roomId, files)) {
+      chat.notify(t("composer.files"));
+    }
+    clearShared();
     navigate({ page: "room", roomId }, "replace");
   };
   return (
     <Page title={t("share.title")}>
-      {text !== "" && (
-        <p
-          dir="auto"
-          translate="no"
-          className="mb-3 line-clamp-4 rounded-xl bg-wash px-3.5 py-2.5 whitespace-pre-wrap wrap-anywhere"
-        >
-          {text}
-        </p>
+      {text === "" && files.length === 0 ? (
+        <div className="mb-3">
+          <ErrorNotice>{t("share.empty")}</ErrorNotice>
+        </div>
+      ) : (
+        <SharedContent text={text} files={files} />
       )}
       <input
         type="search"
@@ -51,7 +58,7 @@ export default function SharePage() {
           <li
             key={room.roomId}
             onClickCapture={(event) => {
-              // Reuses the sidebar row, but intercepts the click to pass the text on.
+              // Reuses the sidebar row, but intercepts the click to pass the share on.
               event.preventDefault();
               event.stopPropagation();
               choose(room.roomId);

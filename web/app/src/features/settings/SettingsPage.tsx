@@ -17,6 +17,7 @@ import { AccountArchiveButton } from "../compliance/AccountArchiveButton";
 import { CustomEmojiSetting } from "../emoji/CustomEmojiSetting";
 import { McpClientsDialog } from "../mcp/McpClientsDialog";
 import { BlockedUsersDialog } from "../moderation/BlockedUsersDialog";
+import { QrCodeDialog } from "../signin/qr/QrCodeDialog";
 import { SecurityDialog } from "../signin/security/SecurityDialog";
 import { ProfileDialog } from "../users/ProfileDialog";
 import { StatusDialog } from "../users/StatusDialog";
@@ -34,7 +35,7 @@ export default function SettingsPage({
   const t = useT();
   const self = useChatState((state) => state.self);
   const [dialog, setDialog] = useState<
-    "profile" | "status" | "security" | "assistants" | "keys" | "blocked" | null
+    "profile" | "status" | "security" | "qr" | "assistants" | "keys" | "blocked" | null
   >(null);
   const close = () => setDialog(null);
   const statusText = [self.status?.emoji, self.status?.text].filter(Boolean).join(" ");
@@ -62,6 +63,7 @@ export default function SettingsPage({
       </SettingGroup>
       <SettingGroup title={t("settings.account")}>
         <LinkRow onPress={() => setDialog("security")}>{t("security.title")}</LinkRow>
+        <LinkRow onPress={() => setDialog("qr")}>{t("qr.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("blocked")}>{t("blocks.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("assistants")}>{t("mcp.title")}</LinkRow>
         {hasKeyboard() && <LinkRow onPress={() => setDialog("keys")}>{t("keys.title")}</LinkRow>}
@@ -76,6 +78,7 @@ export default function SettingsPage({
       {dialog === "profile" && <ProfileDialog onClose={close} />}
       {dialog === "status" && <StatusDialog emojiSlot={emojiSlot} onClose={close} />}
       {dialog === "security" && <SecurityDialog onClose={close} />}
+      {dialog === "qr" && <QrCodeDialog onClose={close} />}
       {dialog === "assistants" && <McpClientsDialog onClose={close} />}
       {dialog === "blocked" && <BlockedUsersDialog onClose={close} />}
       {dialog === "keys" && <ShortcutsDialog onClose={close} />}

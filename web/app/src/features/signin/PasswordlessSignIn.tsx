@@ -1,7 +1,8 @@
 import { type IdentityProvider, KodamaApi, type Session } from "@kodama/client";
-import { Building2 } from "lucide-react";
+import { Building2, QrCode } from "lucide-react";
 import { useEffect, useState } from "react";
 import { fetchOrUsePrefetched } from "../../browser/prefetch";
+import { navigate } from "../../browser/router";
 import { useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
 import { useAction } from "../../requests/useAction";
@@ -12,7 +13,7 @@ import { canUsePasskeys } from "./passkeys";
 import { redirectToProvider } from "./singleSignOn";
 
 /**
- * Passwordless sign-in options: a passkey, and single sign-on if the server has identity providers.
+ * Passwordless sign-in options: a passkey, single sign-on, and a QR code on touch devices.
  */
 export function PasswordlessSignIn({
   session,
@@ -38,7 +39,9 @@ export function PasswordlessSignIn({
       .then(setProviders, () => undefined);
   }, [baseUrl]);
   const passkeys = canUsePasskeys();
-  if (providers.length === 0 && !passkeys) {
+  const canScan =
+    invite === undefined && navigator.maxTouchPoints > 0 && "mediaDevices" in navigator;
+  if (providers.length === 0 && !passkeys && !canScan) {
     return null;
   }
   const leave = (provider: IdentityProvider) =>
@@ -66,6 +69,12 @@ export function PasswordlessSignIn({
           <Sentence text={t("sso.with", { name: isolateName(provider.name) })} />
         </Button>
       ))}
+      {canScan && (
+        <Button onClick={() => navigate({ page: "qr" })} className="w-full md:min-h-11">
+          <QrCode size={18} aria-hidden="true" className="shrink-0 text-ink-soft" />
+          <span>{t("qr.signIn")}</span>
+        </Button>
+      )}
       {leaving.error !== null && <ErrorNotice>{leaving.error}</ErrorNotice>}
     </div>
   );

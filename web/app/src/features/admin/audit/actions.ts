@@ -24,6 +24,8 @@ export const ACTIONS = [
   "sign_in_ended",
   "passkey_added",
   "passkey_removed",
+  "sign_in_code_created",
+  "sign_in_code_used",
   "retention_changed",
   "hold_made",
   "hold_released",

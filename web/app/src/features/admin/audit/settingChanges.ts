@@ -37,6 +37,10 @@ const SETTINGS: Readonly<
   ],
   email_domains: (value, { t }) => [t("team.domains"), value.replace(/^\[|\]$/g, "") || "–"],
   blocked_words: (value, { t }) => [t("words.title"), t("words.count", { count: Number(value) })],
+  link_previews: (value, { t }) => [
+    t("team.linkPreviews"),
+    t(value === "true" ? "team.on" : "team.off"),
+  ],
   file_quota: (value, formatters) => [formatters.t("team.quota"), quota(value, formatters)],
   file_quota_per_person: (value, formatters) => [
     formatters.t("team.quota.person"),

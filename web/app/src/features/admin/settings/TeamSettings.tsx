@@ -12,7 +12,7 @@ import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
 import { SegmentedControl } from "../../../ui/SegmentedControl";
-import { Setting } from "../../../ui/Setting";
+import { Setting, Switch } from "../../../ui/Setting";
 import { Spinner } from "../../../ui/Spinner";
 import { formatRetention, RetentionField } from "../../compliance/RetentionField";
 import { useBackupDays } from "../../compliance/useBackupDays";
@@ -112,6 +112,20 @@ export function TeamSettings() {
         onChange={(emoji) => void change({ emoji })}
       />
       <CustomEmojiSetting />
+      {isFixed(settings, "linkPreviews") ? (
+        <FixedSetting
+          label={t("team.linkPreviews")}
+          value={t(settings.linkPreviews ? "team.on" : "team.off")}
+        />
+      ) : (
+        <Setting label={t("team.linkPreviews")} hint={t("team.linkPreviews.hint")}>
+          <Switch
+            label={t("team.linkPreviews")}
+            isOn={settings.linkPreviews === true}
+            onChange={(linkPreviews) => void change({ linkPreviews })}
+          />
+        </Setting>
+      )}
       {isFixed(settings, "blockedWords") ? (
         <FixedSetting label={t("words.title")} value={settings.blockedWords?.join(", ") ?? ""} />
       ) : (

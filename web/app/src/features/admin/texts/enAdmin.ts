@@ -304,4 +304,11 @@ export const texts = {
   "reports.delete.hint":
     "The message is deleted for everyone. The report is closed and keeps a copy of the text.",
   "audit.reported_message_deleted": "Reported message deleted",
+  "audit.sign_in_code_created": "QR sign-in code created",
+  "audit.sign_in_code_used": "QR sign-in code used",
+  "team.linkPreviews": "Link previews",
+  "team.linkPreviews.hint":
+    "The server fetches linked pages to show their title and image. Those sites see the server's IP address.",
+  "team.on": "On",
+  "team.off": "Off",
 } as const;

@@ -304,4 +304,11 @@ export const texts: Translated<typeof english> = {
   "reports.delete.title": "報告されたメッセージを削除しますか？",
   "reports.delete.hint": "全員の画面から削除されます。報告は対応済みになり、本文の写しが残ります。",
   "audit.reported_message_deleted": "報告されたメッセージを削除",
+  "audit.sign_in_code_created": "ログイン用 QR コードを作成",
+  "audit.sign_in_code_used": "ログイン用 QR コードを使用",
+  "team.linkPreviews": "リンクのプレビュー",
+  "team.linkPreviews.hint":
+    "サーバーがリンク先を取得し、タイトルと画像を表示します。リンク先にはサーバーの IP アドレスが伝わります。",
+  "team.on": "オン",
+  "team.off": "オフ",
 };

@@ -27,4 +27,5 @@ export const texts = {
   "twoFactor.back": "Back",
   "passkey.instead": "Use a passkey instead of a password",
   "passkey.use": "Sign in with a passkey",
+  "qr.signIn": "Sign in with a QR code",
 } as const;

@@ -75,4 +75,23 @@ export const texts = {
   "onboarding.late": "Ask them for an invitation, or sign in if you have an account.",
   "invited.guest": "You join as a guest.",
   "invited.guest.for": "You join as a guest, with access for {period}.",
+  "qr.title": "Sign in on your phone",
+  "qr.intro": "Confirm your identity to show a QR code that signs in your phone.",
+  "qr.show": "Show QR code",
+  "qr.label": "QR code for signing in",
+  "qr.hint":
+    "Scan this code with your phone and keep this dialog open. It works once, for two minutes. Do not share it: it gives access to your account.",
+  "qr.expired": "The code has expired. You can show a new one.",
+  "qr.sso": "Scan this code with your phone's camera to open Kodama, then use single sign-on.",
+  "qr.confirm": "Sign in to this account?",
+  "qr.confirm.hint": "Continue only if this is your account and you created the code yourself.",
+  "qr.invalid": "This QR code is no longer valid",
+  "qr.invalid.hint": "It has expired or was already used. Show a new one on your other device.",
+  "qr.signedIn": "You are already signed in",
+  "qr.signedIn.hint": "To use another account, sign out and scan the code again.",
+  "qr.scan.hint":
+    "On a signed-in device, open Settings and select “Sign in on your phone”. Point the camera at the code.",
+  "qr.scan.label": "Camera preview",
+  "qr.scan.camera": "The camera is unavailable. Allow camera access in your browser settings.",
+  "qr.scan.foreign": "This is not a sign-in code for this server.",
 } as const;

@@ -31,4 +31,5 @@ export const texts: Translated<typeof english> = {
   "twoFactor.back": "戻る",
   "passkey.instead": "パスワードの代わりにパスキーを使う",
   "passkey.use": "パスキーでログイン",
+  "qr.signIn": "QR コードでログイン",
 };

@@ -1,0 +1,70 @@
+import type { KodamaApi } from "@kodama/client";
+import { sanitizeText } from "../src/features/drafts/sanitize";
+import { hasUnread } from "../src/features/notifications/badge";
+import { type NotificationData, setBadge, show, type Target } from "./notifications";
+import { reply } from "./replies";
+import { BASE, worker } from "./scope";
+import { withSession } from "./session";
+import { isServerPath } from "./shell";
+
+/** Handles a tap on a notification or on one of its actions. */
+export async function handleClick(
+  event: NotificationEvent & { readonly reply?: string | null },
+): Promise<void> {
+  const { title, body, tag } = event.notification;
+  const data: NotificationData = event.notification.data;
+  const text = sanitizeText(event.reply ?? "").trim();
+  event.notification.close();
+  if (data.target && event.action === "reply" && text !== "") {
+    await reply(data.target, text);
+    await markRead(data.target).catch(() => undefined); // The room stays unread.
+  } else if (data.target && event.action === "read") {
+    // The notification returns if the message is still unread.
+    await markRead(data.target).catch(() => show(title, { body, tag, data, silent: true }));
+  } else {
+    // Also for "Reply" on systems whose notifications have no text field.
+    await openPage(data.path);
+  }
+}
+
+/** Marks the room or thread as read up to the message, including its mentions. */
+function markRead({ userId, roomId, seq, threadSeq }: Target): Promise<void> {
+  return withSession(userId, async (api) => {
+    const { mentions = [], lastMessage } = await api.room(roomId);
+    if (threadSeq) {
+      await api.threads.markRead(roomId, threadSeq, seq);
+    }
+    // A thread reply can also be shown in the room.
+    if (!threadSeq || lastMessage?.seq === seq) {
+      await api.markRead(roomId, seq);
+    }
+    const earlier = mentions.filter(
+      (mention) => mention.seq < seq && mention.threadSeq === threadSeq,
+    );
+    await api.markMentionsRead(roomId, { seqs: [...earlier.map((mention) => mention.seq), seq] });
+    await countUnreadRooms(api).then(setBadge, () => undefined); // The next push corrects the badge.
+  });
+}
+
+async function countUnreadRooms(api: KodamaApi): Promise<number> {
+  let count = 0;
+  let cursor: string | undefined;
+  do {
+    const page = await api.rooms({ cursor, limit: 200 });
+    count += page.rooms.filter(hasUnread).length;
+    cursor = page.nextCursor;
+  } while (cursor);
+  return count;
+}
+
+/** Opens a path in the app's window, or in a new one if there is none. */
+async function openPage(path: string): Promise<void> {
+  const windows = await worker.clients.matchAll({ type: "window" });
+  const page = windows.find(({ url }) => !isServerPath(new URL(url).pathname.slice(BASE.length)));
+  if (page) {
+    page.postMessage({ open: path });
+    await page.focus();
+  } else {
+    await worker.clients.openWindow(path);
+  }
+}

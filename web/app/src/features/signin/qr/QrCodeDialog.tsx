@@ -1,0 +1,79 @@
+import type { SignInCode } from "@kodama/client";
+import { useEffect, useState } from "react";
+import { SERVER } from "../../../browser/base";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { Dialog, DialogBody } from "../../../ui/Dialog";
+import { ErrorNotice } from "../../../ui/Notice";
+import { QrCode } from "../../../ui/QrCode";
+import { proofWithoutPassword } from "../passkeys";
+import { InlinePrompt } from "../security/InlinePrompt";
+
+/** Shows a QR code that signs in another device. Closing the dialog revokes the code. */
+export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
+  const t = useT();
+  const { access } = useChat().client.api;
+  const [method, setMethod] = useState<"password" | "passkey" | "sso">();
+  const [code, setCode] = useState<SignInCode>();
+  const [hasExpired, setExpired] = useState(false);
+  const { run, busy, error } = useAction();
+  useEffect(() => {
+    void run(async () => {
+      const [{ password }, passkeys] = await Promise.all([access.twoFactor(), access.passkeys()]);
+      const passwordless = passkeys.length > 0 ? "passkey" : "sso";
+      setMethod(password ? "password" : passwordless);
+    });
+  }, [access, run]);
+  useEffect(() => {
+    if (!code) {
+      return;
+    }
+    const timer = setTimeout(() => {
+      setCode(undefined);
+      setExpired(true);
+    }, code.expiresIn * 1000);
+    return () => {
+      clearTimeout(timer);
+      access.revokeSignInCode().catch(() => undefined); // It expires anyway.
+    };
+  }, [access, code]);
+  const create = async (password?: string) => {
+    const proof = password ?? (await proofWithoutPassword(access));
+    if (proof !== undefined) {
+      setCode(await access.createSignInCode(proof));
+    }
+  };
+  const url = method === "sso" ? `${SERVER}/` : code?.url;
+  const prompt = hasExpired ? "qr.expired" : "qr.intro";
+  return (
+    <Dialog open onClose={onClose} title={t("qr.title")}>
+      <DialogBody>
+        <p role="status" className="phrases text-sm text-ink-soft">
+          {method === "sso" ? t("qr.sso") : t(code ? "qr.hint" : prompt)}
+        </p>
+        {url !== undefined && (
+          <div className="mt-4 flex justify-center">
+            <QrCode text={url} label={t("qr.label")} />
+          </div>
+        )}
+        {!code && method === "password" && (
+          <InlinePrompt
+            label={t("security.password.current")}
+            type="password"
+            action={t("qr.show")}
+            onSubmit={create}
+            onCancel={onClose}
+          />
+        )}
+        {!code && method === "passkey" && (
+          <Button kind="primary" className="mt-4" busy={busy} onClick={() => void run(create)}>
+            {t("qr.show")}
+          </Button>
+        )}
+        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+      </DialogBody>
+    </Dialog>
+  );
+}

@@ -1,0 +1,112 @@
+import { KodamaApi, ProblemError, type Session, type SignInCodeAccount } from "@kodama/client";
+import { useCallback, useEffect, useState } from "react";
+import { navigate } from "../../../browser/router";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { ErrorNotice } from "../../../ui/Notice";
+import { AuthLayout } from "../AuthLayout";
+import { InvalidLink } from "../InvalidLink";
+import { useTwoFactor } from "../useTwoFactor";
+import { QrScanner } from "./QrScanner";
+
+const goHome = () => navigate({ page: "home" }, "replace");
+
+/** Signs in with the code in the URL's fragment, or with one that the camera scans. */
+export default function QrSignInPage({ session }: { readonly session: Session }) {
+  const t = useT();
+  const [code, setCode] = useState(location.hash.slice(1));
+  const [wasSignedIn] = useState(session.user !== undefined);
+  useEffect(() => {
+    const takeCode = () => {
+      if (location.hash !== "") {
+        setCode(location.hash.slice(1));
+        history.replaceState(history.state, "", location.pathname);
+      }
+    };
+    takeCode();
+    addEventListener("hashchange", takeCode);
+    return () => removeEventListener("hashchange", takeCode);
+  }, []);
+  if (wasSignedIn) {
+    // A link must not replace the account on this device.
+    return <InvalidLink title={t("qr.signedIn")} hint={t("qr.signedIn.hint")} />;
+  }
+  if (code !== "") {
+    return <ConfirmAccount key={code} session={session} code={code} />;
+  }
+  return (
+    <AuthLayout>
+      <div className="space-y-4">
+        <h1 className="text-lg font-bold">{t("qr.signIn")}</h1>
+        <p className="phrases text-ink-soft">{t("qr.scan.hint")}</p>
+        <QrScanner onCode={setCode} />
+        <Button kind="quiet" onClick={goHome} className="w-full">
+          {t("app.cancel")}
+        </Button>
+      </div>
+    </AuthLayout>
+  );
+}
+
+/** Shows the account first, because the link may come from another person. */
+function ConfirmAccount({ session, code }: { readonly session: Session; readonly code: string }) {
+  const t = useT();
+  const [account, setAccount] = useState<SignInCodeAccount>();
+  const [isInvalid, setInvalid] = useState(false);
+  const { run, busy, error } = useAction();
+  const twoFactor = useTwoFactor(session);
+  const fail = useCallback((cause: unknown) => {
+    // Leaving the two-factor form also leaves the code used.
+    setInvalid(
+      cause instanceof ProblemError && ["not_found", "second_step_required"].includes(cause.code),
+    );
+    throw cause;
+  }, []);
+  const load = useCallback(() => {
+    const { access } = new KodamaApi({ baseUrl: session.api.baseUrl });
+    void run(() => access.signInCodeAccount(code).then(setAccount, fail));
+  }, [session, code, run, fail]);
+  useEffect(load, [load]);
+  const signIn = () =>
+    void run(() =>
+      twoFactor
+        .enter(() => session.enter((api) => api.access.signInByCode(code)))
+        .then(goHome, fail),
+    );
+  if (isInvalid) {
+    return <InvalidLink title={t("qr.invalid")} hint={t("qr.invalid.hint")} />;
+  }
+  return (
+    <AuthLayout>
+      {twoFactor.form ?? (
+        <div className="space-y-4">
+          <h1 className="text-lg font-bold">{t("qr.confirm")}</h1>
+          {account && (
+            <div translate="no" className="rounded-xl bg-wash px-3.5 py-2.5 wrap-anywhere">
+              <p className="font-bold">
+                <bdi>{account.displayName}</bdi>
+              </p>
+              <p className="text-sm text-ink-soft">{`@${account.username}`}</p>
+            </div>
+          )}
+          <p className="phrases text-ink-soft">{t("qr.confirm.hint")}</p>
+          {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+          {(account || error !== null) && (
+            <Button
+              kind="primary"
+              busy={busy}
+              onClick={account ? signIn : load}
+              className="w-full md:min-h-11"
+            >
+              {t(account ? "auth.signIn" : "app.retry")}
+            </Button>
+          )}
+          <Button kind="quiet" onClick={goHome} className="w-full">
+            {t("app.cancel")}
+          </Button>
+        </div>
+      )}
+    </AuthLayout>
+  );
+}
