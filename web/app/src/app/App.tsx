@@ -4,6 +4,7 @@ import { clearPrefetched } from "../browser/prefetch";
 import { navigate, parseRoute, previousRoute, type Route, useRoute } from "../browser/router";
 import { Chat } from "../chat/chat";
 import { ChatProvider } from "../chat/context";
+import { syncEmailLanguage } from "../features/notifications/emailLanguage";
 import { renewPush, unsubscribePush } from "../features/notifications/push";
 import { useServerInfo } from "../features/signin/useServerInfo";
 import { useLanguage } from "../i18n/i18n";
@@ -169,15 +170,19 @@ function SignedIn({
         requested.panel === undefined ? requested.seq : undefined,
       );
     }
-    renewPush(opened.client.api, userId, useLanguage.getState().language).catch(() => {
-      // The push subscription is unchanged, and the settings page shows its state.
-    });
     setChat(opened);
     return () => {
       setChat(null);
       opened.close();
     };
   }, [session, userId]);
+  const language = useLanguage((state) => state.language);
+  useEffect(() => {
+    syncEmailLanguage(session.api, userId, language);
+    renewPush(session.api, userId, language).catch(() => {
+      // The push subscription is unchanged, and the settings page shows its state.
+    });
+  }, [session, userId, language]);
   useEffect(() => {
     if (isSignedOutRoute(route)) {
       navigate(destinationOf(route), "replace");

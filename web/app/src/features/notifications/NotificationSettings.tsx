@@ -9,6 +9,8 @@ import { ErrorNotice } from "../../ui/Notice";
 import { SegmentedControl } from "../../ui/SegmentedControl";
 import { Setting, Switch } from "../../ui/Setting";
 import { WeekdayPicker } from "../../ui/WeekdayPicker";
+import { TestNotification } from "./diagnostics/TestNotification";
+import { EmailSetting } from "./EmailSetting";
 import { disablePush, enablePush, type PushState, pushState } from "./push";
 import { playSound } from "./sound";
 
@@ -49,6 +51,8 @@ export default function NotificationSettings() {
       <SoundChoice />
       {settings !== null && <QuietHours settings={settings} onChange={save} />}
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+      <EmailSetting />
+      <TestNotification />
     </>
   );
 }

@@ -97,8 +97,12 @@ async function registration(): Promise<ServiceWorkerRegistration | undefined> {
   return await workers.getRegistration();
 }
 
-export function pushDeviceId(): string {
-  const known = readStorage(DEVICE_KEY) ?? `browser-${crypto.randomUUID()}`;
+export function storedPushDeviceId(): string | null {
+  return readStorage(DEVICE_KEY);
+}
+
+function pushDeviceId(): string {
+  const known = storedPushDeviceId() ?? `browser-${crypto.randomUUID()}`;
   writeStorage(DEVICE_KEY, known);
   return known;
 }

@@ -311,4 +311,11 @@ export const texts = {
     "The server fetches linked pages to show their title and image. Those sites see the server's IP address.",
   "team.on": "On",
   "team.off": "Off",
+  "deliveries.open": "Notification delivery",
+  "deliveries.title": "Notification delivery for {name}",
+  "deliveries.link": "Message link",
+  "deliveries.link.hint": "Leave empty for the newest messages.",
+  "deliveries.link.invalid": "Paste a link to a message or conversation.",
+  "deliveries.show": "Show",
+  "deliveries.none": "No recent messages",
 } as const;

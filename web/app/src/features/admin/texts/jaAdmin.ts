@@ -311,4 +311,11 @@ export const texts: Translated<typeof english> = {
     "サーバーがリンク先を取得し、タイトルと画像を表示します。リンク先にはサーバーの IP アドレスが伝わります。",
   "team.on": "オン",
   "team.off": "オフ",
+  "deliveries.open": "通知の配信状況",
+  "deliveries.title": "{name}さんへの通知の配信状況",
+  "deliveries.link": "メッセージのリンク",
+  "deliveries.link.hint": "空欄の場合は最新のメッセージが対象です。",
+  "deliveries.link.invalid": "メッセージか会話のリンクを貼り付けてください。",
+  "deliveries.show": "表示",
+  "deliveries.none": "最近のメッセージはありません",
 };

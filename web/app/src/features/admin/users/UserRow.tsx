@@ -1,5 +1,6 @@
 import type { IdentityProvider, ResetLink, UserAccount, UserAccountChange } from "@kodama/client";
 import {
+  Bell,
   Building2,
   CalendarClock,
   Download,
@@ -29,6 +30,7 @@ import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { ErrorNotice } from "../../../ui/Notice";
 import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
 import { AccessDialog } from "./AccessDialog";
+import { DeliveriesDialog } from "./DeliveriesDialog";
 import { ExternalIdentitiesDialog } from "./ExternalIdentitiesDialog";
 import { PasswordResetDialog } from "./PasswordResetDialog";
 import { RemoveUserDialog } from "./RemoveUserDialog";
@@ -52,7 +54,7 @@ export function UserRow({
   const { language } = useLanguage();
   const isSelf = useChatState((state) => state.self.userId === user.userId);
   const [dialog, setDialog] = useState<
-    "deactivate" | "remove" | "devices" | "hold" | "company" | "access"
+    "deactivate" | "remove" | "devices" | "deliveries" | "hold" | "company" | "access"
   >();
   const [link, setLink] = useState<ResetLink>();
   const action = useAction();
@@ -114,6 +116,12 @@ export function UserRow({
                 >
                   {t("devices.open")}
                 </MenuItem>
+                <MenuItem
+                  icon={<Bell size={16} aria-hidden="true" />}
+                  onSelect={() => setDialog("deliveries")}
+                >
+                  {t("deliveries.open")}
+                </MenuItem>
               </>
             )}
             <MenuItem
@@ -170,6 +178,7 @@ export function UserRow({
       {link && <PasswordResetDialog user={user} link={link} onClose={() => setLink(undefined)} />}
       {dialog === "access" && <AccessDialog user={user} onSave={change} onClose={close} />}
       {dialog === "devices" && <SessionsDialog user={user} onClose={close} />}
+      {dialog === "deliveries" && <DeliveriesDialog user={user} onClose={close} />}
       {dialog === "hold" && (
         <LegalHoldDialog of={{ userId: user.userId }} name={user.displayName} onClose={close} />
       )}

@@ -1,0 +1,112 @@
+import type { MessageDelivery, UserAccount } from "@kodama/client";
+import { type FormEvent, useCallback, useEffect, useState } from "react";
+import { parseRoute } from "../../../browser/router";
+import { useChat } from "../../../chat/context";
+import { useName } from "../../../chat/store/names";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { Dialog, DialogBody } from "../../../ui/Dialog";
+import { Field } from "../../../ui/Field";
+import { Empty, ErrorNotice } from "../../../ui/Notice";
+import { DeliveryReport } from "../../notifications/diagnostics/DeliveryReport";
+
+interface Filter {
+  readonly roomId?: string;
+  readonly seq?: number;
+}
+
+/** Shows an administrator whether a user was notified of recent messages, without their content. */
+export function DeliveriesDialog({
+  user,
+  onClose,
+}: {
+  readonly user: UserAccount;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const { admin } = useChat().client.api;
+  const [deliveries, setDeliveries] = useState<readonly MessageDelivery[]>();
+  const [link, setLink] = useState("");
+  const [isInvalid, setInvalid] = useState(false);
+  const { run, busy, error } = useAction();
+  const load = useCallback(
+    (filter: Filter) =>
+      void run(async () => {
+        setDeliveries(undefined);
+        setDeliveries(await admin.deliveries(user.userId, filter));
+      }),
+    [admin, user.userId, run],
+  );
+  useEffect(() => load({}), [load]);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const filter = link.trim() === "" ? {} : filterOf(link.trim());
+    setInvalid(!filter);
+    if (filter) {
+      load(filter);
+    }
+  };
+  return (
+    <Dialog open onClose={onClose} title={t("deliveries.title", { name: user.displayName })}>
+      <DialogBody>
+        <form onSubmit={submit} noValidate className="mb-2 flex items-start gap-2">
+          <Field
+            label={t("deliveries.link")}
+            hint={t("deliveries.link.hint")}
+            error={isInvalid ? t("deliveries.link.invalid") : undefined}
+            value={link}
+            onChange={(event) => setLink(event.target.value)}
+            className="min-w-0 flex-1"
+          />
+          <Button type="submit" busy={busy} className="mt-6.5 min-h-11 md:min-h-11">
+            {t("deliveries.show")}
+          </Button>
+        </form>
+        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+        {deliveries?.length === 0 && <Empty title={t("deliveries.none")} />}
+        <div aria-busy={busy} className="divide-y divide-line">
+          {deliveries?.map((delivery, position) => (
+            <Delivery
+              key={`${delivery.roomId} ${delivery.seq}`}
+              delivery={delivery}
+              open={position === 0}
+            />
+          ))}
+        </div>
+      </DialogBody>
+    </Dialog>
+  );
+}
+
+/** Returns the room or message of a link, or undefined for any other text. */
+function filterOf(link: string): Filter | undefined {
+  const route = parseRoute(link.replace(/^https?:\/\/[^/]+/, ""));
+  if (route.page !== "room") {
+    return undefined;
+  }
+  const seq = route.seq ?? route.root;
+  return { roomId: route.roomId, ...(seq && { seq }) };
+}
+
+function Delivery({
+  delivery,
+  open,
+}: {
+  readonly delivery: MessageDelivery;
+  readonly open: boolean;
+}) {
+  const dates = useDates();
+  const author = useName(delivery.authorId);
+  return (
+    <details open={open}>
+      <summary translate="no" className="cursor-pointer py-3 text-sm wrap-anywhere">
+        {[dates.dateTime(new Date(delivery.storedAt)), author, delivery.roomName]
+          .filter(Boolean)
+          .join(" · ")}
+      </summary>
+      <DeliveryReport delivery={delivery} />
+    </details>
+  );
+}

@@ -1,0 +1,37 @@
+import type { DeviceDelivery } from "@kodama/client";
+import { useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { ErrorNotice } from "../../../ui/Notice";
+import { Setting } from "../../../ui/Setting";
+import { DeviceResults } from "./DeviceResults";
+
+/** Sends a test notification to the user's devices and shows the push services' responses. */
+export function TestNotification() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [devices, setDevices] = useState<readonly DeviceDelivery[]>();
+  const { run, busy, error } = useAction();
+  const send = async () => {
+    setDevices(undefined);
+    setDevices(await api.sendTestNotification());
+  };
+  return (
+    <div>
+      <Setting label={t("notify.test")}>
+        <Button busy={busy} onClick={() => void run(send)}>
+          {t("notify.test.send")}
+        </Button>
+      </Setting>
+      <div aria-live="polite">
+        {devices?.length === 0 && (
+          <p className="pb-2 text-sm text-ink-soft">{t("notify.test.none")}</p>
+        )}
+        {devices && <DeviceResults devices={devices} />}
+      </div>
+      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+    </div>
+  );
+}
