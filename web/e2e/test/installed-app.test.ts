@@ -19,6 +19,7 @@ import {
   shown,
   subscribeLocally,
 } from "../src/service-worker.js";
+import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -199,6 +200,7 @@ test("receives a shared image, also before sign-in, and deletes an unused one at
   await page.getByLabel("Username").waitFor();
   await visitor.signIn(ann, page.url());
   await page.getByText("木霊.png").waitFor();
+  await checkScreen(page, "share-image");
   await page.getByRole("main").getByRole("link", { name: "Ken" }).click();
   await composer(page).press("Control+Enter");
   await expect

@@ -82,6 +82,15 @@ test("shows a notification for a message received in the background, and opens i
   await dispatch(worker, "notificationclick");
   await message(page, "見に来て").waitFor();
   expect(new URL(page.url()).pathname).toBe(`/r/${roomId}/thread/1/2`);
+
+  // A reminder opens its message.
+  await openSettings(page);
+  const { messageId } = await ann.api.message(roomId, 1);
+  await ann.api.remind(messageId, new Date(Date.now() + 3_000).toISOString());
+  await deliver(page, url, service.decrypt((await service.next()).body));
+  await expect.poll(() => shown(worker)).toHaveLength(1);
+  await dispatch(worker, "notificationclick");
+  await page.waitForURL(`/r/${roomId}/1`);
   await page.context().close();
 });
 

@@ -2,6 +2,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
 import { button, closeDialog, launch, sidebar, Visitor } from "../src/browser.js";
+import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -51,6 +52,8 @@ test("signs in a phone with the QR code on a computer", async () => {
   await page.goto(link);
   await page.getByText(`@${ann.username}`).waitFor();
   expect(new URL(page.url()).hash).toBe("");
+  await checkScreen(computer.page, "qr-code");
+  await checkScreen(page, "qr-confirm");
   const revoked = computer.page.waitForResponse(
     (response) => response.request().method() === "DELETE",
   );

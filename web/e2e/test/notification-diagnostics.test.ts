@@ -1,0 +1,76 @@
+import { afterAll, expect, test } from "vitest";
+import { account, direct, sendMany } from "../src/accounts.js";
+import { button, chooseFromMenu, closeDialog, message, messageToolsReady } from "../src/browser.js";
+import { PushService } from "../src/push-service.js";
+import { checkScreen } from "../src/screens.js";
+import { freePort, KodamaServer } from "../src/server.js";
+import { visitors } from "../src/visitors.js";
+
+const service = await PushService.start();
+// The email setting needs a configured SMTP server. No email becomes due during these tests.
+const server = await KodamaServer.start(
+  "--outbound.allowed-networks=127.0.0.0/8",
+  "--http.public-url=http://127.0.0.1",
+  "--mail.host=127.0.0.1",
+  `--mail.port=${await freePort()}`,
+  "--mail.from=kodama@example.com",
+);
+afterAll(() => {
+  service.close();
+  return server.close();
+});
+const baseURL = server.url;
+const admin = await account(baseURL, "Ada");
+const open = visitors();
+
+test("explains notifications to the user, and without content to an administrator", async () => {
+  const [ann, ken] = await Promise.all([account(baseURL, "Ann"), account(baseURL, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  await admin.api.admin.changePerson(ann.userId, { email: "ann@example.com" });
+  await ann.api.subscribeDevice("phone", { kind: "webpush", subscription: service.subscription() });
+  const status = (seq: number) => async () => (await ann.api.messageDelivery(roomId, seq)).status;
+  await sendMany(baseURL, ken, roomId, ["First secret"]);
+  await service.next();
+  await expect.poll(status(1)).toBe("sent");
+  await ann.api.setRoomNotificationSettings(roomId, { level: "none" });
+  await sendMany(baseURL, ken, roomId, ["Second secret"]);
+  await expect.poll(status(2)).toBe("room_off");
+
+  const page = await open(ann, `/r/${roomId}`, { baseURL });
+  await messageToolsReady(page);
+  await message(page, "Second secret").hover();
+  await chooseFromMenu(page, "More", "Why was I not notified?");
+  await page.getByText("Notifications were off for this conversation.").waitFor();
+  await checkScreen(page, "diagnostics");
+
+  await button(page, "Notification settings").click();
+  await page.getByRole("switch", { name: "Email for missed messages", checked: true }).click();
+  await expect.poll(() => ann.api.emailNotificationSettings()).toMatchObject({ enabled: false });
+  await button(page, "Send test notification").click();
+  expect(JSON.parse(service.decrypt((await service.next()).body))).toMatchObject({ kind: "test" });
+  await page.getByText("The push service accepted the notification.").waitFor();
+  await checkScreen(page, "test-notification");
+  await page.getByRole("radio", { name: "日本語" }).click();
+  await expect.poll(() => ann.api.emailNotificationSettings()).toMatchObject({ language: "ja" });
+
+  const manage = await open(admin, "/manage", { baseURL });
+  await chooseFromMenu(manage, "Actions for Ann", "Notification delivery");
+  await manage.getByText("Notifications were off for this conversation.").waitFor();
+  await manage.getByLabel("Message link").fill("yesterday");
+  await button(manage, "Show").click();
+  await manage.getByText("Paste a link to a message or conversation.").waitFor();
+  await manage.getByLabel("Message link").fill(`${baseURL}/r/${roomId}/1`);
+  await button(manage, "Show").click();
+  await manage.getByText("The push service accepted the notification.").waitFor();
+  expect(await manage.getByText("secret").count()).toBe(0);
+  await checkScreen(manage, "admin-deliveries");
+  await closeDialog(manage);
+});
+
+test("an administrator turns on link previews", async () => {
+  const page = await open(admin, "/manage", { baseURL });
+  await page.getByRole("radio", { name: "Settings" }).click();
+  await page.getByRole("switch", { name: "Link previews", checked: false }).click();
+  await page.getByRole("switch", { name: "Link previews", checked: true }).waitFor();
+  expect((await admin.api.admin.settings()).linkPreviews).toBe(true);
+});
