@@ -1,5 +1,3 @@
-/// <reference lib="webworker" />
-
 export const worker = self as unknown as ServiceWorkerGlobalScope;
 
 /** The base path, if the app is served under a subpath. */

@@ -12,6 +12,7 @@ import {
   Visitor,
 } from "../src/browser.js";
 import { PushService } from "../src/push-service.js";
+import { checkScreen } from "../src/screens.js";
 import {
   deliver,
   dispatch,
@@ -19,7 +20,6 @@ import {
   shown,
   subscribeLocally,
 } from "../src/service-worker.js";
-import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
 let browser: Browser;

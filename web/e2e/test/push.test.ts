@@ -85,8 +85,8 @@ test("shows a notification for a message received in the background, and opens i
 
   // A reminder opens its message.
   await openSettings(page);
-  const { messageId } = await ann.api.message(roomId, 1);
-  await ann.api.remind(messageId, new Date(Date.now() + 3_000).toISOString());
+  const { messageId } = await ann.api.changes.message(roomId, 1);
+  await ann.api.setReminder(messageId, new Date(Date.now() + 3_000).toISOString());
   await deliver(page, url, service.decrypt((await service.next()).body));
   await expect.poll(() => shown(worker)).toHaveLength(1);
   await dispatch(worker, "notificationclick");
