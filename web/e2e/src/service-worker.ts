@@ -24,10 +24,22 @@ export function subscribeLocally(json: object): void {
   PushManager.prototype.getSubscription = async () => (isSubscribed ? subscribed : null);
 }
 
-/** Delivers a decrypted push message to the service worker, as the browser would. */
-export async function deliver(page: Page, url: string, data: string): Promise<void> {
+/**
+ * Delivers a decrypted push message to the service worker, as the browser would, and waits for its
+ * notification. Do not poll instead: listing notifications races with showing one.
+ */
+export async function deliver(page: Page, worker: Worker, data: string): Promise<void> {
+  const url = new URL(worker.url()).origin;
+  const next = await worker.evaluateHandle(() => ({
+    shown: new Promise<void>((resolve) => {
+      registration.showNotification = (...args) =>
+        ServiceWorkerRegistration.prototype.showNotification
+          .apply(registration, args)
+          .then(resolve);
+    }),
+  }));
   const devtools = await page.context().newCDPSession(page);
-  const registration = new Promise<string>((resolve) => {
+  const registrationId = new Promise<string>((resolve) => {
     devtools.on("ServiceWorker.workerRegistrationUpdated", ({ registrations }) => {
       const found = registrations.find(({ scopeURL }) => scopeURL.startsWith(url));
       if (found) {
@@ -38,9 +50,10 @@ export async function deliver(page: Page, url: string, data: string): Promise<vo
   await devtools.send("ServiceWorker.enable");
   await devtools.send("ServiceWorker.deliverPushMessage", {
     origin: url,
-    registrationId: await registration,
+    registrationId: await registrationId,
     data,
   });
+  await next.evaluate((pending) => pending.shown);
 }
 
 export async function serviceWorkerOf(page: Page): Promise<Worker> {

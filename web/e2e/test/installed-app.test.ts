@@ -51,7 +51,7 @@ async function closedApp() {
   await page.goto("about:blank");
   const receive = async (content: string, threadSeq?: number) => {
     await ken.api.sendMessage(roomId, { clientId: crypto.randomUUID(), content, threadSeq });
-    await deliver(page, url, service.decrypt((await service.next()).body));
+    await deliver(page, worker, service.decrypt((await service.next()).body));
     await expect.poll(async () => (await shown(worker))[0]?.body).toContain(content);
   };
   const replies = async () =>

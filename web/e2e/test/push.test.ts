@@ -59,7 +59,7 @@ test("shows a notification for a message received in the background, and opens i
   const payload = service.decrypt(push.body);
   expect(JSON.parse(payload)).toMatchObject({ title: ken.displayName, body: "満開です 🌸" });
 
-  await deliver(page, url, payload);
+  await deliver(page, worker, payload);
   const expected = { title: ken.displayName, body: "満開です 🌸", tag: `room-${roomId}` };
   await expect.poll(() => shown(worker)).toEqual([expected]);
 
@@ -77,7 +77,7 @@ test("shows a notification for a message received in the background, and opens i
     threadSeq: 1,
   };
   await ken.api.sendMessage(roomId, reply);
-  await deliver(page, url, service.decrypt((await service.next()).body));
+  await deliver(page, worker, service.decrypt((await service.next()).body));
   await expect.poll(() => shown(worker)).toHaveLength(1);
   await dispatch(worker, "notificationclick");
   await message(page, "見に来て").waitFor();
@@ -87,7 +87,7 @@ test("shows a notification for a message received in the background, and opens i
   await openSettings(page);
   const { messageId } = await ann.api.changes.message(roomId, 1);
   await ann.api.setReminder(messageId, new Date(Date.now() + 3_000).toISOString());
-  await deliver(page, url, service.decrypt((await service.next()).body));
+  await deliver(page, worker, service.decrypt((await service.next()).body));
   await expect.poll(() => shown(worker)).toHaveLength(1);
   await dispatch(worker, "notificationclick");
   await page.waitForURL(`/r/${roomId}/1`);
