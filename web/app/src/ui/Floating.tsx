@@ -92,6 +92,7 @@ function position(
   const x = align === "end" ? right - width : left;
   what.style.left = `${Math.max(MARGIN, Math.min(x, innerWidth - MARGIN - width))}px`;
   const above = (fits ? side : other) === "above";
+  what.style.setProperty("--available-height", `${room[fits ? side : other] - GAP - MARGIN}px`);
   what.style.bottom = above ? `${innerHeight - top + GAP}px` : "";
   what.style.top = above ? "" : `${bottom + GAP}px`;
 }

@@ -116,7 +116,7 @@ function Items({
           moveFocus(event);
         }
       }}
-      className="min-w-56 rounded-xl p-1.5"
+      className="quiet-scroll max-h-(--available-height) min-w-56 overflow-y-auto rounded-xl p-1.5"
     >
       {children}
     </Floating>

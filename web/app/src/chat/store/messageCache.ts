@@ -33,6 +33,10 @@ export class MessageCache {
 
   /** Keeps the cache up to date. Returns a function that stops listening. */
   listen(): () => void {
+    const invalidate = () => {
+      this.#requested.clear();
+      this.entries.setState(new Map(this.entries.getState()), true);
+    };
     const ends = [
       this.#client.on("changed", (message) => {
         const known = this.entries.getState().get(keyOf(message.roomId, message.seq));
@@ -42,10 +46,9 @@ export class MessageCache {
       }),
       // Changes during a disconnect are not replayed, so make the components request their messages
       // again.
-      this.#client.on("welcome", () => {
-        this.#requested.clear();
-        this.entries.setState(new Map(this.entries.getState()), true);
-      }),
+      this.#client.on("welcome", invalidate),
+      // Joining or leaving a room changes which linked messages the user can read.
+      this.#client.on("room", ({ change }) => change !== "updated" && invalidate()),
     ];
     return () => ends.forEach((end) => void end());
   }
@@ -78,8 +81,8 @@ export class MessageCache {
         .message(roomId, seq)
         .then(
           (message) => this.#put(roomId, seq, message),
-          (error: { readonly code?: string }) => {
-            if (error.code === "not_found") {
+          (error: { readonly status?: number }) => {
+            if ([403, 404, 422].includes(error.status ?? 0)) {
               this.#put(roomId, seq, null);
             }
           },

@@ -1,4 +1,4 @@
-import type { KodamaApi, LocalChanges, Message } from "@kodama/client";
+import type { KodamaApi, LocalChanges, Message, SavedMessage } from "@kodama/client";
 import { withUpdatedMessage } from "./messageUpdates";
 import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
@@ -9,7 +9,7 @@ const PAGE_SIZE = 200;
 /** The user's saved messages, most recently saved first. */
 export class SavedMessageStore {
   readonly #changes: Pick<LocalChanges, "save" | "unsave" | "pending">;
-  readonly list: ServerList<Message>;
+  readonly list: ServerList<SavedMessage>;
 
   constructor(
     api: Pick<KodamaApi, "savedMessages">,
@@ -42,9 +42,15 @@ export class SavedMessageStore {
     if (message.messageType === "deleted" && this.has(message.messageId)) {
       this.list.loadSoon(); // An item from the next page moves up.
     }
-    this.list.change((messages) =>
-      withUpdatedMessage(messages, message).filter(({ messageType }) => messageType !== "deleted"),
-    );
+    this.list.change((messages) => {
+      // Only the saved list carries the reminder.
+      const { remindAt, remindedAt } =
+        messages.find(({ messageId }) => messageId === message.messageId) ?? {};
+      const next = { ...message, ...(remindAt && { remindAt }), ...(remindedAt && { remindedAt }) };
+      return withUpdatedMessage(messages, next).filter(
+        ({ messageType }) => messageType !== "deleted",
+      );
+    });
   }
 
   /** Applies the pending local changes to a server response. */

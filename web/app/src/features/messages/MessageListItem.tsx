@@ -30,7 +30,7 @@ export function MessageListItem({
   /** Whether the message arrived since the user last viewed this list. */
   readonly isNew?: boolean;
   /** An extra line below the message. */
-  readonly note?: string;
+  readonly note?: string | undefined;
   readonly actionsSlot?: ReactNode;
 }) {
   const t = useT();

@@ -7,8 +7,9 @@ import { cx } from "../../ui/classes";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { isTextReaction, useFrequentReactions } from "./frequentReactions";
-import { type EmojiSlot, isWritable, messageActions } from "./messageActions";
+import { type EmojiSlot, messageActions } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
+import { isWritable } from "./permissions";
 import { reactionName } from "./Reactions";
 
 /** The message actions sheet that a long press opens on phones. */

@@ -14,15 +14,15 @@ import { Popover } from "../../ui/Popover";
 import { messageShortcutKey, onShortcuts } from "../../ui/shortcuts";
 import { startEdit, useEditing } from "../drafts/editing";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import { MessageDialogs } from "./dialogs/MessageDialogs";
 import { useFrequentReactions } from "./frequentReactions";
-import { type EmojiSlot, isWritable, type MessageAction, messageActions } from "./messageActions";
+import { type EmojiSlot, type MessageAction, messageActions } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
+import { isWritable } from "./permissions";
 import { reactionName } from "./Reactions";
-import { showReactors, useReactorsOf } from "./reactors";
 import { messageAt, useActiveMessage, useLongPress } from "./useActiveMessage";
 
 const MessageSheet = lazyComponent(() => import("./MessageSheet"));
-const ReactorsDialog = lazyComponent(() => import("./ReactorsDialog"));
 
 interface ToolsProps {
   readonly room: Room;
@@ -55,7 +55,6 @@ export default function MessageTools({ room, messages, rootSeq, emojiSlot }: Too
   }, [part]);
   const message = find(active?.seq);
   const held = find(heldSeq);
-  const reacted = useReactorsOf((state) => state.message);
   const isEdited = useEditing(message?.messageId ?? "") !== null;
   const barSlot =
     active &&
@@ -86,8 +85,9 @@ export default function MessageTools({ room, messages, rootSeq, emojiSlot }: Too
             onClose={() => setHeldSeq(null)}
           />
         )}
-        {reacted && <ReactorsDialog message={reacted} onClose={() => showReactors(null)} />}
       </Suspense>
+      {/* A thread is always open together with its room, which renders the dialogs of both. */}
+      {rootSeq === undefined && <MessageDialogs />}
     </>
   );
 }

@@ -64,9 +64,9 @@ function Chip({ message, reaction }: { readonly message: Message; readonly react
   );
 }
 
-/** Lists the users who reacted, with the current user first. */
-function useReactorNames(
-  { count, mine }: Reaction,
+/** Lists the users who reacted or voted, with the current user first. */
+export function useReactorNames(
+  { count, mine }: Pick<Reaction, "count" | "mine">,
   users: readonly { readonly userId: string; readonly displayName: string }[],
 ): string {
   const t = useT();

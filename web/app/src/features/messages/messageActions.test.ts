@@ -19,6 +19,8 @@ test("in a blocked direct room, an own message can be deleted but not changed", 
   expect(actionsOf(SELF, direct, { blocked: new Set([OTHER]) })).toEqual([
     "thread",
     "save",
+    "forward",
+    "remind",
     "copy",
     "copyLink",
     "markUnread",
@@ -33,4 +35,9 @@ test("a guest can report a former member, but block only a current one", () => {
   };
   expect(actionsOf(OTHER, room(), state).slice(-2)).toEqual(["report", "block"]);
   expect(actionsOf("former", room(), state).at(-1)).toBe("report");
+});
+
+test("only admins can quote in an announcement room", () => {
+  expect(actionsOf(OTHER, room({ postsFrom: "admins" }), {})).not.toContain("quote");
+  expect(actionsOf(OTHER, room({ postsFrom: "admins", role: "admin" }), {})).toContain("quote");
 });

@@ -1,11 +1,16 @@
 import { isInRoom, type Message, type Room } from "@kodama/client";
 import {
+  AlarmClock,
+  BellOff,
   Bookmark,
   BookmarkX,
   CircleSlash,
   Copy,
+  Eye,
   Flag,
+  Forward,
   Link,
+  Lock,
   MailPlus,
   MessagesSquare,
   Pencil,
@@ -13,6 +18,7 @@ import {
   PinOff,
   Reply,
   Trash2,
+  Unlink,
   UsersRound,
 } from "lucide-react";
 import type { ReactNode } from "react";
@@ -23,8 +29,9 @@ import { copyToClipboard } from "../../ui/clipboard";
 import { startEdit } from "../drafts/editing";
 import { draftKeyOf, setQuote } from "../drafts/quoting";
 import { showReportDialog, toggleBlock } from "../moderation/actions";
+import { type MessageDialog, showMessageDialog } from "./dialogs/openDialog";
 import { deleteMessage, markUnread, pin } from "./messageChanges";
-import { showReactors } from "./reactors";
+import { canPost, isWritable } from "./permissions";
 
 /** Renders the full emoji picker and calls back with the chosen emoji. */
 export type EmojiSlot = (onChoose: (emoji: string) => void) => ReactNode;
@@ -39,7 +46,8 @@ export interface MessageAction {
     | "copy"
     | "copyLink"
     | "pin"
-    | "reactors"
+    | MessageDialog
+    | "removeLinks"
     | "markUnread"
     | "report"
     | "block"
@@ -56,6 +64,12 @@ export interface MessageAction {
     | "message.reactors"
     | "message.pin"
     | "message.unpin"
+    | "forward.action"
+    | "reminder.open"
+    | "readers.open"
+    | "poll.close"
+    | "links.remove"
+    | "diagnostics.title"
     | "report.open"
     | "block.user"
     | "unblock.user"
@@ -68,12 +82,13 @@ export interface MessageAction {
 }
 
 /** The actions that change a message or reply to it. */
-const WRITE_ACTIONS: readonly MessageAction["name"][] = ["quote", "edit", "pin"];
-
-/** Whether the user can add to a room: it is not archived, and not a direct room that they blocked. */
-export function isWritable({ store }: Chat, { archived, peer }: Room): boolean {
-  return !archived && !(peer && store.getState().blocked.has(peer.userId));
-}
+const WRITE_ACTIONS: readonly MessageAction["name"][] = [
+  "quote",
+  "edit",
+  "pin",
+  "closePoll",
+  "removeLinks",
+];
 
 /** Returns the actions available to the user for a message, except reactions. */
 export function messageActions(
@@ -93,7 +108,7 @@ export function messageActions(
   const isPinned = message.pinnedAt !== undefined;
   const isSaved = chat.saved.has(message.messageId);
   const all: readonly (MessageAction | false)[] = [
-    {
+    (rootSeq !== undefined || canPost(chat, room)) && {
       name: "quote",
       label: "message.quote",
       icon: <Reply size={17} aria-hidden="true" />,
@@ -127,6 +142,34 @@ export function messageActions(
       icon: <Pencil size={17} aria-hidden="true" />,
       run: () => startEdit(message),
     },
+    (isOwn || leads) &&
+      message.poll !== undefined &&
+      !message.poll.closed && {
+        name: "closePoll",
+        label: "poll.close",
+        icon: <Lock size={17} aria-hidden="true" />,
+        run: () => showMessageDialog("closePoll", message),
+      },
+    isOwn &&
+      (message.links?.length ?? 0) > 0 && {
+        name: "removeLinks",
+        label: "links.remove",
+        icon: <Unlink size={17} aria-hidden="true" />,
+        run: () =>
+          chat.attempt(() => chat.client.api.changes.removeLinks(room.roomId, message.seq)),
+      },
+    ["text", "file"].includes(message.messageType) && {
+      name: "forward",
+      label: "forward.action",
+      icon: <Forward size={17} aria-hidden="true" />,
+      run: () => showMessageDialog("forward", message),
+    },
+    {
+      name: "remind",
+      label: "reminder.open",
+      icon: <AlarmClock size={17} aria-hidden="true" />,
+      run: () => showMessageDialog("remind", message),
+    },
     {
       name: "copy",
       label: "message.copyText",
@@ -154,14 +197,26 @@ export function messageActions(
         name: "reactors",
         label: "message.reactors",
         icon: <UsersRound size={17} aria-hidden="true" />,
-        run: () => showReactors(message),
+        run: () => showMessageDialog("reactors", message),
       },
+    room.roomType !== "direct" && {
+      name: "readers",
+      label: "readers.open",
+      icon: <Eye size={17} aria-hidden="true" />,
+      run: () => showMessageDialog("readers", message),
+    },
     // Marking unread moves the room's marker, which does not cover thread-only replies.
     isInRoom(message) && {
       name: "markUnread",
       label: "message.markUnread",
       icon: <MailPlus size={17} aria-hidden="true" />,
       run: () => markUnread(chat, message, room),
+    },
+    !isOwn && {
+      name: "diagnostics",
+      label: "diagnostics.title",
+      icon: <BellOff size={17} aria-hidden="true" />,
+      run: () => showMessageDialog("diagnostics", message),
     },
     !isOwn && {
       name: "report",

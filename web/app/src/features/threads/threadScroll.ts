@@ -66,7 +66,10 @@ export class ThreadScroll {
   }
 
   #measure(): void {
-    const replies = this.#repliesOnScreen();
+    const onScreen = this.#repliesOnScreen();
+    // A reply that starts above the screen would push the others down when it gets a link preview.
+    const starting = onScreen.filter((reply) => this.#topOf(reply) >= this.#list.scrollTop - 1);
+    const replies = starting.length > 0 ? starting : onScreen;
     this.#anchor = replies.find((reply) => reply === this.#anchor) ?? replies[0];
     this.#anchorTop = this.#anchor ? this.#topOf(this.#anchor) : 0;
     this.#scrollTop = this.#list.scrollTop;

@@ -55,8 +55,9 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
               <PeerStatus status={room.peer?.status} />
             </>
           ) : (
-            <span>{isNarrow ? members : `${kind} · ${members}`}</span>
+            <span>{isNarrow || room.topic ? members : `${kind} · ${members}`}</span>
           )}
+          {room.topic ? <span title={room.topic}>{` · ${room.topic}`}</span> : null}
         </p>
       </div>
       {room.role !== null && <SearchInRoomButton room={room} />}

@@ -15,6 +15,8 @@ export function MessageBody({
   readonly id: string;
   readonly content: string;
   readonly mentions?: readonly Mention[] | undefined;
+  /** Called with the new text when the user ticks a checklist item. */
+  readonly onCheck?: ((content: string) => void) | undefined;
   readonly className: string;
 }) {
   useMentionedUsers(mentions);

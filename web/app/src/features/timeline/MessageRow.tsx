@@ -9,21 +9,20 @@ import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { lazyComponent } from "../../ui/lazy";
 import { userColor } from "../../ui/userColor";
-import { attachmentsHeight } from "../attachments/imageSize";
 import { AccountBadge, StatusBadge } from "../users/UserBadges";
 import { deliveryOf } from "./bubble";
 import { CollapsedMessage } from "./CollapsedMessage";
 import { DeliveryIndicator, useAckedWhileMounted } from "./DeliveryIndicator";
 import { MentionSensor } from "./MentionSensor";
-import { MessageBody } from "./MessageBody";
+import { MessageContent } from "./MessageContent";
 import { ReadBy } from "./ReadBy";
 import type { RowLayout } from "./rowLayout";
 import type { BubbleRow } from "./rows";
 import { SendFailure } from "./SendFailure";
 import { MessageSlotsContext } from "./slots";
-import { useIsMention, useMentionRanges } from "./useMentions";
+import { useIsMention } from "./useMentions";
 
-const Attachments = lazyComponent(() => import("../attachments/Attachments"));
+const Embeds = lazyComponent(() => import("./embeds/Embeds"));
 
 export interface MessageRowProps {
   readonly row: BubbleRow;
@@ -246,57 +245,26 @@ function MessageContext({
   );
 }
 
-/** The message text, if any, and the attachments below it, which stay visible during an edit. */
-function MessageContent({
-  row,
-  id,
-  isMention,
-  className,
-}: {
-  readonly row: BubbleRow;
-  readonly id: string;
-  readonly isMention: boolean;
-  readonly className: string;
-}) {
-  const { message, pending, content } = row.bubble;
-  const mentions = useMentionRanges(message, isMention);
-  const files = (message ?? pending)?.files;
-  const hasText = !files || (content !== "" && message?.messageType !== "file");
-  return (
-    <>
-      <Text row={row}>
-        {hasText && (
-          <MessageBody
-            id={id}
-            content={content}
-            mentions={mentions}
-            className={files ? cx("w-fit max-w-full", className) : className}
-          />
-        )}
-      </Text>
-      {files && (
-        <div id={hasText ? undefined : id}>
-          <Suspense fallback={<div style={{ height: attachmentsHeight(files) }} />}>
-            <Attachments files={files} />
-          </Suspense>
-        </div>
-      )}
-    </>
-  );
-}
-
-/** Wraps the text in the slot that other features provide. */
-function Text({ row, children }: { readonly row: BubbleRow; readonly children: ReactNode }) {
-  const slots = use(MessageSlotsContext);
-  const { message } = row.bubble;
-  return message === undefined ? children : <slots.Text message={message}>{children}</slots.Text>;
-}
-
 function Footer({ row, awaitsReply = false }: Pick<MessageRowProps, "row" | "awaitsReply">) {
   const slots = use(MessageSlotsContext);
   const { message } = row.bubble;
-  return message === undefined ? null : (
-    <slots.Footer message={message} awaitsReply={awaitsReply} />
+  if (message === undefined) {
+    return null;
+  }
+  const hasEmbeds =
+    message.poll ||
+    message.confirmations ||
+    message.links ||
+    message.content.includes(location.origin);
+  return (
+    <>
+      {hasEmbeds && (
+        <Suspense>
+          <Embeds message={message} />
+        </Suspense>
+      )}
+      <slots.Footer message={message} awaitsReply={awaitsReply} />
+    </>
   );
 }
 

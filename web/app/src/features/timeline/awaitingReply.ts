@@ -34,6 +34,9 @@ export function findAwaitingReply(
   const isAnswered =
     pending.length > 0 ||
     isOwn(last?.userId) ||
+    // A poll and a confirmation request have their own buttons.
+    last?.poll ||
+    last?.confirmations ||
     last?.reactions?.some(({ mine }) => mine) ||
     last?.replies?.userIds.includes(self.userId);
   return isAnswered ? undefined : last;

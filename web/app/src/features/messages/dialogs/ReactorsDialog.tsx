@@ -1,17 +1,17 @@
 import type { Message, ReactorPage } from "@kodama/client";
 import { useEffect, useState } from "react";
-import { useChat } from "../../chat/context";
-import { useUsers } from "../../chat/store/useUsers";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Avatar } from "../../ui/Avatar";
-import { Button } from "../../ui/Button";
-import { Dialog, DialogBody } from "../../ui/Dialog";
-import { ErrorNotice } from "../../ui/Notice";
-import { Spinner } from "../../ui/Spinner";
-import { EmojiGlyph } from "../emoji/EmojiGlyph";
-import { AccountBadge } from "../users/UserBadges";
-import { reactionName } from "./Reactions";
+import { useChat } from "../../../chat/context";
+import { useUsers } from "../../../chat/store/useUsers";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Avatar } from "../../../ui/Avatar";
+import { Button } from "../../../ui/Button";
+import { Dialog, DialogBody } from "../../../ui/Dialog";
+import { ErrorNotice } from "../../../ui/Notice";
+import { Spinner } from "../../../ui/Spinner";
+import { EmojiGlyph } from "../../emoji/EmojiGlyph";
+import { AccountBadge } from "../../users/UserBadges";
+import { reactionName } from "../Reactions";
 
 type ReactionGroup = ReactorPage["reactions"][number] & { readonly cursor?: string | undefined };
 

@@ -1,0 +1,37 @@
+import { type ComponentType, Suspense, useEffect } from "react";
+import { lazyComponent } from "../../../ui/lazy";
+import {
+  closeMessageDialog,
+  type MessageDialog,
+  type MessageDialogProps,
+  useMessageDialog,
+} from "./openDialog";
+
+const ReadersDialog = lazyComponent(() => import("./ReadersDialog"));
+const DiagnosticsDialog = lazyComponent(
+  () => import("../../notifications/diagnostics/DiagnosticsDialog"),
+);
+
+const DIALOGS: Record<MessageDialog, ComponentType<MessageDialogProps>> = {
+  reactors: lazyComponent(() => import("./ReactorsDialog")),
+  readers: (props) => <ReadersDialog {...props} kind="readers" />,
+  confirmations: (props) => <ReadersDialog {...props} kind="confirmations" />,
+  forward: lazyComponent(() => import("./ForwardDialog")),
+  remind: lazyComponent(() => import("./ReminderDialog")),
+  closePoll: lazyComponent(() => import("./ClosePollDialog")),
+  diagnostics: ({ message, onClose }) => (
+    <DiagnosticsDialog roomId={message.roomId} seq={message.seq} onClose={onClose} />
+  ),
+};
+
+/** Renders the open dialog outside the message list, whose rows and menus can unmount at any time. */
+export function MessageDialogs() {
+  const { name, message } = useMessageDialog();
+  useEffect(() => closeMessageDialog, []);
+  const Open = name && DIALOGS[name];
+  return (
+    <Suspense>
+      {Open && message && <Open message={message} onClose={closeMessageDialog} />}
+    </Suspense>
+  );
+}

@@ -1,0 +1,44 @@
+import { useChat } from "../../../chat/context";
+import { useDates } from "../../../i18n/dates";
+import { useT } from "../../../i18n/i18n";
+import TimeDialog from "../../../requests/TimeDialog";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { ErrorNotice } from "../../../ui/Notice";
+import { setReminder } from "../reminders";
+import type { MessageDialogProps } from "./openDialog";
+
+/** Sets, changes or removes the reminder for a message. */
+export default function ReminderDialog({ message, onClose }: MessageDialogProps) {
+  const t = useT();
+  const dates = useDates();
+  const chat = useChat();
+  const removal = useAction();
+  const current = chat.saved.list.items.find(
+    ({ messageId }) => messageId === message.messageId,
+  )?.remindAt;
+  const submit = async (at: Date) => {
+    await setReminder(chat, message, at);
+    chat.notify(t("reminder.at", { when: dates.dateTime(at) }));
+  };
+  return (
+    <TimeDialog
+      title={t("reminder.open")}
+      action={t("reminder.set")}
+      initial={current ? new Date(current) : undefined}
+      onSubmit={submit}
+      onClose={onClose}
+    >
+      {current !== undefined && (
+        <Button
+          size="small"
+          busy={removal.busy}
+          onClick={() => void removal.run(() => setReminder(chat, message, null).then(onClose))}
+        >
+          {t("reminder.remove")}
+        </Button>
+      )}
+      {removal.error !== null && <ErrorNotice>{removal.error}</ErrorNotice>}
+    </TimeDialog>
+  );
+}

@@ -1,0 +1,12 @@
+import type { Room } from "@kodama/client";
+import type { Chat } from "../../chat/chat";
+
+/** Whether the user can add to a room: it is not archived, and not a direct room that they blocked. */
+export function isWritable({ store }: Chat, { archived, peer }: Room): boolean {
+  return !archived && !(peer && store.getState().blocked.has(peer.userId));
+}
+
+/** Whether the user can send a message to a room outside a thread. */
+export function canPost(chat: Chat, room: Room): boolean {
+  return isWritable(chat, room) && (room.postsFrom !== "admins" || room.role !== "member");
+}

@@ -1,0 +1,76 @@
+import { type ReactNode, Suspense, use } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { cx } from "../../ui/classes";
+import { lazyComponent } from "../../ui/lazy";
+import { attachmentsHeight } from "../attachments/imageSize";
+import { MessageBody } from "./MessageBody";
+import type { BubbleRow } from "./rows";
+import { MessageSlotsContext } from "./slots";
+import { useMentionRanges } from "./useMentions";
+
+const Attachments = lazyComponent(() => import("../attachments/Attachments"));
+const Forwarded = lazyComponent(() => import("./embeds/Forwarded"));
+
+/** The message text, if any, and the attachments below it, which stay visible during an edit. */
+export function MessageContent({
+  row,
+  id,
+  isMention,
+  className,
+}: {
+  readonly row: BubbleRow;
+  readonly id: string;
+  readonly isMention: boolean;
+  readonly className: string;
+}) {
+  const { message, pending, content } = row.bubble;
+  const mentions = useMentionRanges(message, isMention);
+  const files = (message ?? pending)?.files;
+  const forwarded = message?.forwarded;
+  // A forward without a comment has the forwarded text as its content.
+  const hasText =
+    content !== forwarded?.content &&
+    (!files || (content !== "" && message?.messageType !== "file"));
+  const chat = useChat();
+  const canCheck = useChatState(
+    ({ rooms }) => row.mine && !rooms.get(message?.roomId ?? "")?.archived,
+  );
+  return (
+    <>
+      <Text row={row}>
+        {hasText && (
+          <MessageBody
+            id={id}
+            content={content}
+            mentions={mentions}
+            onCheck={
+              message && canCheck
+                ? (text) => void chat.attempt(() => chat.client.changes.edit(message, text))
+                : undefined
+            }
+            className={files || forwarded ? cx("w-fit max-w-full", className) : className}
+          />
+        )}
+      </Text>
+      {forwarded && (
+        <Suspense>
+          <Forwarded id={hasText || files ? `${id}-forwarded` : id} forwarded={forwarded} />
+        </Suspense>
+      )}
+      {files && (
+        <div id={hasText ? undefined : id}>
+          <Suspense fallback={<div style={{ height: attachmentsHeight(files) }} />}>
+            <Attachments files={files} />
+          </Suspense>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Wraps the text in the slot that other features provide. */
+function Text({ row, children }: { readonly row: BubbleRow; readonly children: ReactNode }) {
+  const slots = use(MessageSlotsContext);
+  const { message } = row.bubble;
+  return message === undefined ? children : <slots.Text message={message}>{children}</slots.Text>;
+}

@@ -1,0 +1,52 @@
+import type { Confirmations, Message } from "@kodama/client";
+import { Check } from "lucide-react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { Button } from "../../../ui/Button";
+import { showMessageDialog } from "../../messages/dialogs/openDialog";
+import { useOptimisticChoice } from "./useOptimisticChoice";
+
+/** The button that confirms a message, and the count, which opens the list of members. */
+export function Confirmation({
+  message,
+  confirmations,
+  isReadOnly,
+}: {
+  readonly message: Message;
+  readonly confirmations: Confirmations;
+  readonly isReadOnly: boolean;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const stored = confirmations.mine ?? false;
+  const [mine, choose] = useOptimisticChoice(stored, (next) =>
+    chat.client.api.changes[next ? "confirm" : "unconfirm"](message.roomId, message.seq),
+  );
+  const count = confirmations.count + Number(mine) - Number(stored);
+  return (
+    <div className="flex flex-wrap items-center gap-x-2 gap-y-1 rounded-lg border border-line bg-raise py-1.5 pr-1.5 pl-3">
+      <span className="flex-auto text-fine font-semibold">{t("confirmations.request")}</span>
+      <Button
+        kind="quiet"
+        size="small"
+        aria-haspopup="dialog"
+        title={t("confirmations.show")}
+        onClick={() => showMessageDialog("confirmations", message)}
+      >
+        {t("confirmations.count", { count })}
+      </Button>
+      {message.userId !== chat.client.userId && (
+        <Button
+          kind={mine ? "plain" : "primary"}
+          size="small"
+          disabled={isReadOnly}
+          title={mine ? t("confirmations.withdraw") : undefined}
+          onClick={() => choose(!mine)}
+        >
+          {mine && <Check size={15} aria-hidden="true" />}
+          <span>{t(mine ? "readers.confirmed" : "confirmations.confirm")}</span>
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+import type { Message } from "@kodama/client";
+import { useChat, useChatState } from "../../../chat/context";
+import { useParser } from "../../../markdown/parse";
+import { isWritable } from "../../messages/permissions";
+import { Confirmation } from "./Confirmation";
+import { LinkedMessage } from "./LinkedMessage";
+import { LinkPreview } from "./LinkPreview";
+import { Poll } from "./Poll";
+import { parsePermalink, permalinksIn } from "./permalinks";
+
+/** The cards below a message's text: its poll, linked messages, link previews and confirmation. */
+export default function Embeds({ message }: { readonly message: Message }) {
+  const chat = useChat();
+  const { poll, confirmations, links = [] } = message;
+  const isReadOnly = useChatState(({ rooms }) => {
+    const room = rooms.get(message.roomId);
+    return !room || !isWritable(chat, room);
+  });
+  useParser(); // Links are found once the parser has loaded.
+  return (
+    <div className="grid w-108 max-w-full grid-cols-1 gap-1.5 py-1 empty:hidden">
+      {poll && <Poll message={message} poll={poll} isReadOnly={isReadOnly} />}
+      {permalinksIn(message.content).map(({ roomId, seq }) => (
+        <LinkedMessage key={`${roomId}/${seq}`} roomId={roomId} seq={seq} />
+      ))}
+      {links
+        .filter(({ url }) => !parsePermalink(url))
+        .map((link) => (
+          <LinkPreview key={link.url} link={link} />
+        ))}
+      {confirmations && (
+        <Confirmation message={message} confirmations={confirmations} isReadOnly={isReadOnly} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+import type { Message } from "@kodama/client";
+import { useState } from "react";
+import { useChat } from "../../../chat/context";
+
+/** A preview of a web page. Its height does not depend on the image, which loads later. */
+export function LinkPreview({ link }: { readonly link: NonNullable<Message["links"]>[number] }) {
+  const { baseUrl } = useChat().client.api;
+  const [failedUrl, setFailedUrl] = useState<string>();
+  const { url, title, description, site, imageUrl } = link;
+  if (!/^https?:\/\//i.test(url) || !URL.canParse(url)) {
+    return null;
+  }
+  // The host comes first, because a page can claim any site name.
+  const source = [...new Set([new URL(url).host, site])].filter(Boolean).join(" · ");
+  return (
+    <a
+      href={url}
+      title={url}
+      target="_blank"
+      rel="noopener noreferrer nofollow"
+      className={`flex overflow-hidden rounded-lg border border-line bg-raise hover:border-line-strong ${description ? "h-24" : "h-15"}`}
+    >
+      <span className="flex min-w-0 flex-1 flex-col justify-center px-3">
+        <span translate="no" className="truncate text-xs text-ink-faint">
+          {source}
+        </span>
+        <span dir="auto" className="truncate text-sm font-semibold">
+          {title ?? url}
+        </span>
+        <span dir="auto" className="line-clamp-2 text-fine leading-4.5 wrap-anywhere text-ink-soft">
+          {description}
+        </span>
+      </span>
+      {imageUrl !== undefined && imageUrl !== failedUrl && (
+        <img
+          src={imageUrl.startsWith("/") ? baseUrl + imageUrl : imageUrl}
+          alt=""
+          loading="lazy"
+          onError={() => setFailedUrl(imageUrl)}
+          className="w-24 shrink-0 object-cover"
+        />
+      )}
+    </a>
+  );
+}

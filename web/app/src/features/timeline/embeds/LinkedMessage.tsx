@@ -1,0 +1,34 @@
+import type { MessageRef } from "@kodama/client";
+import { useCachedMessage } from "../../../chat/store/useCachedMessage";
+import { useT } from "../../../i18n/i18n";
+import { cx } from "../../../ui/classes";
+import { Link } from "../../../ui/Link";
+import { routeOf } from "../../messages/navigation";
+import { usePreview } from "../../messages/preview";
+import { Attribution } from "./Attribution";
+
+/** The height is the same in every state, so that the response does not move the list. */
+const CARD =
+  "flex h-19 flex-col justify-center overflow-hidden rounded-lg border border-line bg-raise px-3 text-sm";
+
+/** Shows the current state of a linked message. It is fetched with the reader's own rights. */
+export function LinkedMessage({ roomId, seq }: MessageRef) {
+  const t = useT();
+  const message = useCachedMessage(roomId, seq);
+  const text = usePreview(message);
+  if (!message || message.messageType === "deleted") {
+    return (
+      <p className={cx(CARD, "text-ink-faint")}>
+        {t(message ? "message.deleted" : message === null ? "links.unavailable" : "app.loading")}
+      </p>
+    );
+  }
+  return (
+    <Link to={routeOf(message)} className={cx(CARD, "hover:border-line-strong")}>
+      <Attribution userId={message.userId} roomId={roomId} timestamp={message.timestamp} />
+      <span dir="auto" className="line-clamp-2 leading-5 wrap-anywhere">
+        {text}
+      </span>
+    </Link>
+  );
+}
