@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * device to another. The new device still needs the second factor, and a user who has only single
  * sign-on gets no code.
  */
-record SignInCodeRoutes(
+public record SignInCodeRoutes(
     SignInCodeStore codes,
     AccountService accounts,
     Reauthenticator reauthenticator,

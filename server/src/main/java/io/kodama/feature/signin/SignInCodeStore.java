@@ -18,7 +18,7 @@ import java.util.Optional;
  * QR sign-in codes, identified by their hash. A code is valid until it is used or expires, its
  * session ends, or the user's credentials are revoked.
  */
-record SignInCodeStore(ChatDatabase database) {
+public record SignInCodeStore(ChatDatabase database) {
 
   private static final Sql UPSERT = Sql.of("upsert_sign_in_code");
   private static final Sql FIND = Sql.of("find_sign_in_code");
