@@ -38,7 +38,7 @@ public record ResponseRoutes(MessageChangeService changes, RoomAccess access) im
             request -> submit(request, new Change.Confirm(false))));
   }
 
-  record VoteRequest(@Nullable List<Integer> options) {}
+  public record VoteRequest(@Nullable List<Integer> options) {}
 
   private ApiResponse vote(ApiRequest request) {
     List<Integer> options = request.body(VoteRequest.class).options();

@@ -231,7 +231,7 @@ public interface MessageChangeStore {
 
   /**
    * Returns the current per-user reactions to messages of a room. Messages without reactions are
-   * not queried.
+   * not queried. The result includes anonymous votes: show each entry only to its user.
    */
   List<OwnReaction> listReactions(RoomId room, List<Message> messages);
 

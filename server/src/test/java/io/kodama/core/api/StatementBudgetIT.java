@@ -10,12 +10,23 @@ import ch.qos.logback.core.AppenderBase;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.ValidatingApiClient;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.core.store.postgres.PostgresMessageChangeStore;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -119,5 +130,55 @@ class StatementBudgetIT {
     ApiFixture.sendMessages(sender, slow, 1);
 
     assertThat(STATEMENTS).as("the membership check").hasSize(1);
+  }
+
+  @Test
+  void shouldRunNoMoreStatementsForVotesAndConfirmationsThanForReactions() {
+    ApiFixture api = ApiFixture.shared();
+    ApiUser author = api.createUser();
+    RoomId polled = api.createGroup(author);
+    author.post(
+        "/rooms/" + polled + "/messages",
+        Map.of(
+            "client_id",
+            UUID.randomUUID(),
+            "content",
+            "?",
+            "confirm",
+            true,
+            "poll",
+            Map.of("options", List.of("a", "b"))));
+
+    long reactions = countStatementsOfThousandUsers(polled, new Change.React("ok", true));
+
+    assertThat(countStatementsOfThousandUsers(polled, new Change.Vote(Set.of(1))))
+        .isLessThanOrEqualTo(reactions);
+    assertThat(countStatementsOfThousandUsers(polled, new Change.Confirm(true)))
+        .isLessThanOrEqualTo(reactions);
+  }
+
+  private static long countStatementsOfThousandUsers(RoomId polled, Change change) {
+    List<ChangeRequest> requests =
+        LongStream.rangeClosed(1, 1_000)
+            .mapToObj(
+                i ->
+                    new ChangeRequest(
+                        polled,
+                        1,
+                        new UserId(Long.MAX_VALUE - i),
+                        change,
+                        false,
+                        Instant.EPOCH,
+                        Instant.EPOCH))
+            .toList();
+    MessageChangeStore store = new PostgresMessageChangeStore(ApiFixture.shared().database);
+    STATEMENTS.clear();
+    assertThat(
+            CompletableFuture.supplyAsync(
+                    () -> store.apply(requests), Thread.ofVirtual().name(THREAD_NAME)::start)
+                .join())
+        .hasOnlyElementsOfType(Outcome.Done.class);
+    assertThat(STATEMENTS).as("round trips").hasSize(2);
+    return STATEMENTS.stream().mapToLong(names -> names.split(", ", -1).length).sum();
   }
 }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ClientFrameParserTest {
@@ -105,6 +106,29 @@ class ClientFrameParserTest {
             "{\"type\":\"watch_presence\",\"user_ids\":[1]}",
             "{\"x\":" + "[".repeat(100) + "]".repeat(100) + "}")) {
       assertThat(parse(bad)).as(bad).isInstanceOf(ClientFrame.Malformed.class);
+    }
+  }
+
+  @Test
+  void shouldAcceptSendOptionsOnlyIfAllAreWellFormed() {
+    List<String> values = List.of("null", "true", "1", "1.5", "'5'", "{}", "['a','b']", "['a',1]");
+    Random random = new Random(41);
+    for (int round = 0; round < 500; round++) {
+      Object[] fields = {"['a','b']", "true", "true", "'5'", "1"};
+      int index = random.nextInt(fields.length);
+      String value = values.get(random.nextInt(values.size()));
+      boolean valid =
+          value.equals(fields[index]) || (value.equals("null") && fields[index].equals("true"));
+      fields[index] = value;
+      String options =
+          "'poll':{'options':%s,'anonymous':%s},'confirm':%s,'forward':{'room_id':%s,'seq':%s}"
+              .formatted(fields);
+      String frame =
+          "{'type':'send','room_id':'1','client_id':'%s',%s}".formatted(new UUID(1, 1), options);
+
+      assertThat(parse(frame.replace("'", "\"")))
+          .as(frame)
+          .isInstanceOf(valid ? ClientFrame.Send.class : ClientFrame.Malformed.class);
     }
   }
 }

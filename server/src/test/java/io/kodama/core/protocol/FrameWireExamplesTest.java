@@ -138,6 +138,7 @@ class FrameWireExamplesTest {
               user(frame), text(frame, "status").equals("online"), lastSeen(frame));
       case "state" ->
           ServerFrames.state(text(frame, "changed"), frame.has("room_id") ? room(frame) : null);
+      case "sidebar" -> ServerFrames.sidebar(number(frame, "rev"));
       case "people" -> ServerFrames.people(people(frame));
       case "room" -> roomChange(frame);
       case "event" -> event(frame);
@@ -170,13 +171,21 @@ class FrameWireExamplesTest {
         .with(json.has("rev") ? WireJson.read(revision(json), Revision.class) : Revision.NONE);
   }
 
-  private static MessageExtras extras(JsonNode message) {
+  private static MessageExtras extras(JsonNode message) throws JsonProcessingException {
     List<GroupMention> mentions = new ArrayList<>();
     for (JsonNode mention : message.path("group_mentions")) {
       long group = mention.path("group_id").asLong(GroupMention.HERE);
       mentions.add(new GroupMention(mention.get("from").asInt(), mention.get("to").asInt(), group));
     }
-    return MessageExtras.NONE.withGroupMentions(mentions);
+    ObjectNode json = message.deepCopy();
+    json.withArrayProperty("links");
+    json.remove(List.of("group_mentions", "forwarded"));
+    MessageExtras extras = WireJson.read(json, MessageExtras.class).withGroupMentions(mentions);
+    return message.get("forwarded") instanceof ObjectNode forwarded
+        ? extras.withForwarded(
+            WireJson.read(forwarded.deepCopy().without("files"), MessageExtras.Forwarded.class)
+                .withFiles(files(forwarded)))
+        : extras;
   }
 
   private static List<Attachment> files(JsonNode message) {
@@ -297,6 +306,8 @@ class FrameWireExamplesTest {
     ObjectNode room = frame.deepCopy();
     room.set("type", frame.get("room_type")); // The name of the record component.
     room.put("slow_mode_seconds", frame.path("slow_mode_s").asInt());
+    room.put("topic", frame.path("topic").asText());
+    room.put("posts_from", frame.path("posts_from").asText("members"));
     room.put("created_at", "2026-05-01T12:00:00.123Z");
     return WireJson.read(room, Room.class);
   }

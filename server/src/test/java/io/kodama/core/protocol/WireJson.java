@@ -150,6 +150,15 @@ final class WireJson {
       placement.properties().removeIf(field -> field.getValue().equals(BooleanNode.FALSE));
       json.setAll(placement);
     }
+    if (json.remove("options") instanceof ObjectNode options) {
+      if (options.get("poll") instanceof ObjectNode poll) {
+        List<JsonNode> texts = poll.findValues("text");
+        poll.putArray("options").addAll(texts);
+        poll.properties().removeIf(field -> field.getValue().equals(BooleanNode.FALSE));
+      }
+      options.properties().removeIf(field -> field.getValue().equals(BooleanNode.FALSE));
+      json.setAll(options);
+    }
     if (frame instanceof ClientFrame.Hello hello) {
       json.remove("features");
       hello

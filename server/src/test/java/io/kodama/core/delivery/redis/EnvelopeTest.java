@@ -16,6 +16,7 @@ import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
+import io.kodama.model.RandomExtras;
 import io.kodama.model.RoomId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,11 +101,12 @@ class EnvelopeTest {
         .with(placement, mentions)
         .withButtons(buttons)
         .with(
-            MessageExtras.NONE.withGroupMentions(
-                random
-                    .ints(random.nextInt(2), 0, 4000)
-                    .mapToObj(from -> new MessageExtras.GroupMention(from, from + 5, from % 3))
-                    .toList()));
+            (random.nextBoolean() ? MessageExtras.NONE : RandomExtras.next(random))
+                .withGroupMentions(
+                    random
+                        .ints(random.nextInt(2), 0, 4000)
+                        .mapToObj(from -> new MessageExtras.GroupMention(from, from + 5, from % 3))
+                        .toList()));
   }
 
   /** The previous version reads only the room and the message count of each run. */

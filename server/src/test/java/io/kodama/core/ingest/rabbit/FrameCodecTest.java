@@ -10,7 +10,9 @@ import io.kodama.core.ingest.rabbit.IngestFrameCodec.Decoded;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
+import io.kodama.model.RandomExtras;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
@@ -197,7 +199,9 @@ class FrameCodecTest {
         random.nextInt(3) == 0 ? null : new Draft.Origin(randomText(random), random.nextLong()),
         random.nextBoolean() ? Placement.PLAIN : somePlacement(random),
         random.nextBoolean() ? List.of() : List.of(new FileId(random.nextLong(1, Long.MAX_VALUE))),
-        random.nextBoolean() ? List.of() : List.of(someButton(random), someButton(random)));
+        random.nextBoolean() ? List.of() : List.of(someButton(random), someButton(random)),
+        random.nextBoolean() ? MessageExtras.NONE : RandomExtras.next(random),
+        false);
   }
 
   private static Button someButton(Random random) {

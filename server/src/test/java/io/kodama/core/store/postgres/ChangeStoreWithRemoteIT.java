@@ -4,6 +4,7 @@ import io.kodama.core.store.ChangeStoreContractTest;
 import io.kodama.core.store.MemoryRemoteMessageStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 
 /** Runs the change store contract with an external message store. */
 class ChangeStoreWithRemoteIT extends ChangeStoreContractTest {
@@ -23,5 +24,13 @@ class ChangeStoreWithRemoteIT extends ChangeStoreContractTest {
   @Override
   protected Stores stores() {
     return store;
+  }
+
+  @Nested
+  class Extras extends MessageExtrasContractTest {
+    @Override
+    protected StoreFixture stores() {
+      return store;
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.ChangeStoreContractTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 
 class PostgresChangeStoreIT extends ChangeStoreContractTest {
 
@@ -21,5 +22,13 @@ class PostgresChangeStoreIT extends ChangeStoreContractTest {
   @Override
   protected Stores stores() {
     return store;
+  }
+
+  @Nested
+  class Extras extends MessageExtrasContractTest {
+    @Override
+    protected StoreFixture stores() {
+      return store;
+    }
   }
 }

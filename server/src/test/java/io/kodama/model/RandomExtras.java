@@ -1,0 +1,48 @@
+package io.kodama.model;
+
+import io.kodama.model.MessageExtras.Confirmations;
+import io.kodama.model.MessageExtras.Forwarded;
+import io.kodama.model.MessageExtras.Link;
+import java.time.Instant;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Generates message extras for the tests of their codecs. */
+public final class RandomExtras {
+  private RandomExtras() {}
+
+  public static MessageExtras next(RandomGenerator random) {
+    String text = "木霊 \"🌲\"\n" + random.nextInt();
+    long id = random.nextLong(1, Long.MAX_VALUE);
+    boolean full = random.nextBoolean();
+    Poll poll =
+        Poll.of(List.of(text, "b"), random.nextBoolean(), random.nextBoolean())
+            .withVote(new UserId(id), 0, random.nextInt(4));
+    Attachment file =
+        new Attachment(
+            new FileId(id),
+            text,
+            "image/png",
+            id,
+            full ? new Attachment.Dimensions(4, 3) : null,
+            full ? 7L : null,
+            full ? List.of(320, 640) : List.of());
+    Forwarded forwarded =
+        new Forwarded(
+            Instant.ofEpochMilli(id),
+            text,
+            List.of(file),
+            full ? new UserId(id) : null,
+            full ? new RoomId(id) : null,
+            full ? 3L : null);
+    return new MessageExtras(
+        List.of(),
+        random.nextBoolean() ? null : full ? poll.asClosed() : poll,
+        random.nextBoolean() ? null : new Confirmations(random.nextInt(3), null),
+        random.nextBoolean() ? null : forwarded,
+        random.nextBoolean()
+            ? List.of()
+            : List.of(new Link("u", text, null, "s", null), new Link("v", null, text, null, "/i")),
+        random.nextBoolean());
+  }
+}
