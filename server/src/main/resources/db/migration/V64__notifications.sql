@@ -75,3 +75,32 @@ CREATE TRIGGER thread_follow_changed AFTER UPDATE OF follows ON thread_followers
   FOR EACH ROW WHEN (OLD.follows <> NEW.follows) EXECUTE FUNCTION keep_notification_rule();
 CREATE TRIGGER user_block_removed AFTER DELETE ON user_blocks FOR EACH ROW EXECUTE FUNCTION keep_notification_rule();
 CREATE TRIGGER push_device_removed AFTER DELETE ON push_devices FOR EACH ROW EXECUTE FUNCTION keep_notification_rule();
+
+-- Email for missed mentions and direct messages. A user without a row has the defaults.
+CREATE TABLE email_recipients (
+  user_id           bigint      PRIMARY KEY REFERENCES users ON DELETE CASCADE,
+  enabled           boolean     NOT NULL DEFAULT true,
+  language          text,
+  unsubscribe_token text        NOT NULL UNIQUE DEFAULT gen_random_uuid(),
+  next_at           timestamptz NOT NULL DEFAULT 'epoch' -- the end of a lease, a retry delay or the pause after an email
+);
+
+-- How far each room is scanned for missed messages. Separate from "followers", which is read five times per second.
+CREATE TABLE missed_message_checkpoints (
+  room_id bigint PRIMARY KEY,
+  seq     bigint NOT NULL,
+  rev     bigint NOT NULL
+) WITH (fillfactor = 70);
+
+-- A mention, or a range of direct messages, to email if it is still unread when due.
+CREATE TABLE missed_messages (
+  missed_id  bigint      GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+  user_id    bigint      NOT NULL,
+  room_id    bigint      NOT NULL,
+  after_seq  bigint      NOT NULL,
+  to_seq     bigint      NOT NULL,
+  not_before timestamptz NOT NULL,                 -- older messages are a backlog and are not emailed
+  due_at     timestamptz NOT NULL,
+  is_claimed boolean     NOT NULL DEFAULT false    -- set before the SMTP transaction, so that a crash cannot repeat it
+);
+CREATE INDEX missed_messages_user ON missed_messages (user_id, due_at);

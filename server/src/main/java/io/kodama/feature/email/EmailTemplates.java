@@ -1,5 +1,7 @@
 package io.kodama.feature.email;
 
+import static io.kodama.platform.mail.EmailText.defuseLinks;
+
 import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.invitations.InviteStore.Addressee;
 import io.kodama.platform.mail.Email;
@@ -7,7 +9,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /** The email templates of each language. */
 enum EmailTemplates {
@@ -80,16 +81,6 @@ enum EmailTemplates {
       お心当たりがない場合は、このメールを破棄してください。
       """);
 
-  /**
-   * Punctuation that lets an email client turn a name into a link. {@code =?} starts an encoded
-   * word (RFC 2047), which the client would decode to arbitrary text in a header.
-   */
-  private static final Pattern LINK_PUNCTUATION =
-      Pattern.compile("(?<=\\S)[.:/@\\\\。．｡](?=\\S)|(?<==)\\?");
-
-  /** An invisible character that stops email clients from detecting a link. */
-  private static final String ZERO_WIDTH_NON_JOINER = "\u200C";
-
   private final DateTimeFormatter dateFormat;
   private final String resetSubject;
   private final String reset;
@@ -148,11 +139,5 @@ enum EmailTemplates {
 
   private String formatDate(Instant time) {
     return dateFormat.format(time.atZone(ZoneId.systemDefault()));
-  }
-
-  private static String defuseLinks(String name) {
-    return LINK_PUNCTUATION
-        .matcher(name)
-        .replaceAll(ZERO_WIDTH_NON_JOINER + "$0" + ZERO_WIDTH_NON_JOINER);
   }
 }

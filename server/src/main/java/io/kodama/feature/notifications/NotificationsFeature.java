@@ -9,6 +9,10 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.notifications.diagnostics.DeliveryReports;
 import io.kodama.feature.notifications.diagnostics.DiagnosticsRoutes;
 import io.kodama.feature.notifications.diagnostics.TestNotifications;
+import io.kodama.feature.notifications.email.EmailNotificationRoutes;
+import io.kodama.feature.notifications.email.EmailRecipients;
+import io.kodama.feature.notifications.email.MissedMessageComposer;
+import io.kodama.feature.notifications.email.MissedMessageMailer;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushConfig;
 import io.kodama.feature.notifications.push.PushService;
@@ -25,14 +29,21 @@ import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.mail.MailConfig;
+import io.kodama.platform.mail.MailSettings;
+import io.kodama.platform.mail.smtp.SmtpMailTransport;
 import io.kodama.platform.runtime.InstanceName;
 import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
-/** Push notifications, devices and notification settings. */
+/**
+ * Push notifications, email for missed messages, delivery reports, devices and notification
+ * settings.
+ */
 public record NotificationsFeature(CoreServices core) implements Feature {
 
   private static final String VAPID_KEY = "push.vapid-key";
@@ -41,6 +52,9 @@ public record NotificationsFeature(CoreServices core) implements Feature {
   @Override
   public void start() throws StartupException {
     core.metrics().register(NotificationSender.MESSAGE_TO_PUSH); // exposed by every process
+    if (core.hasRole(ServerRole.API)) {
+      missedMessageMail().ifPresent(this::startMailer);
+    }
     if (!core.hasRole(ServerRole.PUSH)) {
       return;
     }
@@ -63,6 +77,37 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     PeriodicTask pruning = new PeriodicTask("push-pruning", PRUNE_INTERVAL, this::prune);
     core.lifecycle().onStop("the pruning of notification records", pruning::close);
     pruning.startDelayed();
+  }
+
+  /** Returns empty if the server sends no email for missed messages. */
+  private Optional<MailConfig> missedMessageMail() {
+    return core.config()
+        .get(MailSettings.GROUP)
+        .filter(mail -> mail.missedMessages() != MailConfig.MissedMessages.NONE);
+  }
+
+  private void startMailer(MailConfig mail) {
+    boolean includesText =
+        mail.missedMessages() == MailConfig.MissedMessages.TEXT
+            && core.config().get(PushSettings.GROUP).contents() != PushConfig.Contents.NONE;
+    MissedMessageComposer composer =
+        new MissedMessageComposer(
+            core.stores().users(),
+            () -> core.teamSettings().current().name(),
+            core.config().http().publicUrl().orElseThrow(),
+            includesText);
+    MissedMessageMailer mailer =
+        new MissedMessageMailer(
+            core.database(),
+            composer,
+            new SmtpMailTransport(mail),
+            mail.missedDelay(),
+            firstUse("mail.missed-since"),
+            core.clock());
+    PeriodicTask task =
+        new PeriodicTask("missed-message-mailer", mailer.pollInterval(), mailer::runOnce);
+    core.lifecycle().onStop("email for missed messages", task::close);
+    task.start();
   }
 
   private void prune() {
@@ -90,6 +135,11 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             PushServices.kinds(core.config().get(PushSettings.GROUP)), vapidKey().publicKey());
     api.add(new DeviceRoutes(devices, offer, core.clock()));
     api.add(new NotificationSettingsRoutes(devices, api.roomChanges()));
+    api.add(
+        new EmailNotificationRoutes(
+            new EmailRecipients(core.database()),
+            missedMessageMail().map(MailConfig::missedDelay),
+            api.roomChanges()));
     DeliveryReports reports =
         new DeliveryReports(
             core.database(),
@@ -114,6 +164,8 @@ public record NotificationsFeature(CoreServices core) implements Feature {
 
   @Override
   public void exportUserData(UserId user, UserDataExport export) {
+    export.addField(
+        "sign-ins.json", "email_notifications", new EmailRecipients(core.database()).get(user));
     export.addField(
         "sign-ins.json",
         "devices",

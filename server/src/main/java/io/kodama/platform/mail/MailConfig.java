@@ -1,6 +1,7 @@
 package io.kodama.platform.mail;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param from the sender address
  * @param ehloName a domain name or an address literal (RFC 5321, section 4.1.3)
  * @param oauth present to authenticate with XOAUTH2 instead of the password
+ * @param missedDelay how long a message must stay unread before it is emailed
  */
 public record MailConfig(
     String host,
@@ -19,7 +21,19 @@ public record MailConfig(
     String password,
     String from,
     String ehloName,
-    Optional<OAuth> oauth) {
+    Optional<OAuth> oauth,
+    MissedMessages missedMessages,
+    Duration missedDelay) {
+
+  /** What email for missed messages contains. */
+  public enum MissedMessages {
+    /** No such email is sent. */
+    NONE,
+    /** Rooms, senders and links. */
+    LINKS,
+    /** Also the message text. */
+    TEXT
+  }
 
   /** How the connection is encrypted. */
   public enum Security {

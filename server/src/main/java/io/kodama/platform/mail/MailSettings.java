@@ -1,5 +1,6 @@
 package io.kodama.platform.mail;
 
+import static io.kodama.platform.config.SettingType.duration;
 import static io.kodama.platform.config.SettingType.integer;
 import static io.kodama.platform.config.SettingType.matching;
 import static io.kodama.platform.config.SettingType.oneOf;
@@ -15,6 +16,7 @@ import io.kodama.platform.config.SettingValues;
 import io.kodama.platform.config.SettingsGroup;
 import java.net.IDN;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -87,6 +89,22 @@ public final class MailSettings {
           text(),
           "The OAuth scopes to request, separated by spaces. The default is for Microsoft 365.");
 
+  private static final Setting<MailConfig.MissedMessages> MISSED_MESSAGES =
+      GROUP.add(
+          "mail.missed-messages",
+          "links",
+          oneOf(MailConfig.MissedMessages.class),
+          "Email for unread mentions and direct messages: `links` names the room and the sender,"
+              + " `text` adds the message text unless push.contents is `none`, and `none` sends no"
+              + " such email.");
+  private static final Setting<Duration> MISSED_DELAY =
+      GROUP.add(
+          "mail.missed-delay",
+          "15m",
+          duration("1s", "1d"),
+          "How long a mention or direct message must stay unread before it is emailed. It is also"
+              + " the minimum interval between two such emails to one user.");
+
   private static final Pattern LOOPBACK =
       Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1\\]");
 
@@ -126,7 +144,9 @@ public final class MailSettings {
             v.get(EHLO_NAME).isEmpty()
                 ? v.get(HttpSettings.PUBLIC_URL).map(MailSettings::hostOf).orElse("")
                 : v.get(EHLO_NAME),
-            oauth));
+            oauth,
+            v.get(MISSED_MESSAGES),
+            v.get(MISSED_DELAY)));
   }
 
   private static Optional<MailConfig.OAuth> oauth(SettingValues v) {

@@ -1,5 +1,6 @@
 package io.kodama.platform.mail.smtp;
 
+import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailTransport;
@@ -14,6 +15,7 @@ import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.io.UnsupportedEncodingException;
+import java.net.IDN;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -22,6 +24,8 @@ import java.util.Date;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
@@ -44,6 +48,7 @@ public final class SmtpMailTransport implements MailTransport {
   private static final int AUTHENTICATED = 235;
 
   private static final int MAX_REASON_LENGTH = 500;
+  private static final Pattern URL_HOST = Pattern.compile("(?<=://)[^/:]+");
 
   private final MailConfig config;
   private final Session session;
@@ -75,6 +80,8 @@ public final class SmtpMailTransport implements MailTransport {
     all.put("mail.smtp.timeout", String.valueOf(IO_TIMEOUT_MILLIS));
     all.put("mail.smtp.writetimeout", String.valueOf(IO_TIMEOUT_MILLIS));
     all.put("mail.smtp.ssl.checkserveridentity", "true");
+    // A missing reply to QUIT must not cause an accepted email to be sent again.
+    all.put("mail.smtp.quitwait", "false");
     all.put("mail.mime.charset", UTF_8);
     switch (config.security()) {
       case STARTTLS -> {
@@ -163,8 +170,21 @@ public final class SmtpMailTransport implements MailTransport {
     message.setSentDate(Date.from(Instant.now()));
     // Suppresses automatic replies (RFC 3834, 5).
     message.setHeader("Auto-Submitted", "auto-generated");
+    String unsubscribeUrl = email.unsubscribeUrl();
+    if (unsubscribeUrl != null) {
+      message.setHeader("List-Unsubscribe", "<" + withAsciiHost(oneLine(unsubscribeUrl)) + ">");
+      message.setHeader("List-Unsubscribe-Post", "List-Unsubscribe=One-Click");
+    }
     message.saveChanges();
     return message;
+  }
+
+  /** A header must be ASCII, but the public URL may have an international domain name. */
+  private static String withAsciiHost(String url) {
+    return URL_HOST
+        .matcher(url)
+        .replaceFirst(
+            host -> Matcher.quoteReplacement(IDN.toASCII(host.group(), IDN.ALLOW_UNASSIGNED)));
   }
 
   /** Prevents header injection through user-supplied text. */

@@ -11,6 +11,7 @@ import io.kodama.platform.mail.MailConfig.Security;
 import io.kodama.platform.mail.MailTransport.Outcome;
 import jakarta.mail.internet.MimeMessage;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,9 @@ class SmtpMailTransportIT {
             "",
             "chat@kodama.example",
             "chat.kodama.example",
-            Optional.empty()),
+            Optional.empty(),
+            MailConfig.MissedMessages.NONE,
+            Duration.ZERO),
         more,
         InstantSource.system());
   }

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,9 @@ class SmtpOAuthIT {
             "chat@kodama.example",
             "chat.kodama.example",
             Optional.of(
-                new MailConfig.OAuth(url, "app", "s3~cr+t", "https://mail.example/.default")));
+                new MailConfig.OAuth(url, "app", "s3~cr+t", "https://mail.example/.default")),
+            MailConfig.MissedMessages.NONE,
+            Duration.ZERO);
     transport =
         new SmtpMailTransport(
             config,

@@ -1,0 +1,116 @@
+package io.kodama.feature.notifications.email;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.delivery.StateChange.Topic;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Permission;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.model.UserId;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages a user's email notification settings, and one-click unsubscribe (RFC 8058).
+ *
+ * @param delay empty if the server sends no email for missed messages
+ */
+public record EmailNotificationRoutes(
+    EmailRecipients recipients, Optional<Duration> delay, RoomChangePublisher publisher)
+    implements Routes {
+  static final String UNSUBSCRIBE_PATH = "/email/unsubscribe/";
+
+  private static final Map<String, String> PAGE_HEADERS =
+      Map.of(
+          "Content-Security-Policy",
+          "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'",
+          "Referrer-Policy",
+          "no-referrer");
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/users/me/notifications/email", Permission.USER_READ, this::get),
+        Endpoint.of("PATCH", "/users/me/notifications/email", Permission.USER_WRITE, this::update),
+        Endpoint.unauthenticated(
+            "GET", UNSUBSCRIBE_PATH + ":token", request -> page(userOfToken(request))),
+        Endpoint.unauthenticated("POST", UNSUBSCRIBE_PATH + ":token", this::unsubscribe));
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record SettingsResponse(
+      boolean enabled, boolean available, String language, @Nullable Long delayS) {}
+
+  public record EmailSettingsRequest(@Nullable Boolean enabled, @Nullable String language) {}
+
+  private ApiResponse get(ApiRequest request) {
+    EmailRecipients.Preferences preferences = recipients.get(request.userId());
+    return ApiResponse.ok(
+        new SettingsResponse(
+            preferences.enabled(),
+            delay.isPresent() && preferences.address() != null,
+            preferences.language(),
+            delay.map(Duration::toSeconds).orElse(null)));
+  }
+
+  private ApiResponse update(ApiRequest request) {
+    EmailSettingsRequest body = request.body(EmailSettingsRequest.class);
+    recipients.update(
+        request.userId(),
+        body.enabled(),
+        body.language() == null ? null : RequestFields.language(body.language()));
+    publisher.publishStateChange(request.userId(), Topic.SETTINGS, null);
+    return ApiResponse.noContent();
+  }
+
+  /** The token authorizes the request. The form adds nothing, so its encoding does not matter. */
+  private ApiResponse unsubscribe(ApiRequest request) {
+    UserId user = userOfToken(request);
+    if (recipients.get(user).enabled()) {
+      recipients.update(user, false, null);
+      publisher.publishStateChange(user, Topic.SETTINGS, null);
+    }
+    return page(user);
+  }
+
+  private UserId userOfToken(ApiRequest request) {
+    return recipients
+        .findByToken(request.path().getOrDefault("token", ""))
+        .orElseThrow(() -> ApiException.notFound("unsubscribe link"));
+  }
+
+  /** Returns the confirmation form, or the result. The page contains no user-supplied text. */
+  private ApiResponse page(UserId user) {
+    EmailRecipients.Preferences preferences = recipients.get(user);
+    MissedMessageTexts texts = MissedMessageTexts.of(preferences.language());
+    String content =
+        preferences.enabled()
+            ? """
+        <form method="post"><p>%s</p>
+        <button name="List-Unsubscribe" value="One-Click" style="font:inherit;padding:.6em 1.2em">%s</button></form>
+        """
+                .formatted(texts.question(), texts.button())
+            : "<p>" + texts.unsubscribed() + "</p>";
+    String html =
+        """
+        <!doctype html>
+        <html lang="%1$s">
+        <meta name="viewport" content="width=device-width, initial-scale=1">
+        <meta name="color-scheme" content="light dark">
+        <title>%2$s</title>
+        <main style="font:1rem/1.6 system-ui;max-width:32em;margin:4em auto;padding:1em"><h1>%2$s</h1>%3$s</main>
+        </html>
+        """
+            .formatted(preferences.language(), texts.button(), content);
+    return new ApiResponse(
+        200, new ApiResponse.Bytes(Buffer.buffer(html), "text/html; charset=utf-8"), PAGE_HEADERS);
+  }
+}

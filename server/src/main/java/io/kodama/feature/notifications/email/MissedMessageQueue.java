@@ -1,0 +1,138 @@
+package io.kodama.feature.notifications.email;
+
+import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * References to the messages that may have to be emailed. Entries expire after a week. Several
+ * processes may use the queue at once.
+ */
+record MissedMessageQueue(Database database) {
+  private static final Duration EXPIRY = Duration.ofDays(7);
+
+  /** Further entries go into the next email. */
+  private static final int MAX_ENTRIES_PER_EMAIL = 500;
+
+  private static final Sql LOCK = Sql.of("lock_missed_scan");
+  private static final Sql SCAN = Sql.of("scan_missed_messages");
+  private static final Sql PRUNE = Sql.of("prune_missed_messages");
+  private static final Sql LEASE = Sql.of("lease_email_recipient");
+  private static final Sql LIST = Sql.of("list_missed_messages");
+  private static final Sql FILTER = Sql.of("filter_missed_messages");
+  private static final Sql CLAIM = Sql.of("claim_missed_messages");
+  private static final Sql RELEASE = Sql.of("release_email_recipient");
+
+  record RecipientLease(UserId user, String unsubscribeToken, Instant until) {}
+
+  record Entry(long id, Range range, Instant notBefore, Instant dueAt, @Nullable String roomName) {}
+
+  record MissedMessage(Entry entry, Message message) {
+    Instant writtenAt() {
+      return Objects.requireNonNullElse(message.revision().editedAt(), message.timestamp());
+    }
+
+    /** Returns the thread if the room does not show the message. */
+    @Nullable Long threadSeq() {
+      return message.placement().isShownInRoom() ? null : message.placement().threadSeq();
+    }
+  }
+
+  /** Queues the messages that are new since the last scan, unless another process is scanning. */
+  void scan(Instant notBefore, Instant now, Instant dueAt) {
+    database.transact(
+        "scan for missed messages",
+        connection -> {
+          if (!LOCK.on(connection).single(row -> row.getBoolean(1))) {
+            return 0;
+          }
+          PRUNE.on(connection).set("before", now.minus(EXPIRY)).update();
+          return SCAN.on(connection)
+              .set("not_before", notBefore)
+              .set("now", now)
+              .set("due_at", dueAt)
+              .update();
+        });
+  }
+
+  /** Leases a user who has a due entry. */
+  Optional<RecipientLease> leaseNext(Instant now, Instant until) {
+    return database
+        .query(LEASE)
+        .set("now", now)
+        .set("until", until)
+        .one(row -> new RecipientLease(new UserId(row.getLong(1)), row.getString(2), until));
+  }
+
+  /** Returns a user's entries, oldest first, including those that are not due yet. */
+  List<Entry> list(UserId user) {
+    return database
+        .query(LIST)
+        .set("user_id", user)
+        .set("limit", MAX_ENTRIES_PER_EMAIL)
+        .all(
+            row ->
+                new Entry(
+                    row.getLong(1),
+                    new Range(new RoomId(row.getLong(2)), row.getLong(3), row.getLong(4)),
+                    SqlValues.instant(row, 5),
+                    SqlValues.instant(row, 6),
+                    row.getString(7)));
+  }
+
+  /** Returns the messages that the user has not read and may still be notified of, in any order. */
+  List<MissedMessage> filter(UserId user, List<MissedMessage> messages, Instant now) {
+    return database
+        .query(FILTER)
+        .set("user_id", user)
+        .set("now", now)
+        .setLongs("room_ids", messages, m -> m.message().roomId().value())
+        .setLongs("seqs", messages, m -> m.message().seq())
+        .setLongs("thread_seqs", messages, MissedMessage::threadSeq)
+        .setLongs("author_ids", messages, m -> m.message().userId().value())
+        .setUuids("client_ids", messages, m -> m.message().clientId())
+        .setTimes("times", messages, MissedMessage::writtenAt)
+        .all(row -> messages.get(row.getInt(1) - 1));
+  }
+
+  /** Hides the entries from all other attempts. Returns false if the lease was lost. */
+  boolean claim(RecipientLease lease, List<Entry> entries) {
+    return database
+        .query(CLAIM)
+        .set("user_id", lease.user())
+        .set("until", lease.until())
+        .setLongs("ids", entries, Entry::id)
+        .updateAny();
+  }
+
+  /** Deletes the entries and releases the lease. */
+  void finish(RecipientLease lease, List<Entry> entries, Instant nextAt) {
+    release(lease, entries, List.of(), nextAt);
+  }
+
+  /** Returns claimed entries to the queue and releases the lease. */
+  void postpone(RecipientLease lease, List<Entry> claimed, Instant nextAt) {
+    release(lease, List.of(), claimed, nextAt);
+  }
+
+  private void release(RecipientLease lease, List<Entry> done, List<Entry> retry, Instant nextAt) {
+    database
+        .query(RELEASE)
+        .set("user_id", lease.user())
+        .set("until", lease.until())
+        .set("next_at", nextAt)
+        .setLongs("done_ids", done, Entry::id)
+        .setLongs("retry_ids", retry, Entry::id)
+        .update();
+  }
+}

@@ -1,0 +1,40 @@
+package io.kodama.feature.notifications.email;
+
+/** The texts of the email and of the unsubscribe page in one language. */
+record MissedMessageTexts(
+    String subjectOne,
+    String subjectMany,
+    String from,
+    String fromInRoom,
+    String more,
+    String footer,
+    String question,
+    String button,
+    String unsubscribed) {
+  private static final MissedMessageTexts EN =
+      new MissedMessageTexts(
+          "[%s] Unread message from %s",
+          "[%s] %d unread messages",
+          "%s sent you a message:",
+          "%s mentioned you in %s:",
+          "And %d more:",
+          "To stop email about missed mentions and direct messages, open this link:",
+          "Stop email about missed mentions and direct messages?",
+          "Unsubscribe",
+          "You are unsubscribed. You can turn email on again in your notification settings.");
+  private static final MissedMessageTexts JA =
+      new MissedMessageTexts(
+          "[%s] %sさんからの未読メッセージ",
+          "[%s] 未読メッセージ %d件",
+          "%sさんからのメッセージ:",
+          "%sさんが「%s」であなたをメンションしました:",
+          "ほか%d件:",
+          "未読のメンションとダイレクトメッセージのメール通知を停止するには、次のリンクを開いてください。",
+          "未読のメンションとダイレクトメッセージのメール通知を停止しますか？",
+          "配信を停止",
+          "メール通知を停止しました。通知の設定からいつでも再開できます。");
+
+  static MissedMessageTexts of(String language) {
+    return language.equals("ja") ? JA : EN;
+  }
+}
