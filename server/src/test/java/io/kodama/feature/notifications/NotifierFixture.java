@@ -130,7 +130,7 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   /** Sends each batch on the thread that enqueues it. */
-  private static final class DirectQueue implements NotificationQueue {
+  static final class DirectQueue implements NotificationQueue {
     private final Map<PushKind, Handler> handlers = new EnumMap<>(PushKind.class);
 
     @Override

@@ -1,0 +1,295 @@
+package io.kodama.feature.notifications.email;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.mail.MailConfig;
+import io.kodama.platform.mail.MailTransport;
+import io.kodama.platform.mail.smtp.SmtpMailTransport;
+import jakarta.mail.internet.MimeMessage;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests email for missed messages against an SMTP server. */
+class MissedMessageEmailIT {
+  private static final Duration DELAY = Duration.ofMinutes(15);
+  private static final String SETTINGS = "/users/me/notifications/email";
+  private static GreenMail smtp;
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final ApiUser ann = api.createUser();
+  private final ApiUser bob = api.createUser();
+  private final RoomId room = api.createGroup(ann, bob);
+  private final RoomId direct = api.createDirectRoom(ann, bob);
+  private final String address = bob.username() + "@office.example";
+  private final String mention = "@" + bob.username() + " ";
+  private final MailTransport transport =
+      new SmtpMailTransport(
+          new MailConfig(
+              "127.0.0.1",
+              smtp.getSmtp().getPort(),
+              MailConfig.Security.NONE,
+              "",
+              "",
+              "chat@chat.example",
+              "chat.example",
+              Optional.empty(),
+              MailConfig.MissedMessages.TEXT,
+              DELAY));
+  private Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+  private Instant enabledSince = now;
+
+  @BeforeAll
+  static void startSmtp() {
+    ServerSetup setup = new ServerSetup(0, "127.0.0.1", "smtp");
+    setup.setServerStartupTimeout(ApiFixture.TIMEOUT.toMillis());
+    smtp = new GreenMail(setup);
+    smtp.start();
+  }
+
+  @AfterAll
+  static void stopSmtp() {
+    smtp.stop();
+  }
+
+  @BeforeEach
+  void assignAddress() {
+    api.updateUser(bob, "email", address);
+  }
+
+  @AfterEach
+  void unsubscribe() {
+    bob.patch(SETTINGS, Map.of("enabled", false));
+  }
+
+  private String send(RoomId to, String content) {
+    return send(to, content, Map.of());
+  }
+
+  private String send(RoomId to, String content, Map<String, ?> fields) {
+    Map<String, Object> body = new HashMap<>(ApiFixture.newMessage(content));
+    body.putAll(fields);
+
+    String path = "/rooms/" + to + "/messages";
+    assertThat(ann.post(path, body).status()).isEqualTo(202);
+    return path + "/" + api.messages.findHeads(List.of(to)).get(to).seq();
+  }
+
+  private static Map<String, ?> quietForAnHour() {
+    LocalTime now = LocalTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
+    return Map.of(
+        "level",
+        "all",
+        "quiet_hours",
+        Map.of(
+            "from",
+            now.minusHours(1).toString(),
+            "to",
+            now.plusHours(1).toString(),
+            "time_zone",
+            "UTC"));
+  }
+
+  private void run(Duration after, MailTransport through) {
+    now = now.plus(after);
+    new MissedMessageMailer(
+            api.database,
+            new MissedMessageComposer(api.users, () -> "Hanami", "https://chat.example", true),
+            through,
+            DELAY,
+            enabledSince,
+            () -> now)
+        .runOnce();
+  }
+
+  /** Advances the clock, runs the mailer and returns all of Bob's email. */
+  private List<MimeMessage> run(Duration after) {
+    run(after, transport);
+    return List.of(smtp.getReceivedMessagesForDomain(address));
+  }
+
+  private MimeMessage onlyEmail() {
+    assertThat(run(Duration.ZERO)).isEmpty();
+    List<MimeMessage> emails = run(DELAY);
+    assertThat(emails).hasSize(1);
+    return emails.getFirst();
+  }
+
+  @Test
+  void shouldBatchUnreadMessagesOnceInUserLanguage() throws Exception {
+    bob.patch(SETTINGS, Map.of("language", "ja"));
+    send(room, "unrelated");
+    send(room, mention + "in thread", Map.of("thread_seq", 1));
+    send(room, "@all " + mention + "lunch");
+    run(Duration.ZERO);
+    send(direct, "see\nhttps://evil.example");
+    assertThat(run(DELAY.minusSeconds(1))).isEmpty();
+
+    MimeMessage email = run(Duration.ofSeconds(1)).getFirst();
+
+    assertThat(email.getSubject()).isEqualTo("[Hanami] 未読メッセージ 3件");
+    assertThat(email.getContent().toString())
+        .contains("lunch", "https://chat.example/r/" + room + "/thread/1/2", "/r/" + direct + "/1")
+        .doesNotContain("unrelated", "evil.example");
+    assertThat(run(DELAY.multipliedBy(2))).hasSize(1);
+  }
+
+  @Test
+  void shouldRecheckEachMessageBeforeSending() throws Exception {
+    RoomId muted = api.createGroup(ann, bob);
+    RoomId left = api.createGroup(ann, bob);
+    List.of(room, room, direct, muted, left).forEach(to -> send(to, mention + "secret"));
+    send(room, mention + "secret", Map.of("quiet", true));
+    String deleted = send(room, mention + "secret");
+    String edited = send(room, mention + "secret");
+    send(room, "@all marker");
+    run(Duration.ZERO);
+
+    bob.post("/rooms/" + room + "/read", Map.of("seq", 1));
+    bob.post("/rooms/" + room + "/mentions/read", Map.of("seqs", List.of(2)));
+    bob.post("/rooms/" + direct + "/read", Map.of("seq", 1));
+    bob.put("/rooms/" + muted + "/notifications", Map.of("muted_until", "2999-01-01T00:00:00Z"));
+    ann.delete("/rooms/" + left + "/members/" + bob.id());
+    ann.delete(deleted);
+    ann.patch(edited, Map.of("content", "secret"));
+
+    MimeMessage email = onlyEmail();
+    assertThat(email.getSubject()).startsWith("[Hanami] Unread message from");
+    assertThat(email.getContent().toString()).contains("marker").doesNotContain("secret");
+  }
+
+  @Test
+  void shouldEmailMentionThatAnEditAdded() throws Exception {
+    String message = send(room, "hello");
+    bob.post("/rooms/" + room + "/read", Map.of("seq", 1));
+    run(Duration.ZERO);
+    ann.patch(message, Map.of("content", mention + "hello"));
+
+    assertThat(onlyEmail().getContent().toString()).contains("hello");
+  }
+
+  @Test
+  void shouldSkipBlockedAuthor() {
+    send(direct, "hello");
+    send(room, mention);
+    run(Duration.ZERO);
+    api.client.call(bob.token(), "PUT", "/blocks/" + ann.id());
+
+    assertThat(run(DELAY)).isEmpty();
+  }
+
+  @Test
+  void shouldSkipBacklogAndImportedMessages() throws Exception {
+    enabledSince = Instant.parse(ann.get(send(direct, "backlog")).text("timestamp")).plusMillis(1);
+    await().until(() -> Instant.now().isAfter(enabledSince));
+    send(direct, "imported");
+    api.database
+        .query(
+            Sql.parse(
+                "INSERT INTO imported_messages SELECT room_id, client_id, seq FROM messages WHERE room_id = :room AND seq = 2"))
+        .set("room", direct)
+        .update();
+    send(direct, "marker");
+
+    assertThat(onlyEmail().getContent().toString())
+        .contains("marker")
+        .doesNotContain("backlog", "imported");
+  }
+
+  @Test
+  void shouldWaitForEndOfQuietHoursAndRetryAfterOutage() {
+    bob.put("/users/me/notifications", quietForAnHour());
+    send(direct, "hello");
+    run(Duration.ZERO);
+    assertThat(run(DELAY)).isEmpty();
+
+    run(Duration.ofHours(2), _ -> new MailTransport.Outcome.RetryLater("421"));
+
+    assertThat(run(DELAY)).hasSize(1);
+  }
+
+  @Test
+  void shouldNotRepeatEmailOfProcessThatStoppedAfterSending() {
+    send(direct, "hello");
+    run(Duration.ZERO);
+
+    run(
+        DELAY,
+        email -> {
+          MailTransport.Outcome outcome = transport.send(email);
+          assertThat(run(Duration.ofHours(1))).as("another process, after the lease").hasSize(1);
+          return outcome;
+        });
+
+    assertThat(run(DELAY)).hasSize(1);
+  }
+
+  @Test
+  void shouldUnsubscribeByPostOnly() throws Exception {
+    send(direct, "hello");
+    MimeMessage email = onlyEmail();
+    assertThat(email.getHeader("List-Unsubscribe-Post"))
+        .containsExactly("List-Unsubscribe=One-Click");
+    String path =
+        email.getHeader("List-Unsubscribe")[0].replaceAll("^<https://chat.example(.*)>$", "$1");
+    Map<String, String> forms =
+        Map.of(
+            "application/x-www-form-urlencoded",
+            "List-Unsubscribe=One-Click",
+            "multipart/form-data; boundary=b",
+            "--b\r\nContent-Disposition: form-data; name=\"List-Unsubscribe\"\r\n\r\nOne-Click\r\n--b--\r\n");
+
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      for (var form : forms.entrySet()) {
+        bob.patch(SETTINGS, Map.of("enabled", true));
+        assertThat(api.client.exchange("GET", path, null, Map.of()).body())
+            .contains("<form method=\"post\">");
+        assertThat(api.client.exchange("POST", path + "0", null, Map.of()).status()).isEqualTo(404);
+        assertThat(bob.get(SETTINGS).text("enabled")).isEqualTo("true");
+        send(direct, "queued");
+        run(Duration.ZERO);
+
+        HttpRequest post =
+            HttpRequest.newBuilder(api.client.base().resolve(path))
+                .version(HttpClient.Version.HTTP_1_1)
+                .header("Content-Type", form.getKey())
+                .POST(BodyPublishers.ofString(form.getValue()))
+                .build();
+
+        assertThat(http.send(post, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+        assertThat(bob.get(SETTINGS).text("enabled")).isEqualTo("false");
+        assertThat(run(DELAY)).hasSize(1);
+      }
+    }
+  }
+
+  @Test
+  void shouldValidateSettings() {
+    assertThat(bob.patch(SETTINGS, Map.of("language", "<b>")).status()).isEqualTo(422);
+    assertThat(bob.get(SETTINGS).body())
+        .isEqualTo("{\"enabled\":true,\"available\":true,\"language\":\"en\",\"delay_s\":900}");
+    assertThat(ann.get(SETTINGS).text("available")).isEqualTo("false");
+  }
+}
