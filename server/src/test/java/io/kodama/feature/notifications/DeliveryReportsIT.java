@@ -247,6 +247,7 @@ class DeliveryReportsIT {
             });
 
     assertThat(test.join().fieldValues("devices", "detail"))
+        .as(test.join().body())
         .containsExactly("HTTP 404 UNREGISTERED");
     assertThat(bob.post("/push/test").json().get("devices")).isEmpty();
     assertThat(Stream.generate(() -> bob.post("/push/test").status()).limit(10)).contains(429);

@@ -16,6 +16,7 @@ import io.kodama.client.raw.RawConnection;
 import io.kodama.feature.notifications.push.webpush.FakeWebPushClient;
 import io.kodama.model.UserId;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class NotificationsServerIT {
     setup.setServerStartupTimeout(60_000);
     smtp = new GreenMail(setup);
     smtp.start();
-    pushService = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    pushService = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     pushService.createContext(
         "/",
         call -> {

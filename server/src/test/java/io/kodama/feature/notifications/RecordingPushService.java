@@ -45,7 +45,9 @@ final class RecordingPushService implements PushService {
   @Override
   public PushOutcome send(Subscription device, PushNotification notification) {
     devices.add(device);
-    firstSentNanos.putIfAbsent(notification.roomId(), System.nanoTime());
+    if (notification.roomId() != null) {
+      firstSentNanos.putIfAbsent(notification.roomId(), System.nanoTime());
+    }
     sent.add(notification);
     PushOutcome outcome = outcomes.poll();
     return outcome == null ? new PushOutcome.Accepted() : outcome;
