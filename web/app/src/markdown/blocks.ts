@@ -4,7 +4,7 @@ import { MAX_DEPTH, QUOTE } from "./lines";
  * Determines which lines start a block. In chat, users type characters that standard Markdown would
  * consume. A quote needs `> ` followed by text, so `>_<`, `>:(` and `>>> print(1)` are literal. A
  * list item needs `- `, `* ` or a number, and an adjacent or enclosing item of the same kind; a
- * lone one is a dash, a footnote or a date.
+ * lone one is a dash, a footnote or a date, unless it has a checkbox.
  */
 export interface Lines {
   /** The offsets of block markers that are literal text. */
@@ -13,6 +13,7 @@ export interface Lines {
   readonly rows: ReadonlySet<number>;
 }
 
+export const CHECKBOX = /^\[([ xX])][^\S\n]+(?=\S)/;
 const LIST_ITEM = /^([ \t]*)([-*]|\d{1,9}([.)]))[ \t]+(?=\S)/;
 /** Matches what Markdown would treat as the start of a list or quote. */
 const BLOCK_MARKER = /^[ \t]*(?:>|(?:[-+*]|\d{1,9}[.)])(?=\s|$))/;
@@ -73,14 +74,16 @@ export function linesOf(source: string): Lines {
         leave(indent + 1);
         const beside = open.at(-1);
         const emoji = offset + at + point[0].trimEnd().length - 1;
-        if (beside?.indent === indent && beside.kind === kind) {
+        const isSibling = beside?.indent === indent && beside.kind === kind;
+        if (!isSibling) {
+          leave(indent);
+          open.push({ indent, kind, lone: [emoji], hasSiblings: false });
+        }
+        if (isSibling || CHECKBOX.test(text.slice(point[0].length))) {
           for (const point of open) {
             point.hasSiblings = true;
             point.lone = [];
           }
-        } else {
-          leave(indent);
-          open.push({ indent, kind, lone: [emoji], hasSiblings: false });
         }
         literal.push(...markersOf(text.slice(point[0].length), offset + at + point[0].length));
       } else {

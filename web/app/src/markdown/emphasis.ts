@@ -22,8 +22,8 @@ const BEFORE =
 const AFTER =
   /^$|[\s|\p{Pe}\p{Pf}\p{Pd}\p{Extended_Pictographic}\uFFFC"'.,;:!?…、。，．！？：；・「『（【《〈]/u;
 /** The characters that emphasized text may start and end with. */
-const FIRST = /[\p{L}\p{N}\p{Ps}\p{Pi}\p{Sc}\p{Extended_Pictographic}\uFFFC"'#@+\-−±¿¡]/u;
-const LAST =
+export const FIRST = /[\p{L}\p{N}\p{Ps}\p{Pi}\p{Sc}\p{Extended_Pictographic}\uFFFC"'#@+\-−±¿¡]/u;
+export const LAST =
   /[\p{L}\p{N}\p{M}\p{Pe}\p{Pf}\p{Sc}\p{Extended_Pictographic}\uFFFC"'.!?…。！？:：%％+#]/u;
 /** The maximum number of unclosed delimiters that are tracked. */
 const MAX_OPEN = 32;

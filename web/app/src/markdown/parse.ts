@@ -5,7 +5,7 @@ import type { Block, Inline, ParsedText, Range } from "./tree";
 
 export { safeHref } from "./links";
 
-type Parser = typeof import("./parser");
+type Parser = typeof import("./richText");
 
 /** Matches any possible Markdown syntax. Most messages have none and need no parser. */
 const MARKUP = /[*_~`[>|\\]|:\/\/|\b(?:mailto|tel):|^[ \t]*(?:-|\d{1,9}[.)])[ \t]/im;
@@ -16,7 +16,7 @@ const waiting = new Set<() => void>();
 
 /** Loads the parser, which is deferred until a text needs it. */
 export function loadParser(): Promise<void> {
-  loading ??= import("./parser").then(
+  loading ??= import("./richText").then(
     (loaded) => {
       parser = loaded;
       for (const listener of waiting) {
@@ -118,7 +118,10 @@ export function plainText(
         return ofBlocks(block.children);
       case "list":
         return block.items
-          .map(({ marker, children }) => `${marker} ${ofBlocks(children)}`)
+          .map(
+            ({ marker, task, children }) =>
+              `${task ? (task.checked ? "☑" : "☐") : marker} ${ofBlocks(children)}`,
+          )
           .join(" ");
       case "table":
         return block.rows.flat().map(ofInline).join(" ");

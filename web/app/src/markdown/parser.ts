@@ -2,15 +2,13 @@ import { postprocess, preprocess, parse as tokenizer } from "micromark";
 import { codeFenced } from "micromark-core-commonmark";
 import { gfmTable } from "micromark-extension-gfm-table";
 import type { Construct, Event, Extension, State, Token } from "micromark-util-types";
-import { linesOf } from "./blocks";
+import { CHECKBOX, linesOf } from "./blocks";
 import type { CodeSpan } from "./code";
 import { emphasisIn, PLACEHOLDER } from "./emphasis";
 import { safeHref } from "./links";
 import { inlineContent, maskCode } from "./mask";
 import { tokenize } from "./tokenize";
 import type { Align, Block, Inline, Item, Marks, ParsedText, Range } from "./tree";
-
-export { tokenize };
 
 /**
  * Parses the subset of GitHub Flavored Markdown used in chat: emphasis, code, links, quotes, lists
@@ -179,7 +177,8 @@ class Parser {
     return nested(events);
   }
 
-  #blocks(nodes: readonly Node[]): Block[] {
+  /** Leaves out the text before `start`. */
+  #blocks(nodes: readonly Node[], start = 0): Block[] {
     const found: Block[] = [];
     let run: Leaf[] = [];
     const endRun = () => {
@@ -209,7 +208,13 @@ class Parser {
           found.push(this.#table(node));
           break;
         default:
-          run.push(...this.#leaves(node));
+          for (const leaf of this.#leaves(node)) {
+            if (leaf.from >= start) {
+              run.push(leaf);
+            } else if (leaf.to > start) {
+              run.push({ ...leaf, from: start });
+            }
+          }
       }
     }
     endRun();
@@ -247,7 +252,7 @@ class Parser {
         if (apart) {
           found.push({ items: [] });
         }
-        found.at(-1)?.items.push({ marker, children: this.#blocks(nodes) });
+        found.at(-1)?.items.push(this.#item(marker, nodes));
         apart = nodes.at(-1)?.type === "lineEndingBlank";
       }
       nodes = [];
@@ -263,6 +268,16 @@ class Parser {
     endItem();
     const ordered = list.type === "listOrdered";
     return found.map(({ items }) => ({ kind: "list", ordered, items }));
+  }
+
+  #item(marker: string, nodes: readonly Node[]): Item {
+    const [first] = nodes;
+    const box = first?.type === "content" && CHECKBOX.exec(this.#cut(first));
+    if (!box) {
+      return { marker, children: this.#blocks(nodes) };
+    }
+    const task = { checked: box[1] !== " ", at: first.from + 1 };
+    return { marker, task, children: this.#blocks(nodes, first.from + box[0].length) };
   }
 
   #table(table: Node): Block {

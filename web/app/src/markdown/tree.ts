@@ -29,7 +29,15 @@ export type Block =
 export interface Item {
   /** The marker as typed: `-`, `2.`, `007)`. */
   readonly marker: string;
+  readonly task?: Task;
   readonly children: readonly Block[];
+}
+
+/** The checkbox of a checklist item. */
+export interface Task {
+  readonly checked: boolean;
+  /** The offset of the character between the brackets, in the source with LF line endings. */
+  readonly at: number;
 }
 
 export type Align = "left" | "right" | "center" | "none";

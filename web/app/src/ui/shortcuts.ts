@@ -37,6 +37,23 @@ export const SHORTCUTS = [
   readonly label: string;
 }[];
 
+/** The formatting shortcuts of the message input. The link shortcut needs selected text. */
+export const FORMAT_SHORTCUTS = {
+  bold: "Mod+B",
+  italic: "Mod+I",
+  strike: "Mod+Shift+X",
+  link: "Mod+K",
+  numbers: "Mod+Shift+7",
+  bullets: "Mod+Shift+8",
+  quote: "Mod+Shift+9",
+  code: "Mod+E",
+  codeBlock: "Mod+Shift+E",
+} as const;
+
+export type FormatShortcut = keyof typeof FORMAT_SHORTCUTS;
+
+export const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
+
 export type Shortcut = (typeof SHORTCUTS)[number];
 type Scope = Shortcut["when"];
 type NameOf<W extends Scope> = Extract<Shortcut, { readonly when: W }>["name"];
@@ -48,7 +65,7 @@ export function messageShortcutKey(name: string): string | undefined {
 }
 
 /** Formats a key press in the table's notation. */
-function keyComboOf(event: KeyboardEvent): string {
+export function keyComboOf(event: KeyboardEvent): string {
   return [
     event.ctrlKey || event.metaKey ? "Mod" : "",
     event.altKey ? "Alt" : "",

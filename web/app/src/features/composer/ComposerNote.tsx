@@ -1,6 +1,7 @@
 import { setPreferences } from "../../browser/preferences";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
+import { IS_APPLE } from "../../ui/shortcuts";
 import { useEnterSends } from "./enterKey";
 
 /** The number of remaining characters at which the counter appears. */
@@ -50,13 +51,11 @@ export function ComposerNote({
           onClick={() => setPreferences({ enterSends: !enterSends })}
           className="max-w-full truncate underline decoration-dotted underline-offset-3 hover:text-ink"
         >
-          {enterSends ? t("composer.hint") : t("composer.hint.breaks", { key: modifier() })}
+          {enterSends
+            ? t("composer.hint")
+            : t("composer.hint.breaks", { key: IS_APPLE ? "⌘" : "Ctrl" })}
         </button>
       )}
     </p>
   );
-}
-
-function modifier(): string {
-  return /Mac|iPhone|iPad/.test(navigator.platform) ? "⌘" : "Ctrl";
 }

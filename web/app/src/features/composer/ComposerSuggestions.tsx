@@ -1,14 +1,49 @@
-import type { RoomCommand } from "@kodama/client";
-import { useLayoutEffect, useRef } from "react";
+import type { Room, RoomCommand } from "@kodama/client";
+import { type Ref, type RefObject, useImperativeHandle, useLayoutEffect, useRef } from "react";
 import { type Translate, useLanguage, useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import type { SlashCommands } from "../integrations/bots/slashCommands";
 import { UserBadge } from "../users/UserBadges";
-import { optionId, type Suggestion, type Suggestions } from "./useSuggestions";
+import type { Token } from "./token";
+import { optionId, type Suggestion, type Suggestions, useSuggestions } from "./useSuggestions";
+
+/** Finds and lists the suggestions for the token at the caret. */
+export default function ComposerSuggestions({
+  ref,
+  id,
+  room,
+  area,
+  token,
+  commands,
+  onActiveChange,
+}: {
+  readonly ref: Ref<Suggestions>;
+  readonly id: string;
+  readonly room: Room;
+  readonly area: RefObject<HTMLTextAreaElement | null>;
+  readonly token: Token;
+  readonly commands: SlashCommands | undefined;
+  /** Receives the element ID of the highlighted option, or undefined if the list is closed. */
+  readonly onActiveChange: (id: string | undefined) => void;
+}) {
+  const suggestions = useSuggestions(room, area, token, commands);
+  const activeId = suggestions.items.length > 0 ? optionId(id, suggestions.active) : undefined;
+  useImperativeHandle(ref, () => suggestions);
+  useLayoutEffect(() => {
+    onActiveChange(activeId);
+    return () => onActiveChange(undefined);
+  }, [activeId, onActiveChange]);
+  return (
+    activeId && (
+      <SuggestionList id={id} suggestions={suggestions} othersCount={room.membersCount - 1} />
+    )
+  );
+}
 
 /** The autocomplete list above the input. Focus stays in the input, which handles the keys. */
-export default function ComposerSuggestions({
+function SuggestionList({
   id,
   suggestions: { items, active, choose },
   othersCount,

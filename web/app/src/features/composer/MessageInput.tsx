@@ -1,4 +1,5 @@
 import type { Room } from "@kodama/client";
+import { Type } from "lucide-react";
 import {
   type ClipboardEvent,
   type ComponentProps,
@@ -10,6 +11,9 @@ import {
   useRef,
   useState,
 } from "react";
+import { useT } from "../../i18n/i18n";
+import { useParser } from "../../markdown/parse";
+import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { lazyComponent } from "../../ui/lazy";
 import { sanitizeText } from "../drafts/sanitize";
@@ -17,12 +21,16 @@ import type { SlashCommands } from "../integrations/bots/slashCommands";
 import { ComposerEmoji } from "./ComposerEmoji";
 import type { Draft } from "./content";
 import { isNonImePress, shouldSend, useEnterSends } from "./enterKey";
+import { handleFormatKey, toggleToolbar, useToolbar } from "./format/controls";
 import { insertText } from "./insertText";
 import { type PastedBlock, pastedBlockOf } from "./paste";
+import { tokenAt } from "./token";
 import { useAutoGrow } from "./useAutoGrow";
-import { optionId, useSuggestions } from "./useSuggestions";
+import { useShortcodeReplacement } from "./useShortcodeReplacement";
+import type { Suggestions } from "./useSuggestions";
 
 const ComposerSuggestions = lazyComponent(() => import("./ComposerSuggestions"));
+const FormatToolbar = lazyComponent(() => import("./format/FormatToolbar"));
 const PastedBlocks = lazyComponent(() => import("./PastedBlocks"));
 
 interface MessageInputProps
@@ -60,20 +68,25 @@ export function MessageInput({
   afterSlot,
   ...rest
 }: MessageInputProps) {
+  const t = useT();
   const enterSends = useEnterSends();
   // Zero until the user types, so that opening a draft or an edit suggests and replaces nothing.
   const [caret, setCaret] = useState(0);
   const compositionEndedAt = useRef(Number.NEGATIVE_INFINITY);
   const listId = useId();
-  const suggestions = useSuggestions(room, area, text, caret, commands);
-  const isOpen = suggestions.items.length > 0;
+  const suggestions = useRef<Suggestions>(null);
+  const [activeId, setActiveId] = useState<string>();
+  const hasToolbar = useToolbar();
+  useParser(); // Finding the token needs the parser for text with code or URLs.
+  const token = tokenAt(text, caret);
+  useShortcodeReplacement(area, text);
   useAutoGrow(area, text);
 
   const handleKey = (event: KeyboardEvent<HTMLTextAreaElement>) => {
     if (!isNonImePress(event.nativeEvent, compositionEndedAt.current)) {
       return;
     }
-    if (suggestions.press(event)) {
+    if (suggestions.current?.press(event) || handleFormatKey(event)) {
       event.preventDefault();
       event.stopPropagation();
     } else if (shouldSend(event.nativeEvent, compositionEndedAt.current, enterSends)) {
@@ -123,11 +136,15 @@ export function MessageInput({
       )}
     >
       <Suspense>
-        {isOpen && (
+        {token && (
           <ComposerSuggestions
+            ref={suggestions}
             id={listId}
-            suggestions={suggestions}
-            othersCount={room.membersCount - 1}
+            room={room}
+            area={area}
+            token={token}
+            commands={commands}
+            onActiveChange={setActiveId}
           />
         )}
       </Suspense>
@@ -153,8 +170,8 @@ export function MessageInput({
           dir="auto"
           value={text}
           aria-autocomplete="list"
-          aria-controls={isOpen ? listId : undefined}
-          aria-activedescendant={isOpen ? optionId(listId, suggestions.active) : undefined}
+          aria-controls={activeId && listId}
+          aria-activedescendant={activeId}
           enterKeyHint={enterSends ? "send" : "enter"}
           autoCapitalize="sentences"
           onChange={({ target }) => {
@@ -169,9 +186,19 @@ export function MessageInput({
           onPaste={onPaste}
           className="quiet-scroll field-sizing-content max-h-55 min-h-10 min-w-0 flex-1 resize-none bg-transparent py-2 text-base leading-6 outline-none placeholder:truncate placeholder:text-ink-faint first:pl-2 md:text-body"
         />
+        <IconButton
+          label={t("composer.format")}
+          aria-pressed={hasToolbar}
+          onClick={toggleToolbar}
+          // On a phone, the composer needs the space for text and has this action in its menu.
+          className={cx("aria-pressed:bg-wash md:size-10", !!beforeSlot && "max-md:hidden")}
+        >
+          <Type size={18} aria-hidden="true" />
+        </IconButton>
         <ComposerEmoji onChoose={insertHere} />
         {afterSlot}
       </div>
+      <Suspense>{hasToolbar && <FormatToolbar area={area} />}</Suspense>
     </div>
   );
 }

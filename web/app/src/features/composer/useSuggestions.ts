@@ -5,13 +5,11 @@ import {
   useCallback,
   useEffect,
   useMemo,
-  useRef,
   useState,
 } from "react";
 import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { NO_MEMBERS } from "../../chat/store/members";
 import { useT } from "../../i18n/i18n";
-import { loadParser, useParser } from "../../markdown/parse";
 import { useSearch } from "../../requests/useSearch";
 import { asEmoji, useCustomEmoji } from "../emoji/customEmoji";
 import type { Emoji } from "../emoji/emoji";
@@ -22,7 +20,8 @@ import {
   findMentionCandidates,
   type MentionCandidate,
 } from "./mentionCandidates";
-import { shortcodeAt, type Token, tokenAt } from "./token";
+import type { Token } from "./token";
+import { loadEmojiSearch } from "./useShortcodeReplacement";
 
 export type Suggestion =
   | { readonly kind: "person"; readonly who: MentionCandidate }
@@ -54,16 +53,12 @@ const NO_USERS: readonly User[] = [];
 export function useSuggestions(
   room: Room,
   area: RefObject<HTMLTextAreaElement | null>,
-  text: string,
-  caret: number,
+  token: Token,
   commands: SlashCommands | undefined,
 ): Suggestions {
-  useParser(); // Finding the token needs the parser for text with code or URLs.
-  const token = tokenAt(text, caret);
-  const key = token && `${token.from}${token.kind}${token.query}`;
-  const users = useMentionCandidates(room, token?.kind === "person" ? token.query : null);
-  const emoji = useEmoji(token?.kind === "emoji" ? token.query : null);
-  useShortcodeReplacement(area, text);
+  const key = `${token.from}${token.kind}${token.query}`;
+  const users = useMentionCandidates(room, token.kind === "person" ? token.query : null);
+  const emoji = useEmoji(token.kind === "emoji" ? token.query : null);
   /**
    * The highlighted option and its token. The highlight resets to the first option on each
    * keystroke.
@@ -72,20 +67,20 @@ export function useSuggestions(
   const [closed, setClosed] = useState<number | null>(null);
 
   const found =
-    token?.kind === "command"
+    token.kind === "command"
       ? (commands?.startingWith(token.query) ?? []).map((command) => ({
           kind: "command" as const,
           command,
         }))
-      : token?.kind === "person"
+      : token.kind === "person"
         ? users
         : emoji;
-  const items = token === null || token.from === closed || isComplete(found, token) ? [] : found;
+  const items = token.from === closed || isComplete(found, token) ? [] : found;
   const active = marked.key === key ? Math.min(marked.index, items.length - 1) : 0;
 
   const choose = (index: number) => {
     const item = items[index];
-    if (item && token && area.current) {
+    if (item && area.current) {
       insertText(area.current, textOf(item), token.from, token.to);
     }
   };
@@ -99,7 +94,7 @@ export function useSuggestions(
     } else if (event.key === "Enter" || event.key === "Tab") {
       choose(active);
     } else if (event.key === "Escape") {
-      setClosed(token?.from ?? null);
+      setClosed(token.from);
     } else {
       return false;
     }
@@ -172,13 +167,6 @@ function useMentionCandidates(room: Room, query: string | null): readonly Sugges
   }, [query, members, others, groups, room.roomType, selfId, t]);
 }
 
-/** Loads the emoji, the code that searches them, and the tokenizer. */
-async function loadEmojiSearch() {
-  const [search] = await Promise.all([import("../emoji/emoji"), loadParser()]);
-  // Without a network only custom emoji are suggested.
-  return { ...search, all: await search.loadEmoji().catch(() => []) };
-}
-
 function useEmoji(query: string | null): readonly Suggestion[] {
   const [search, setSearch] = useState<Awaited<ReturnType<typeof loadEmojiSearch>>>();
   const isEnabled = query !== null;
@@ -201,33 +189,4 @@ function useEmoji(query: string | null): readonly Suggestion[] {
             .map((emoji) => ({ kind: "emoji", emoji })),
     [search, byName, query],
   );
-}
-
-/**
- * Replaces a shortcode with its emoji when the user types the closing colon. Moving the caret, deleting
- * and opening a draft or an edit never change the text.
- */
-function useShortcodeReplacement(area: RefObject<HTMLTextAreaElement | null>, text: string): void {
-  const previous = useRef(text);
-  useEffect(() => {
-    const before = previous.current;
-    previous.current = text;
-    const field = area.current;
-    const caret = field?.selectionStart ?? 0;
-    const typed = text.slice(0, caret);
-    if (field && !before.startsWith(typed) && /[:：][^\s:：]+[:：]$/.test(typed)) {
-      loadEmojiSearch().then(
-        ({ all, findEmojiByName }) => {
-          const named = shortcodeAt(text, caret);
-          const emoji = named && findEmojiByName(all, named.name);
-          // A room and a thread can show the same editor. Only the one with the focus inserts.
-          const isTyping = document.activeElement === field && field.selectionStart === caret;
-          if (emoji && isTyping && field.value === text) {
-            insertText(field, emoji.glyph, named.from, caret);
-          }
-        },
-        () => undefined,
-      );
-    }
-  }, [area, text]);
 }

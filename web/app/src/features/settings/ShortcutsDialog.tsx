@@ -1,13 +1,18 @@
 import { usePreferences } from "../../browser/preferences";
 import { useT } from "../../i18n/i18n";
 import { Dialog, DialogBody } from "../../ui/Dialog";
-import { SHORTCUTS, type Shortcut } from "../../ui/shortcuts";
+import {
+  FORMAT_SHORTCUTS,
+  type FormatShortcut,
+  IS_APPLE,
+  SHORTCUTS,
+  type Shortcut,
+} from "../../ui/shortcuts";
 
-const APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 const KEY_LABELS: Readonly<Record<string, string>> = {
-  Mod: APPLE ? "⌘" : "Ctrl",
-  Alt: APPLE ? "⌥" : "Alt",
-  Shift: APPLE ? "⇧" : "Shift",
+  Mod: IS_APPLE ? "⌘" : "Ctrl",
+  Alt: IS_APPLE ? "⌥" : "Alt",
+  Shift: IS_APPLE ? "⇧" : "Shift",
   ArrowUp: "↑",
   ArrowDown: "↓",
   Escape: "Esc",
@@ -23,6 +28,13 @@ export default function ShortcutsDialog({ onClose }: { readonly onClose: () => v
         <ShortcutRows of={["always", "whileEmpty", writing]} />
         <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("keys.onMessage")}</h3>
         <ShortcutRows of={["onMessage"]} />
+        <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("composer.format")}</h3>
+        <Rows
+          lines={Object.entries(FORMAT_SHORTCUTS).map(([name, press]) => [
+            t(`format.${name as FormatShortcut}`),
+            [press],
+          ])}
+        />
       </DialogBody>
     </Dialog>
   );
@@ -36,11 +48,15 @@ function ShortcutRows({ of }: { readonly of: readonly Shortcut["when"][] }) {
       lines.set(label, [...(lines.get(label) ?? []), ...keys]);
     }
   }
+  return <Rows lines={[...lines].map(([label, presses]) => [t(label), presses])} />;
+}
+
+function Rows({ lines }: { readonly lines: readonly (readonly [string, readonly string[]])[] }) {
   return (
     <dl className="divide-y divide-line pb-3">
-      {[...lines].map(([label, presses]) => (
+      {lines.map(([label, presses]) => (
         <div key={label} className="flex min-h-11 items-center justify-between gap-4 py-2">
-          <dt>{t(label)}</dt>
+          <dt>{label}</dt>
           <dd className="flex shrink-0 flex-wrap justify-end gap-3">
             {presses.map((press) => (
               <KeyCombo key={press} press={press} />

@@ -22,4 +22,5 @@ export const texts = {
   "composer.emoji": "Emoji",
   "composer.slow": "Slow mode is on.",
   "composer.slow.wait": "Slow mode: you can send again in {time}",
+  "composer.format": "Formatting",
 } as const;

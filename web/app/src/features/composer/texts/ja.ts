@@ -27,4 +27,5 @@ export const texts: Translated<typeof english> = {
   "composer.emoji": "絵文字",
   "composer.slow": "低速モード中です。",
   "composer.slow.wait": "低速モード：次の送信まで {time}",
+  "composer.format": "書式",
 };
