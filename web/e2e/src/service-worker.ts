@@ -26,15 +26,15 @@ export function subscribeLocally(json: object): void {
 
 /**
  * Delivers a decrypted push message to the service worker, as the browser would, and waits for its
- * notification. Do not poll instead: listing notifications races with showing one.
+ * notification. Notifications then stay until they are closed, instead of timing out.
  */
 export async function deliver(page: Page, worker: Worker, data: string): Promise<void> {
   const url = new URL(worker.url()).origin;
   const next = await worker.evaluateHandle(() => ({
     shown: new Promise<void>((resolve) => {
-      registration.showNotification = (...args) =>
+      registration.showNotification = (title, options) =>
         ServiceWorkerRegistration.prototype.showNotification
-          .apply(registration, args)
+          .call(registration, title, { ...options, requireInteraction: true })
           .then(resolve);
     }),
   }));

@@ -52,7 +52,7 @@ async function closedApp() {
   const receive = async (content: string, threadSeq?: number) => {
     await ken.api.sendMessage(roomId, { clientId: crypto.randomUUID(), content, threadSeq });
     await deliver(page, worker, service.decrypt((await service.next()).body));
-    await expect.poll(async () => (await shown(worker))[0]?.body).toContain(content);
+    expect(await shown(worker)).toMatchObject([{ body: content.replace(ann.username, "Ann") }]);
   };
   const replies = async () =>
     (await ken.api.messages(roomId)).messages.filter(({ userId }) => userId === ann.userId);

@@ -50,29 +50,31 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog open onClose={onClose} title={t("qr.title")}>
       <DialogBody>
-        <p role="status" className="phrases text-sm text-ink-soft">
-          {method === "sso" ? t("qr.sso") : t(code ? "qr.hint" : prompt)}
-        </p>
-        {url !== undefined && (
-          <div className="mt-4 flex justify-center">
-            <QrCode text={url} label={t("qr.label")} />
-          </div>
-        )}
-        {!code && method === "password" && (
-          <InlinePrompt
-            label={t("security.password.current")}
-            type="password"
-            action={t("qr.show")}
-            onSubmit={create}
-            onCancel={onClose}
-          />
-        )}
-        {!code && method === "passkey" && (
-          <Button kind="primary" className="mt-4" busy={busy} onClick={() => void run(create)}>
-            {t("qr.show")}
-          </Button>
-        )}
-        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+        <div className="pb-3">
+          <p role="status" className="phrases text-sm text-ink-soft">
+            {method === "sso" ? t("qr.sso") : t(code ? "qr.hint" : prompt)}
+          </p>
+          {url !== undefined && (
+            <div className="mt-4 flex justify-center">
+              <QrCode text={url} label={t("qr.label")} />
+            </div>
+          )}
+          {!code && method === "password" && (
+            <InlinePrompt
+              label={t("security.password.current")}
+              type="password"
+              action={t("qr.show")}
+              onSubmit={create}
+              onCancel={onClose}
+            />
+          )}
+          {!code && method === "passkey" && (
+            <Button kind="primary" className="mt-4" busy={busy} onClick={() => void run(create)}>
+              {t("qr.show")}
+            </Button>
+          )}
+          {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+        </div>
       </DialogBody>
     </Dialog>
   );
