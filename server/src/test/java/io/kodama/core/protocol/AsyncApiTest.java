@@ -133,6 +133,7 @@ class AsyncApiTest {
             LiveEventFrames.watchers(ROOM, 12).frame()));
     frames.put(
         "state", List.of(ServerFrames.state("mentions", ROOM), ServerFrames.state("all", null)));
+    frames.put("sidebar", List.of(ServerFrames.sidebar(3)));
     frames.put("reconnect", List.of(ServerFrames.reconnect(Duration.ZERO)));
     frames.put("pong", List.of(ServerFrames.pong(TIME)));
     return frames;
@@ -206,6 +207,7 @@ class AsyncApiTest {
         .containsExactlyInAnyOrder(
             "welcome",
             "state",
+            "sidebar",
             "ack",
             "error",
             "message",
