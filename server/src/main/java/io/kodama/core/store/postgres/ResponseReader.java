@@ -3,7 +3,6 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Message;
-import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -28,8 +27,8 @@ record ResponseReader(ChatDatabase database) {
                 "with_votes",
                 answered,
                 message ->
-                    message.extras().poll() instanceof Poll poll
-                        && (withAnonymous || !poll.anonymous()))
+                    message.extras().poll() != null
+                        && (withAnonymous || !message.extras().poll().anonymous()))
             .all(PostgresMessageChangeStore::readOwnReaction);
   }
 
