@@ -10,6 +10,7 @@ export function MessageBody({
   id,
   content,
   mentions,
+  onCheck,
   className,
 }: {
   readonly id: string;
@@ -27,7 +28,7 @@ export function MessageBody({
       data-prose
       className={cx("min-w-0 text-body text-pretty wrap-anywhere text-ink", className)}
     >
-      <Markdown source={content} mentions={mentions} />
+      <Markdown source={content} mentions={mentions} onCheck={onCheck} />
     </div>
   );
 }

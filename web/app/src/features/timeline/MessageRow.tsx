@@ -134,7 +134,7 @@ function ColumnLayout({
         <Time
           at={bubble.at}
           narrow
-          className="pt-1 text-right opacity-0 group-focus-within:opacity-100 group-hover:opacity-100"
+          className="self-start pt-1 text-right opacity-0 group-focus-within:opacity-100 group-hover:opacity-100"
         />
       )}
       <div className="min-w-0">
