@@ -2,6 +2,8 @@ package io.kodama.model;
 
 import io.kodama.model.TextSpans.Kind;
 import io.kodama.model.TextSpans.Span;
+import io.kodama.model.text.CharClasses;
+import io.kodama.model.text.TextLine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,5 +1,7 @@
 package io.kodama.model;
 
+import io.kodama.model.text.TextLine;
+import io.kodama.model.text.UrlScanner;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-/** The word boundaries that search and blocked words share. */
+/** Finds the lines, URLs and word boundaries of a text. */
 @NullMarked
 package io.kodama.model.text;
 

@@ -1,6 +1,7 @@
 package io.kodama.core.store.postgres;
 
 import io.kodama.core.presence.OnlineFilter;
+import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.store.MessageChangeRules.Verdict;
 import io.kodama.core.store.MessageChangeStore.Change;
@@ -8,6 +9,7 @@ import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
 import io.kodama.core.store.MessageExtrasJson;
+import io.kodama.core.store.ReactionsJson;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Reaction;

@@ -1,8 +1,10 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MemberReaction;
 import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.ReactionsJson;
 import io.kodama.model.Message;
 import io.kodama.platform.db.Query;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.AppendOutcome.Stored;
+import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;

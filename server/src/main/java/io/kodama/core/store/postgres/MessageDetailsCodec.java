@@ -1,6 +1,8 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MessageExtrasJson;
+import io.kodama.core.store.ReactionsJson;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;

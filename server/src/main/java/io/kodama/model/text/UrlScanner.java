@@ -1,10 +1,10 @@
-package io.kodama.model;
+package io.kodama.model.text;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds where the URLs of one text end, like the web app's {@code markdown/links.ts}. */
-final class UrlScanner {
+public final class UrlScanner {
 
   /** How far the patterns look ahead, in characters. */
   private static final int WINDOW = 48;
@@ -39,7 +39,7 @@ final class UrlScanner {
   private final Matcher particle;
   private final int firstUnderscore;
 
-  UrlScanner(String text) {
+  public UrlScanner(String text) {
     this.text = text;
     this.ends = ENDS.matcher(text);
     this.precedesWord = PRECEDES_WORD.matcher(text);
@@ -51,7 +51,7 @@ final class UrlScanner {
   }
 
   /** Returns the end of the URL that starts at {@code from} and has its host at {@code begin}. */
-  int end(int from, int begin, boolean isInTable) {
+  public int end(int from, int begin, boolean isInTable) {
     int end = scan(begin, isInTable || text.startsWith("<", from - 1));
     return trim(begin, end, firstUnderscore < from);
   }

@@ -1,4 +1,4 @@
-package io.kodama.model;
+package io.kodama.model.text;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
  * @param content the text after the quote markers
  * @param to the offset of its end
  */
-record TextLine(int depth, String content, int to, boolean isTableRow) {
+public record TextLine(int depth, String content, int to, boolean isTableRow) {
 
-  static final int MAX_DEPTH = 6;
+  public static final int MAX_DEPTH = 6;
 
   private static final Pattern DELIMITER_ROW = Pattern.compile("[-|: \t]++");
 
-  static List<TextLine> split(String text) {
+  public static List<TextLine> split(String text) {
     List<TextLine> lines = new ArrayList<>();
     for (int from = 0; from <= text.length(); ) {
       int to = from;
@@ -67,7 +67,7 @@ record TextLine(int depth, String content, int to, boolean isTableRow) {
   }
 
   /** Returns the offset of the content. */
-  int start() {
+  public int start() {
     return to - content.length();
   }
 }

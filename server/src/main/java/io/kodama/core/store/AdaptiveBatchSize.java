@@ -1,4 +1,4 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store;
 
 /**
  * Adapts the number of drafts that one transaction writes to the external store. Rooms may stay
@@ -6,25 +6,25 @@ package io.kodama.core.store.postgres;
  * would fail repeatedly. The size is halved after a failure and doubled after a success.
  * Thread-safe; races are harmless.
  */
-final class AdaptiveBatchSize {
+public final class AdaptiveBatchSize {
 
   /**
    * A store that cannot handle this many is down. Smaller batches would only delay the backlog
    * afterwards.
    */
-  static final int MIN_BATCH_SIZE = 32;
+  public static final int MIN_BATCH_SIZE = 32;
 
   private volatile int batchSize = Integer.MAX_VALUE;
 
-  int current() {
+  public int current() {
     return batchSize;
   }
 
-  void recordFailure(int drafts) {
+  public void recordFailure(int drafts) {
     batchSize = Math.max(MIN_BATCH_SIZE, drafts / 2);
   }
 
-  void recordSuccess(int drafts) {
+  public void recordSuccess(int drafts) {
     int before = batchSize;
     if (drafts >= before) {
       batchSize = before > Integer.MAX_VALUE / 2 ? Integer.MAX_VALUE : before * 2;

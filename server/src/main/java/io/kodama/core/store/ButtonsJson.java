@@ -1,4 +1,4 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store;
 
 import io.kodama.model.Button;
 import io.kodama.model.Button.Style;
@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
  * Encodes a message's buttons in one column, because history pages need them with every message:
  * {@code [["take", "Take it", "primary"], …]}. An empty string means no style.
  */
-final class ButtonsJson {
+public final class ButtonsJson {
 
   private ButtonsJson() {}
 
   /** Returns null if there are no buttons. */
-  static @Nullable String write(List<Button> buttons) {
+  public static @Nullable String write(List<Button> buttons) {
     return buttons.isEmpty()
         ? null
         : StringRowsJson.write(
             buttons, button -> List.of(button.id(), button.label(), formatStyle(button.style())));
   }
 
-  static List<Button> read(@Nullable String text) {
+  public static List<Button> read(@Nullable String text) {
     return text == null
         ? List.of()
         : StringRowsJson.read(

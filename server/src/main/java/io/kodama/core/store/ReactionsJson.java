@@ -1,4 +1,4 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * Encodes a message's reactions in one column, because history pages need them with every message:
  * {@code [["👍", 12, 7, 5, 9], …]}. Each reaction is followed by its count and the listed user IDs.
  */
-final class ReactionsJson {
+public final class ReactionsJson {
 
   private static final JsonFactory JSON = new JsonFactory();
 
   private ReactionsJson() {}
 
   /** Returns null if there are no reactions. */
-  static @Nullable String write(List<Reaction> reactions) {
+  public static @Nullable String write(List<Reaction> reactions) {
     if (reactions.isEmpty()) {
       return null;
     }
@@ -47,7 +47,7 @@ final class ReactionsJson {
     return text.toString();
   }
 
-  static List<Reaction> read(@Nullable String text) {
+  public static List<Reaction> read(@Nullable String text) {
     if (text == null) {
       return List.of();
     }

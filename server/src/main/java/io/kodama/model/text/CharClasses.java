@@ -1,13 +1,13 @@
-package io.kodama.model;
+package io.kodama.model.text;
 
 /** Contents of regular expression character classes that equal those of the web app. */
-final class CharClasses {
+public final class CharClasses {
 
   /** JavaScript's {@code \s}. */
-  static final String SPACE = "\\s\\p{Z}\\uFEFF";
+  public static final String SPACE = "\\s\\p{Z}\\uFEFF";
 
   /** Scripts that are written without spaces, and the marks that they share. */
-  static final String UNSPACED =
+  public static final String UNSPACED =
       "\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}\\p{sc=Hangul}\\p{sc=Bopomofo}\\p{sc=Thai}"
           + "\\p{sc=Lao}\\p{sc=Khmer}\\p{sc=Myanmar}\\u00B7\\u3001-\\u3003\\u3005-\\u3011"
           + "\\u3013-\\u301F\\u3030-\\u3035\\u303C-\\u303F\\u3099-\\u309C\\u30A0\\u30FB\\u30FC"

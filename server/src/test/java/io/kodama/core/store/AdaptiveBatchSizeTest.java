@@ -1,4 +1,4 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
