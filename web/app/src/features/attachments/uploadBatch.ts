@@ -21,7 +21,7 @@ export interface Upload {
 /** A message that is sent automatically once its files are uploaded. */
 export interface PendingMessage {
   readonly content: string;
-  readonly options: Pick<SendOptions, "quoteSeq" | "threadSeq" | "inRoom">;
+  readonly options: Pick<SendOptions, "quoteSeq" | "threadSeq" | "inRoom" | "confirm">;
   /** The number of attached files. */
   readonly count: number;
   /** Prevents a duplicate if another tab sends the same message. */

@@ -128,11 +128,14 @@ export class Uploads {
     }
   }
 
-  /** Cleans up after the files' message was sent. */
-  #sent(draftKey: string): void {
-    const batch = this.batches.getState().get(draftKey);
-    this.#change(draftKey, () => undefined);
-    const ids = batch?.uploads.map(({ id }) => id) ?? [];
+  /** Takes files out of the composer after their message was sent or scheduled. */
+  release(draftKey: string, sent = this.batches.getState().get(draftKey)?.uploads ?? EMPTY): void {
+    const ids = sent.map(({ id }) => id);
+    this.#change(
+      draftKey,
+      (batch) =>
+        batch && { ...batch, uploads: batch.uploads.filter(({ id }) => !ids.includes(id)) },
+    );
     void this.#write(async (storage) => {
       await this.#context.client.kept(); // persist the message before deleting its files
       await storage.saveMessage(draftKey, undefined);
@@ -236,8 +239,8 @@ export class Uploads {
     );
   }
 
-  /** Sends the message if all its files are uploaded. */
-  #deliver(draftKey: string): void {
+  /** Uploads the files again that the server may have deleted. */
+  renew(draftKey: string): void {
     const old = Date.now() - MAX_ATTACHMENT_AGE_MS;
     for (const { id, file, arrivedAtMs = old } of this.batches.getState().get(draftKey)?.uploads ??
       []) {
@@ -245,6 +248,11 @@ export class Uploads {
         this.#sendAgain(draftKey, { id, file, sentBytes: 0 });
       }
     }
+  }
+
+  /** Sends the message if all its files are uploaded. */
+  #deliver(draftKey: string): void {
+    this.renew(draftKey);
     const batch = this.batches.getState().get(draftKey);
     const files = batch?.uploads.flatMap(({ attachment }) => attachment ?? []) ?? [];
     if (batch?.message && files.length === batch.uploads.length) {
@@ -271,7 +279,7 @@ export class Uploads {
       throw error;
     }
     setQuote(store, draftKey, null);
-    this.#sent(draftKey);
+    this.release(draftKey);
     drafts.discard(draftKey, content);
   }
 

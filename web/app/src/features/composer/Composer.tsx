@@ -1,5 +1,5 @@
 import { OutboxFullError, type Room } from "@kodama/client";
-import { ArrowUp, Paperclip } from "lucide-react";
+import { ArrowUp } from "lucide-react";
 import {
   type KeyboardEvent,
   Suspense,
@@ -12,23 +12,27 @@ import {
 import { useChat, useChatState } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
-import { IconButton } from "../../ui/Button";
 import { hasKeyboard } from "../../ui/focus";
 import { lazyComponent } from "../../ui/lazy";
-import { DropOverlay } from "../attachments/DropOverlay";
 import { useDroppedFiles } from "../attachments/useDroppedFiles";
 import { useUploads } from "../attachments/useUploads";
 import { draftKeyOf, setQuote } from "../drafts/quoting";
 import { useSlashCommands } from "../integrations/bots/useSlashCommands";
 import { focusLastMessage } from "../messages/messageFocus";
+import { ComposerMenu } from "./ComposerMenu";
 import { ComposerNote } from "./ComposerNote";
 import { codePoints, contentOf, type Draft, hasEmptyCodeBlock } from "./content";
 import { MessageInput } from "./MessageInput";
+import { mayPost } from "./mayPost";
+import { Option } from "./Option";
 import { trimContent } from "./paste";
 import { SlowModeNote, useSlowMode } from "./SlowMode";
 import { useDraft } from "./useDraft";
 
 const ComposerFiles = lazyComponent(() => import("./ComposerFiles"));
+const ComposerDialog = lazyComponent(() => import("./options/ComposerDialog"));
+const AfterHoursNote = lazyComponent(() => import("./options/AfterHoursNote"));
+const DropOverlay = lazyComponent(() => import("../attachments/DropOverlay"));
 const ComposerQuote = lazyComponent(() => import("./ComposerQuote"));
 
 /** The input in which the user last typed. */
@@ -52,6 +56,13 @@ export function Composer({
   const draftKey = draftKeyOf(roomId, rootSeq);
   const { draft, write: keep, sent } = useDraft(draftKey);
   const [inRoom, setInRoom] = useState(false);
+  const [confirm, setConfirm] = useState(false);
+  const [dialog, setDialog] = useState<"poll" | "schedule">();
+  /** Whether the uploads have taken over the draft, to send it when they finish. */
+  const isPosted = useRef(false);
+  const hours = useChatState(
+    ({ users }) => room.peer && (users.get(room.peer.userId) ?? room.peer).workingHours,
+  );
   const [failure, setFailure] = useState<string | null>(null);
   const area = useRef<HTMLTextAreaElement>(null);
   const noteId = useId();
@@ -79,7 +90,6 @@ export function Composer({
     setFailure(allUploads.add(draftKey, roomId, added) ? null : t("composer.files"));
     area.current?.focus();
   };
-  const chooser = useRef<HTMLInputElement>(null);
   const form = useRef<HTMLFormElement>(null);
   const dropped = useRef(attach);
   dropped.current = attach;
@@ -98,6 +108,7 @@ export function Composer({
 
   const write = (next: Draft) => {
     lastTyped = area.current;
+    isPosted.current = false;
     keep(next);
     setFailure(null);
     allUploads.post(draftKey, undefined);
@@ -109,6 +120,21 @@ export function Composer({
     (content.trim() !== "" || uploads.length > 0) &&
     uploads.every(({ failure }) => failure === undefined) &&
     length <= maxContent;
+  const options = {
+    quoteSeq: quoted?.seq,
+    threadSeq: rootSeq,
+    inRoom: inRoom && mayPost(room),
+    ...(confirm && { confirm }),
+  };
+  const resetOptions = () => {
+    setInRoom(false);
+    setConfirm(false);
+    setQuote(chat.store, draftKey, null);
+  };
+  const schedule = () => {
+    allUploads.post(draftKey, undefined);
+    setDialog("schedule");
+  };
 
   /** Sends the message or runs the slash command. */
   const submit = async () => {
@@ -127,22 +153,18 @@ export function Composer({
   };
 
   const send = () => {
-    if (waitS) {
-      setFailure(tooSoon);
+    if (waitS || hasEmptyCodeBlock(content)) {
+      setFailure(waitS ? tooSoon : t("composer.emptyCode"));
       return; // The draft is kept.
     }
-    if (hasEmptyCodeBlock(content)) {
-      setFailure(t("composer.emptyCode"));
-      return;
-    }
-    const placement = { quoteSeq: quoted?.seq, threadSeq: rootSeq, inRoom };
     if (uploads.length > 0) {
-      allUploads.post(draftKey, { content: trimContent(content), options: placement });
+      isPosted.current = true;
+      allUploads.post(draftKey, { content: trimContent(content), options });
       return;
     }
     try {
-      const isPlain = !quoted && !isReply;
-      chat.client.send(roomId, trimContent(content), ...(isPlain ? [] : [placement]));
+      const isPlain = !quoted && !isReply && !confirm;
+      chat.client.send(roomId, trimContent(content), ...(isPlain ? [] : [options]));
     } catch (error) {
       if (error instanceof OutboxFullError) {
         setFailure(t("composer.full"));
@@ -151,8 +173,7 @@ export function Composer({
       throw error;
     }
     type(false);
-    setInRoom(false);
-    setQuote(chat.store, draftKey, null);
+    resetOptions();
     sent();
   };
 
@@ -160,6 +181,9 @@ export function Composer({
   useEffect(() => {
     if (isEmpty && !isWaiting) {
       setInRoom(false); // The message was sent automatically after its uploads.
+      if (isPosted.current) {
+        setConfirm(false);
+      }
     }
   }, [isEmpty, isWaiting]);
 
@@ -185,11 +209,17 @@ export function Composer({
       data-composer
       onSubmit={(event) => {
         event.preventDefault();
-        void submit();
-        area.current?.focus();
+        // React also bubbles the events of a dialog's form to here.
+        if (event.target === form.current) {
+          void submit();
+          area.current?.focus();
+        }
       }}
       className="mx-auto w-full max-w-column px-3 pb-[max(0.5rem,env(safe-area-inset-bottom))] md:px-4"
     >
+      <Suspense>
+        {hours && !isEmpty && <AfterHoursNote name={title} hours={hours} onSchedule={schedule} />}
+      </Suspense>
       {waitS !== undefined && <SlowModeNote id={slowModeId} seconds={waitS} />}
       <MessageInput
         room={room}
@@ -223,25 +253,15 @@ export function Composer({
           </>
         }
         beforeSlot={
-          <>
-            <input
-              ref={chooser}
-              type="file"
-              multiple
-              hidden
-              onChange={({ target }) => {
-                attach([...(target.files ?? [])]);
-                target.value = ""; // allows selecting the same file again
-              }}
-            />
-            <IconButton
-              label={t("composer.attach")}
-              onClick={() => chooser.current?.click()}
-              className="size-10 rounded-xl md:size-10"
-            >
-              <Paperclip size={19} aria-hidden="true" />
-            </IconButton>
-          </>
+          <ComposerMenu
+            onAttach={attach}
+            onPoll={() => setDialog("poll")}
+            onSchedule={schedule}
+            onConfirm={() => {
+              setConfirm(true);
+              area.current?.focus();
+            }}
+          />
         }
         afterSlot={
           <button
@@ -255,16 +275,22 @@ export function Composer({
           </button>
         }
       />
-      {isReply && (
-        <label className="flex min-h-6 items-center gap-2 px-1 pt-1 text-fine text-ink-soft max-md:min-h-11">
-          <input
-            type="checkbox"
-            checked={inRoom}
-            onChange={({ target }) => setInRoom(target.checked)}
-            className="size-4 accent-(--ink)"
-          />
-          <span>{t(room.roomType === "channel" ? "thread.inChannel" : "thread.inRoom")}</span>
-        </label>
+      {isReply && mayPost(room) && (
+        <Option
+          label={t(room.roomType === "channel" ? "thread.inChannel" : "thread.inRoom")}
+          checked={inRoom}
+          onChange={setInRoom}
+        />
+      )}
+      {confirm && (
+        <Option
+          label={t("composer.confirm")}
+          checked
+          onChange={() => {
+            setConfirm(false);
+            area.current?.focus();
+          }}
+        />
       )}
       <ComposerNote
         id={noteId}
@@ -272,7 +298,22 @@ export function Composer({
         progress={isWaiting ? t("composer.waiting") : commands.statusOf(content)}
         remaining={maxContent - length}
       />
-      {over && <DropOverlay over={over} title={isReply ? t("thread.title") : title} />}
+      <Suspense>
+        {over && <DropOverlay over={over} title={isReply ? t("thread.title") : title} />}
+      </Suspense>
+      <Suspense>
+        {dialog && (
+          <ComposerDialog
+            kind={dialog}
+            room={room}
+            content={content}
+            options={options}
+            hours={hours}
+            onSent={resetOptions}
+            onClose={() => setDialog(undefined)}
+          />
+        )}
+      </Suspense>
     </form>
   );
 }

@@ -1,21 +1,33 @@
 import { type ComponentProps, Suspense } from "react";
-import { useIsBlocked } from "../../chat/context";
+import { useChat, useIsBlocked } from "../../chat/context";
+import { useServerList } from "../../chat/store/serverList";
 import { lazyComponent } from "../../ui/lazy";
-import { ArchivedNote } from "./ArchivedNote";
+import { scheduledOf } from "../scheduled/scheduledList";
 import { Composer } from "./Composer";
+import { mayPost } from "./mayPost";
 
 const BlockedNote = lazyComponent(() => import("../moderation/BlockedNote"));
+const ReadOnlyNote = lazyComponent(() => import("./ReadOnlyNote"));
+const ScheduledNote = lazyComponent(() => import("../scheduled/ScheduledNote"));
 
 /** The composer, or the reason why the user cannot write in this room. The draft stays stored. */
 export function ComposerArea(props: ComponentProps<typeof Composer>) {
-  const { archived, peer } = props.room;
+  const { room, rootSeq } = props;
+  const { archived, peer } = room;
   const isBlocked = useIsBlocked(peer?.userId);
-  if (peer && isBlocked) {
-    return (
+  const hasScheduled = useServerList(scheduledOf(useChat()), ({ length }) => length > 0);
+  return (
+    <>
+      <Suspense>{hasScheduled && <ScheduledNote {...props} />}</Suspense>
       <Suspense>
-        <BlockedNote userId={peer.userId} />
+        {peer && isBlocked ? (
+          <BlockedNote userId={peer.userId} />
+        ) : archived || (rootSeq === undefined && !mayPost(room)) ? (
+          <ReadOnlyNote archived={!!archived} />
+        ) : (
+          <Composer {...props} />
+        )}
       </Suspense>
-    );
-  }
-  return archived ? <ArchivedNote /> : <Composer {...props} />;
+    </>
+  );
 }

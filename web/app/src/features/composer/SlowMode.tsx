@@ -19,7 +19,7 @@ export function useSlowMode({ roomId, role, slowModeS }: Room): number | undefin
 }
 
 /** The line above the input in slow mode. Screen readers do not announce each tick of a timer. */
-export function SlowModeNote({ id, seconds }: { readonly id: string; readonly seconds: number }) {
+export function SlowModeNote({ id, seconds }: { readonly id?: string; readonly seconds: number }) {
   const t = useT();
   const time = new Date(seconds * 1000)
     .toISOString()

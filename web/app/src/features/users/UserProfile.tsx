@@ -1,9 +1,9 @@
 import type { User } from "@kodama/client";
-import { useEffect, useState } from "react";
 import { useOnline } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
+import { useMinute } from "./useMinute";
 import { isAtWork, localTimeAt } from "./workingHours";
 
 /** A user's profile, shown in the details of a direct room. */
@@ -71,13 +71,4 @@ export function UserProfile({ user }: { readonly user: User }) {
       </dl>
     </section>
   );
-}
-
-function useMinute(): Date {
-  const [now, setNow] = useState(() => new Date());
-  useEffect(() => {
-    const timer = setInterval(() => setNow(new Date()), 30_000);
-    return () => clearInterval(timer);
-  }, []);
-  return now;
 }

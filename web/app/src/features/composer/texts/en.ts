@@ -23,4 +23,8 @@ export const texts = {
   "composer.slow": "Slow mode is on.",
   "composer.slow.wait": "Slow mode: you can send again in {time}",
   "composer.format": "Formatting",
+  "composer.options": "Message options",
+  "composer.poll": "Create a poll",
+  "composer.confirm": "Ask for confirmation",
+  "composer.later": "Send later",
 } as const;

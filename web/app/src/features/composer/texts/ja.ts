@@ -28,4 +28,8 @@ export const texts: Translated<typeof english> = {
   "composer.slow": "低速モード中です。",
   "composer.slow.wait": "低速モード：次の送信まで {time}",
   "composer.format": "書式",
+  "composer.options": "メッセージのオプション",
+  "composer.poll": "投票を作成",
+  "composer.confirm": "確認を依頼",
+  "composer.later": "送信予約",
 };

@@ -1,0 +1,90 @@
+import type { Room, ScheduledMessage } from "@kodama/client";
+import { useId } from "react";
+import { useChatState } from "../../chat/context";
+import { useRoomTitle } from "../../chat/store/names";
+import { useDates } from "../../i18n/dates";
+import { useT } from "../../i18n/i18n";
+import { usePlainText } from "../../markdown/parse";
+import { Button } from "../../ui/Button";
+import { Link } from "../../ui/Link";
+import type { Action } from "./ScheduledDialog";
+
+const ACTIONS = [
+  ["edit", "message.edit"],
+  ["reschedule", "scheduled.reschedule"],
+  ["delete", "message.delete"],
+] as const;
+
+export function ScheduledItem({
+  message,
+  onAction,
+}: {
+  readonly message: ScheduledMessage;
+  readonly onAction: (action: Action) => void;
+}) {
+  const t = useT();
+  const dates = useDates();
+  const textId = useId();
+  const { roomId, content, sendAt, threadSeq, fileIds = [], confirm, state, reason } = message;
+  const room = useChatState(({ rooms }) => rooms.get(roomId));
+  const text = usePlainText(content);
+  const details = [
+    dates.dateTime(new Date(sendAt)),
+    threadSeq && t("thread.title"),
+    fileIds.length > 0 && t("scheduled.files", { count: fileIds.length }),
+    confirm && t("composer.confirm"),
+  ];
+  return (
+    <article className="px-2 pt-3">
+      <p className="flex flex-wrap items-baseline gap-x-2 text-sm">
+        {room ? <RoomLink room={room} /> : <span>{t("scheduled.noRoom")}</span>}
+        <span className="text-fine text-ink-soft">{details.filter(Boolean).join(" · ")}</span>
+      </p>
+      <p id={textId} dir="auto" className="line-clamp-3 text-body wrap-anywhere">
+        {text}
+      </p>
+      {state === "failed" && (
+        <p className="text-fine text-danger">{`${t("message.refused")} · ${t(reasonKey(reason))}`}</p>
+      )}
+      <div className="-ml-2.5 flex flex-wrap">
+        {ACTIONS.map(([action, label]) => (
+          <Button
+            key={action}
+            kind="quiet"
+            size="small"
+            aria-describedby={textId}
+            onClick={() => onAction(action)}
+          >
+            {t(label)}
+          </Button>
+        ))}
+      </div>
+    </article>
+  );
+}
+
+function RoomLink({ room }: { readonly room: Room }) {
+  const title = useRoomTitle(room);
+  return (
+    <Link
+      to={{ page: "room", roomId: room.roomId }}
+      className="truncate font-semibold hover:underline"
+    >
+      <bdi translate="no">{title}</bdi>
+    </Link>
+  );
+}
+
+function reasonKey(reason: string | undefined) {
+  switch (reason) {
+    case "not_found":
+      return "message.refused.not_member";
+    case "rate_limited":
+      return "composer.slow";
+    case "not_allowed":
+    case "blocked_word":
+      return `error.${reason}` as const;
+    default:
+      return "message.refused.other";
+  }
+}

@@ -1,0 +1,34 @@
+import type { ScheduledMessage } from "@kodama/client";
+import { useState } from "react";
+import { useChat } from "../../chat/context";
+import { useServerList } from "../../chat/store/serverList";
+import { useT } from "../../i18n/i18n";
+import { ServerListView } from "../messages/ServerListView";
+import { type Action, ScheduledDialog } from "./ScheduledDialog";
+import { ScheduledItem } from "./ScheduledItem";
+import { scheduledOf } from "./scheduledList";
+
+/** The section of the Later page that lists waiting and failed messages. */
+export default function ScheduledMessages() {
+  const t = useT();
+  const list = scheduledOf(useChat());
+  const isEmpty = useServerList(list, ({ length }) => length === 0);
+  // The dialog outlives its row, so that an edit is not lost if the message is sent meanwhile.
+  const [dialog, setDialog] = useState<{ action: Action; message: ScheduledMessage }>();
+  return (
+    <section hidden={isEmpty} className="mb-4 border-b border-line">
+      <h2 className="text-fine font-semibold text-ink-soft">{t("scheduled.title")}</h2>
+      <ServerListView
+        list={list}
+        label={t("scheduled.title")}
+        keyOf={({ scheduledId }) => scheduledId}
+        emptySlot={null}
+      >
+        {(message) => (
+          <ScheduledItem message={message} onAction={(action) => setDialog({ action, message })} />
+        )}
+      </ServerListView>
+      {dialog && <ScheduledDialog {...dialog} onClose={() => setDialog(undefined)} />}
+    </section>
+  );
+}
