@@ -3,13 +3,7 @@ import { createPortal } from "react-dom";
 import { useT } from "../../i18n/i18n";
 
 /** An overlay on the drop target while files are dragged over it. */
-export default function DropOverlay({
-  over,
-  title,
-}: {
-  readonly over: DOMRect;
-  readonly title: string;
-}) {
+export function DropOverlay({ over, title }: { readonly over: DOMRect; readonly title: string }) {
   const t = useT();
   const { left, top, width, height } = over;
   return createPortal(

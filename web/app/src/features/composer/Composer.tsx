@@ -14,6 +14,7 @@ import { useRoomTitle } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { hasKeyboard } from "../../ui/focus";
 import { lazyComponent } from "../../ui/lazy";
+import { DropOverlay } from "../attachments/DropOverlay";
 import { useDroppedFiles } from "../attachments/useDroppedFiles";
 import { useUploads } from "../attachments/useUploads";
 import { draftKeyOf, setQuote } from "../drafts/quoting";
@@ -32,7 +33,6 @@ import { useDraft } from "./useDraft";
 const ComposerFiles = lazyComponent(() => import("./ComposerFiles"));
 const ComposerDialog = lazyComponent(() => import("./options/ComposerDialog"));
 const AfterHoursNote = lazyComponent(() => import("./options/AfterHoursNote"));
-const DropOverlay = lazyComponent(() => import("../attachments/DropOverlay"));
 const ComposerQuote = lazyComponent(() => import("./ComposerQuote"));
 
 /** The input in which the user last typed. */
@@ -210,7 +210,7 @@ export function Composer({
       onSubmit={(event) => {
         event.preventDefault();
         // React also bubbles the events of a dialog's form to here.
-        if (event.target === form.current) {
+        if (event.currentTarget.contains(event.target as Node)) {
           void submit();
           area.current?.focus();
         }
@@ -298,9 +298,7 @@ export function Composer({
         progress={isWaiting ? t("composer.waiting") : commands.statusOf(content)}
         remaining={maxContent - length}
       />
-      <Suspense>
-        {over && <DropOverlay over={over} title={isReply ? t("thread.title") : title} />}
-      </Suspense>
+      {over && <DropOverlay over={over} title={isReply ? t("thread.title") : title} />}
       <Suspense>
         {dialog && (
           <ComposerDialog
