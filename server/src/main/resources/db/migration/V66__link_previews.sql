@@ -1,4 +1,4 @@
-ALTER TABLE team_settings ADD COLUMN link_previews boolean;
+ALTER TABLE team_settings ADD COLUMN link_previews boolean NOT NULL DEFAULT false;
 
 -- Messages whose link previews must be fetched. The transaction that stores or edits a message adds the row.
 CREATE TABLE link_preview_jobs (
@@ -13,7 +13,7 @@ CREATE INDEX link_preview_jobs_by_message ON link_preview_jobs (room_id, seq);
 
 -- Thumbnails of the images in link previews.
 CREATE TABLE link_images (
-  token   uuid   PRIMARY KEY,
+  token   text   PRIMARY KEY,
   room_id bigint NOT NULL REFERENCES rooms ON DELETE CASCADE,
   seq     bigint NOT NULL,
   jpeg    bytea  NOT NULL

@@ -83,6 +83,7 @@ class ArchitectureTest {
           entry("com.github.benmanes..", Set.of("platform.outbound", "feature.notifications")),
           entry("net.minidev..", Set.of("feature.signin.oidc")),
           entry("com.webauthn4j..", Set.of("feature.signin.passkey")),
+          entry("org.jsoup..", Set.of("feature.linkpreviews")),
           entry("com.unboundid..", Set.of("feature.ldap..")),
           entry("com.eatthepath..", Set.of("feature.signin.twofactor")),
           entry("org.springframework..", Set.of("feature.signin.password")),

@@ -35,6 +35,7 @@ final class TeamCommand implements Runnable {
   /** Maps each name to its key in the configuration file. */
   private static final Map<String, String> KEYS = keys();
 
+  private static final String LINK_PREVIEWS = "link-previews";
   private static final String WORDS = "blocked-words";
   private static final String WORDS_FILE = "blocked-words-file";
 
@@ -80,6 +81,7 @@ final class TeamCommand implements Runnable {
     out.println(
         "email-domains="
             + (current.emailDomains().isEmpty() ? "*" : String.join(",", current.emailDomains())));
+    out.println(LINK_PREVIEWS + "=" + installation.stores().settings().linkPreviewsEnabled());
     out.println(
         WORDS
             + "="
@@ -121,6 +123,7 @@ final class TeamCommand implements Runnable {
           "file-quota=500GiB  file-quota-per-person=5GiB (0: unlimited)",
           "retention-days=365 (0: keep forever)  room-retention=admins|owners",
           "email-domains=example.com,example.org (*: any; requires mail.host)",
+          "link-previews=true|false",
           "blocked-words=WORD,WORD (empty: none)  blocked-words-file=FILE (one per line)"
         })
     private Map<String, String> choices = new LinkedHashMap<>();
@@ -128,13 +131,22 @@ final class TeamCommand implements Runnable {
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       List<String> words = parseWords(choices.remove(WORDS), choices.remove(WORDS_FILE));
+      String linkPreviews = choices.remove(LINK_PREVIEWS);
+      if (linkPreviews != null && !linkPreviews.matches("true|false")) {
+        throw new StartupException("Nothing was changed. link-previews must be true or false.");
+      }
       Map<String, String> settings = new LinkedHashMap<>();
       for (Map.Entry<String, String> choice : choices.entrySet()) {
         String key = KEYS.get(choice.getKey());
         if (key == null) {
           throw new StartupException(
-              "Unknown setting %s. The settings are: %s, %s, %s."
-                  .formatted(choice.getKey(), String.join(", ", KEYS.keySet()), WORDS, WORDS_FILE));
+              "Unknown setting %s. The settings are: %s, %s, %s, %s."
+                  .formatted(
+                      choice.getKey(),
+                      String.join(", ", KEYS.keySet()),
+                      LINK_PREVIEWS,
+                      WORDS,
+                      WORDS_FILE));
         }
         settings.put(key, choice.getValue());
       }
@@ -147,6 +159,15 @@ final class TeamCommand implements Runnable {
       }
       TeamSettingsService teamSettings = settingsService(installation, config);
       teamSettings.update(requested, Actor.OPERATOR);
+      if (linkPreviews != null) {
+        installation
+            .stores()
+            .settings()
+            .setLinkPreviews(
+                Boolean.parseBoolean(linkPreviews),
+                Actor.OPERATOR,
+                InstantSource.system().instant());
+      }
       if (words != null) {
         installation
             .stores()

@@ -31,6 +31,8 @@ public record TeamSettingsStore(ChatDatabase database) {
   private static final Sql LOCK = Sql.of("lock_settings");
   private static final Sql UPDATE_SETTINGS = Sql.of("update_settings");
 
+  private static final Sql LINK_PREVIEWS_ENABLED = Sql.of("link_previews_enabled");
+  private static final Sql SET_LINK_PREVIEWS = Sql.of("set_link_previews");
   private static final Sql REVOKE_SELF_REGISTRATIONS = Sql.of("revoke_self_registrations");
 
   public TeamOverrides read() {
@@ -52,6 +54,23 @@ public record TeamSettingsStore(ChatDatabase database) {
             }
             new AuditLogWriter(connection, by, now)
                 .add(Action.SETTINGS_CHANGED, "", after.describeChangesFrom(before));
+          }
+          return true;
+        });
+  }
+
+  public boolean linkPreviewsEnabled() {
+    return database.query(LINK_PREVIEWS_ENABLED).exists();
+  }
+
+  /** Not part of {@link TeamOverrides}, so that an import never enables outbound requests. */
+  public void setLinkPreviews(boolean enabled, Actor by, Instant now) {
+    database.transact(
+        "turn link previews on or off",
+        connection -> {
+          if (SET_LINK_PREVIEWS.on(connection).set("enabled", enabled).updateAny()) {
+            new AuditLogWriter(connection, by, now)
+                .add(Action.SETTINGS_CHANGED, "", "link_previews: " + enabled);
           }
           return true;
         });

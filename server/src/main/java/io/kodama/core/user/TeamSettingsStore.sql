@@ -17,3 +17,9 @@ UPDATE team_settings SET name = :name, registration = :registration, invites = :
 -- name: revoke_self_registrations
 -- Revokes the invitations that were sent for self-registration. Runs when the registration policy changes.
 DELETE FROM codes WHERE kind = 'invite' AND user_id IS NULL
+
+-- name: link_previews_enabled
+SELECT 1 FROM team_settings WHERE link_previews
+
+-- name: set_link_previews
+UPDATE team_settings SET link_previews = :enabled WHERE link_previews <> :enabled

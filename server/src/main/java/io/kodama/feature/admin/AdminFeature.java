@@ -58,6 +58,7 @@ public record AdminFeature(
     api.add(
         new ServerSettingsRoutes(
             core.teamSettings(),
+            core.stores().settings(),
             core.stores().sendingRules(),
             core.clock(),
             email.outbox().isPresent()));

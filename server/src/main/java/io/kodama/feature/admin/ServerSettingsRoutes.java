@@ -14,6 +14,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.BlockedWords;
 import io.kodama.core.rules.SendingRules;
+import io.kodama.core.user.TeamSettingsStore;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
 import java.time.InstantSource;
@@ -22,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets administrators read and change the server-wide settings. */
 public record ServerSettingsRoutes(
-    TeamSettingsService teamSettings, SendingRules rules, InstantSource clock, boolean emailEnabled)
+    TeamSettingsService teamSettings,
+    TeamSettingsStore store,
+    SendingRules rules,
+    InstantSource clock,
+    boolean emailEnabled)
     implements Routes {
 
   @Override
@@ -48,9 +53,11 @@ public record ServerSettingsRoutes(
       long fileQuota,
       long fileQuotaPerPerson,
       List<String> blockedWords,
+      boolean linkPreviews,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {
 
-    static SettingsView of(TeamConfig config, TeamOverrides fixed, List<String> blockedWords) {
+    static SettingsView of(
+        TeamConfig config, TeamOverrides fixed, List<String> blockedWords, boolean linkPreviews) {
       return new SettingsView(
           config.name(),
           ApiJson.wireName(config.registration()),
@@ -64,6 +71,7 @@ public record ServerSettingsRoutes(
           config.fileQuota(),
           config.fileQuotaPerPerson(),
           blockedWords,
+          linkPreviews,
           SettingsUpdate.fieldNames(fixed));
     }
   }
@@ -79,10 +87,15 @@ public record ServerSettingsRoutes(
     }
   }
 
+  public record LinkPreviewsUpdate(@Nullable Boolean linkPreviews) {}
+
   private ApiResponse get(ApiRequest request) {
     return ApiResponse.ok(
         SettingsView.of(
-            teamSettings.current(), teamSettings.fixed(), rules.store().findBlockedWords()));
+            teamSettings.current(),
+            teamSettings.fixed(),
+            rules.store().findBlockedWords(),
+            store.linkPreviewsEnabled()));
   }
 
   private ApiResponse update(ApiRequest request) {
@@ -93,7 +106,11 @@ public record ServerSettingsRoutes(
               + " email");
     }
     List<String> words = request.body(BlockedWordsUpdate.class).validated();
+    Boolean linkPreviews = request.body(LinkPreviewsUpdate.class).linkPreviews();
     teamSettings.update(choices, request.actor());
+    if (linkPreviews != null) {
+      store.setLinkPreviews(linkPreviews, request.actor(), clock.instant());
+    }
     if (words != null) {
       rules.store().setBlockedWords(words, request.actor(), clock.instant());
       rules.refresh();

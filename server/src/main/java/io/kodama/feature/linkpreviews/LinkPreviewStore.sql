@@ -1,0 +1,22 @@
+-- name: claim_job
+-- Leases the oldest job for longer than its downloads can take. The jobs of one message run one after another. Nothing is downloaded
+-- for a job that has waited an hour, which bounds the queue.
+UPDATE link_preview_jobs SET due_at = now() + interval '2 minutes'
+WHERE job_id = (
+  SELECT job_id FROM link_preview_jobs j
+  WHERE due_at <= now()
+    AND NOT EXISTS (SELECT FROM link_preview_jobs e WHERE e.room_id = j.room_id AND e.seq = j.seq AND e.job_id < j.job_id)
+  ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
+RETURNING job_id, room_id, seq, queued_at > now() - interval '1 hour' AND EXISTS (SELECT FROM team_settings WHERE link_previews)
+
+-- name: delete_job
+DELETE FROM link_preview_jobs WHERE job_id = :job_id
+
+-- name: insert_image
+INSERT INTO link_images (token, room_id, seq, jpeg) SELECT :token, room_id, :seq, :jpeg FROM rooms WHERE room_id = :room_id
+
+-- name: find_image
+SELECT jpeg FROM link_images WHERE token = :token
+
+-- name: delete_unused_images
+DELETE FROM link_images WHERE room_id = :room_id AND seq = :seq AND token <> ALL (:used::text[])

@@ -1,0 +1,99 @@
+package io.kodama.feature.linkpreviews;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PageMetadataTest {
+  private static final URI URL = URI.create("https://example.com/news/today");
+
+  private static PageMetadata parse(String html) throws IOException {
+    return PageMetadata.parse(
+        html.getBytes(StandardCharsets.UTF_8), "text/html; charset=unknown", URL);
+  }
+
+  @Test
+  void shouldPreferOpenGraph() throws IOException {
+    String html =
+        """
+        <title>Fallback</title><meta name=description content=Fallback>
+        <meta property="og:title" content="Q&amp;A &lt;b>"><meta name="og:site_name" content=News>
+        <meta property="og:description" content=" Two&#10;lines ">
+        <meta property="og:image" content="../a b.png">
+        """;
+
+    assertThat(parse(html))
+        .isEqualTo(
+            new PageMetadata(
+                "Q&A <b>",
+                "Two lines",
+                "News",
+                Optional.of(URI.create("https://example.com/a%20b.png"))));
+  }
+
+  @Test
+  void shouldFallBackToTitleAndCutBetweenCodePoints() throws IOException {
+    assertThat(parse("<meta property=og:title content=' '><title>" + "🌲".repeat(300) + "</title>"))
+        .isEqualTo(new PageMetadata("🌲".repeat(199) + "…", null, null, Optional.empty()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "windows-31j|text/html; charset=Shift_JIS|<meta charset=utf-8>",
+        "windows-31j|text/html|<meta charset=x-sjis>",
+        "x-eucJP-Open|text/html; charset=\"euc-jp\"|<head>",
+        "x-eucJP-Open|text/html|<meta http-equiv=Content-Type content=\"text/html; charset=EUC-JP\">",
+        "UTF-16|text/html|<head>"
+      })
+  void shouldDecodeJapanese(Charset encoding, String contentType, String head) throws IOException {
+    byte[] html = (head + "<title>㈱髙橋の予定表①</title>").getBytes(encoding);
+
+    assertThat(PageMetadata.parse(html, contentType, URL).title()).isEqualTo("㈱髙橋の予定表①");
+  }
+
+  @Test
+  void shouldReturnStorableTextForAnyPage() throws IOException {
+    List<String> parts =
+        List.of(
+            "<title>",
+            "</title>",
+            "<meta property=og:title content='",
+            "<meta property=og:image content='",
+            "<meta charset='",
+            "'>",
+            "sjis",
+            "&#xD800;",
+            "&#0;",
+            "\0",
+            "\n",
+            "森",
+            "javascript:",
+            "//",
+            "%",
+            "[",
+            "<!--");
+    Random random = new Random(41);
+    for (int i = 0; i < 2_000; i++) {
+      String html =
+          random.ints(12, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
+
+      PageMetadata page = parse(html);
+
+      assertThat(String.valueOf(page.title())).as(html).matches("[^\\p{Cc}\\p{Cs}]{1,200}");
+      assertThat(page.image().orElse(URL).getScheme()).as(html).isEqualTo("https");
+    }
+  }
+}
