@@ -83,6 +83,11 @@ public record RoomChangePublisher(Delivery delivery, SendingRules rules) {
     logIfLost(delivery.publishStateChange(new StateChange(user, topic, room)));
   }
 
+  /** Sends the new revision of the sidebar to the user's devices, without waiting. */
+  public void publishSidebarChange(UserId user, long rev) {
+    logIfLost(delivery.publishStateChange(StateChange.ofSidebar(user, rev)));
+  }
+
   private static void logIfLost(CompletionStage<Void> published) {
     published.exceptionally(
         e -> {

@@ -2,6 +2,7 @@ package io.kodama.core.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.room.MemberStateStore.MemberState;
@@ -72,7 +73,7 @@ public final class RoomViews {
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archived,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) int slowModeS,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String topic,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PostsFrom postsFrom,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String postsFrom,
       EventPublishers eventsFrom,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer,
       @JsonUnwrapped @Nullable MemberStateView state) {
@@ -253,7 +254,7 @@ public final class RoomViews {
         room.archived(),
         room.slowModeSeconds(),
         room.topic(),
-        room.postsFrom() == PostsFrom.MEMBERS ? null : room.postsFrom(),
+        room.postsFrom() == PostsFrom.MEMBERS ? null : ApiJson.wireName(room.postsFrom()),
         eventsFrom,
         peer,
         MemberStateView.of(state));

@@ -99,7 +99,11 @@ public final class DeliveryDispatcher implements Receiver {
   @Override
   public void onStateChange(StateChange change) {
     for (GatewayConnection connection : connections.ofUser(change.userId())) {
-      connection.sendState(change.topic(), change.roomId());
+      if (change.topic() == StateChange.Topic.SIDEBAR) {
+        connection.sendSidebar(change.rev());
+      } else {
+        connection.sendState(change.topic(), change.roomId());
+      }
     }
   }
 

@@ -26,6 +26,7 @@ import io.netty.channel.ChannelHandlerContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -371,11 +372,20 @@ public final class GatewayConnection extends WebSocketConnection implements Live
    * the welcome, because the client fetches its state afterwards.
    */
   void sendState(StateChange.Topic topic, @Nullable RoomId room) {
-    if (features.contains(ProtocolFeature.STATE)) {
+    sendIfRequested(ProtocolFeature.STATE, () -> ServerFrames.state(topic.wireName(), room));
+  }
+
+  /** Like {@link #sendState}, for a {@code sidebar} frame. */
+  void sendSidebar(long rev) {
+    sendIfRequested(ProtocolFeature.SIDEBAR, () -> ServerFrames.sidebar(rev));
+  }
+
+  private void sendIfRequested(ProtocolFeature feature, Supplier<byte[]> frame) {
+    if (features.contains(feature)) {
       shard.execute(
           () -> {
             if (state instanceof Open) {
-              send(ServerFrames.state(topic.wireName(), room));
+              send(frame.get());
             }
           });
     }

@@ -3,6 +3,8 @@ package io.kodama.feature.importexport;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.feature.attachments.BlobStores;
+import io.kodama.feature.attachments.FileStore;
+import io.kodama.feature.attachments.SharedBlobStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.importexport.exports.ExportStore;
@@ -71,7 +73,9 @@ public final class ExportRunner {
           write(
               stores,
               config,
-              storage == null ? null : storage.files(),
+              storage == null
+                  ? null
+                  : new SharedBlobStore(storage.files(), new FileStore(stores.database())),
               out,
               format,
               new Selection(scope, member, selectRooms(stores, rooms, member)),

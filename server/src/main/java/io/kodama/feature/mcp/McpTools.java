@@ -50,8 +50,8 @@ final class McpTools {
         readOnlyTool(
             "list_conversations",
             "List conversations",
-            "Lists the user's rooms, most recently active first, with the latest message and unread"
-                + " count of each.",
+            "Lists the user's rooms, most recently active first, with the topic, latest message and"
+                + " unread count of each. If posts_from is admins, other members can only reply in threads.",
             "/rooms",
             Map.of(
                 "query",
@@ -65,7 +65,8 @@ final class McpTools {
             "Read a conversation",
             "Returns the messages of a room, oldest first. Without before_seq or after_seq, returns"
                 + " the latest messages. Each message has a sequence number, seq. Use thread_seq to"
-                + " read one thread.",
+                + " read one thread. In a poll, content is the question and poll has the options and"
+                + " vote counts. In a forward, forwarded has the original message.",
             "/rooms/:room_id/messages",
             Map.of(
                 ROOM,

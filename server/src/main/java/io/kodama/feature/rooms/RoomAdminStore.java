@@ -246,13 +246,13 @@ public record RoomAdminStore(ChatDatabase database) {
 
   /** Sets the topic; an empty one removes it. Returns whether it changed. */
   public boolean setTopic(RoomId room, String topic) {
-    return database.query(SET_TOPIC).set("room_id", room).set("topic", topic).updateAny();
+    return database.write(SET_TOPIC).set("room_id", room).set("topic", topic).updateAny();
   }
 
   /** Returns whether the setting changed. */
   public boolean setPostsFrom(RoomId room, PostsFrom from) {
     return database
-        .query(SET_POSTS_FROM)
+        .write(SET_POSTS_FROM)
         .set("room_id", room)
         .set("admins_only", from == PostsFrom.ADMINS)
         .updateAny();

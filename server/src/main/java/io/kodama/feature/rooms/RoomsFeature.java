@@ -54,5 +54,11 @@ public record RoomsFeature(CoreServices core) implements Feature {
             administration,
             core.clock()));
     api.add(new RoomEventRoutes(rooms, api.access()));
+    api.add(
+        new ReaderRoutes(
+            new ReaderStore(core.database(), core.stores().changes()),
+            core.stores().messages(),
+            core.stores().profiles(),
+            api.access()));
   }
 }

@@ -143,8 +143,9 @@ class ImportReportIT {
         .containsExactlyInAnyOrder(
             "the administrator role of mika is not imported",
             "user mika has an invalid email address",
-            "the topic of #Ops (\"On call: Mika\") has no equivalent in Kodama",
             "#Ops: log.jsonl is not in the export");
+    assertThat(team.stores.rooms().find(room("Ops")).orElseThrow().topic())
+        .isEqualTo("On call: Mika");
     assertThat(team.account("ext").active()).isTrue();
     assertThat(team.account("ext").access().guest()).isTrue();
     assertThat(team.account("mika").admin()).isFalse();

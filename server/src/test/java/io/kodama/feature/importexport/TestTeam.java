@@ -307,6 +307,8 @@ final class TestTeam implements AutoCloseable {
         room.name(),
         room.archived(),
         room.slowModeSeconds(),
+        room.topic(),
+        room.postsFrom(),
         room.membersCount(),
         new PostgresRetentionStore(stores.database()).findRetentionDays(room.roomId()),
         stores.rooms().findPublishers(room),

@@ -86,6 +86,9 @@ final class HtmlExportWriter implements ExportWriter {
         next.name() != null
             ? next.name()
             : members.stream().limit(5).map(Member::displayName).collect(Collectors.joining(", "));
+    if (!next.topic().isEmpty()) {
+      page.append("<p>").append(escaped(next.topic())).append("</p>\n");
+    }
   }
 
   @Override

@@ -85,6 +85,8 @@ final class KodamaExportWriter implements ExportWriter {
     line.put("name", room.name());
     line.put("archived", room.archived());
     line.put("slow_mode_s", room.slowModeSeconds());
+    line.put("topic", room.topic());
+    line.put("posts_from", wireName(room.postsFrom()));
     line.put("created", epochMillis(room.createdAt()));
     ports
         .retention()

@@ -96,6 +96,7 @@ final class MattermostExportWriter implements ExportWriter {
         "display_name",
         CodePoints.truncate(displayName.isBlank() ? name : displayName, MAX_NAME_LENGTH));
     line.put("type", room.type() == RoomType.CHANNEL ? "O" : "P");
+    line.put("header", room.topic());
     if (room.archived()) {
       line.put("deleted_at", room.createdAt().toEpochMilli());
     }

@@ -70,7 +70,8 @@ final class ImportContents implements ImportSource.Sink {
     if (!isValidId(room.id())) {
       skipped(Kind.ROOMS, SkipReason.BROKEN, "room " + room.name());
     } else if (rooms.putIfAbsent(room.id(), room) == null) {
-      budget.charge(room.id(), room.name(), room.creator(), room.description());
+      budget.charge(room.id(), room.name(), room.creator());
+      room.description().forEach(budget::charge);
       room.members().forEach(budget::charge);
     }
   }

@@ -84,6 +84,7 @@ public interface ImportSource extends AutoCloseable {
     BROKEN("cannot be parsed"),
     UNKNOWN_TYPE("has an unknown type"),
     UNSUPPORTED("has no equivalent in Kodama"),
+    NOT_IN_TOPIC("does not fit: a channel or group has one topic of up to 250 characters"),
     NOT_IMPORTED("is not imported"),
     UNKNOWN_USER("belongs to a user who is not in the export"),
     OVER_LIMIT("exceeds the limit of 100 pins in a room or 20 different reactions to a message"),

@@ -9,6 +9,7 @@ import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.user.Usernames;
 import io.kodama.model.FileId;
 import io.kodama.model.Mention;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -44,7 +45,8 @@ public record ImportStore(ChatDatabase database) {
   private static final Sql FIND_USERS_BY_USERNAME = Sql.of("find_users_by_username");
   private static final Sql UPDATE_IMPORTED_ACCOUNTS = Sql.of("update_imported_accounts");
   private static final Sql INSERT_EMPTY_ROOM = Sql.of("insert_empty_room");
-  private static final Sql SET_SLOW_MODE = Sql.of("set_imported_slow_mode");
+  private static final Sql SET_SENDING_RULES = Sql.of("set_imported_sending_rules");
+  private static final Sql SET_TOPIC = Sql.of("set_imported_topic");
   private static final Sql FIND_DIRECT_ROOM = Sql.of("find_direct_room");
   private static final Sql INSERT_AUTHORS = Sql.of("insert_authors");
   private static final Sql UPSERT_IMPORTED_MEMBERS = Sql.of("upsert_imported_members");
@@ -259,8 +261,17 @@ public record ImportStore(ChatDatabase database) {
         .single(row -> new RoomId(row.getLong(1)));
   }
 
-  void setSlowMode(RoomId room, int seconds) {
-    database.write(SET_SLOW_MODE).set("room_id", room).set("seconds", seconds).update();
+  void setTopic(RoomId room, String topic) {
+    database.write(SET_TOPIC).set("room_id", room).set("topic", topic).update();
+  }
+
+  void setSendingRules(RoomId room, int slowModeSeconds, PostsFrom postsFrom) {
+    database
+        .write(SET_SENDING_RULES)
+        .set("room_id", room)
+        .set("seconds", slowModeSeconds)
+        .set("admins_only", postsFrom == PostsFrom.ADMINS)
+        .update();
   }
 
   /** Returns whether an import of the room has ever completed. */

@@ -41,8 +41,11 @@ INSERT INTO rooms (room_id, room_type, name, name_key, search_key, direct_low, d
 VALUES (:room_id, :type, :name, :name_key, :search_key, :low, :high, 0, :now)
 ON CONFLICT (direct_low, direct_high) WHERE room_type = 'direct' DO NOTHING
 
--- name: set_imported_slow_mode
-UPDATE rooms SET slow_mode_s = :seconds WHERE room_id = :room_id AND room_type <> 'direct'
+-- name: set_imported_topic
+UPDATE rooms SET topic = :topic WHERE room_id = :room_id AND topic <> :topic
+
+-- name: set_imported_sending_rules
+UPDATE rooms SET slow_mode_s = :seconds, admins_only = :admins_only WHERE room_id = :room_id AND room_type <> 'direct'
 
 -- name: find_direct_room
 SELECT room_id FROM rooms WHERE room_type = 'direct' AND direct_low = :low AND direct_high = :high

@@ -9,6 +9,7 @@ import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.ImportStore.ImportedMember;
 import io.kodama.model.CodePoints;
 import io.kodama.model.Role;
+import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
@@ -72,6 +73,9 @@ record RoomImporter(
     long previousSeq =
         ports.messages().findHeads(List.of(id)).getOrDefault(id, RoomHead.START).seq();
     boolean isInUse = ports.imports().hasMembers(id);
+    if (isNew) {
+      ports.imports().setTopic(id, topic(room));
+    }
     if (!isNew) {
       ports.imports().addNewMembers(id, members(room));
     } else if (room.own() != null) {
@@ -82,11 +86,14 @@ record RoomImporter(
   }
 
   private void reportSkipped(SourceRoom room, String label) {
-    if (!room.description().isEmpty()) {
-      report.skipped(
-          Kind.OTHER,
-          SkipReason.UNSUPPORTED,
-          "the topic of %s (\"%s\")".formatted(label, room.description()));
+    String topic = topic(room);
+    for (String part : room.description()) {
+      if (!clean(part).equals(topic)) {
+        report.skipped(
+            Kind.OTHER,
+            SkipReason.NOT_IN_TOPIC,
+            "the description of %s (\"%s\")".formatted(label, part));
+      }
     }
     for (String member : room.members()) {
       if (accounts.sourceUser(member) == null) {
@@ -96,6 +103,17 @@ record RoomImporter(
             "the membership of %s in %s".formatted(ImportContents.localId(member), label));
       }
     }
+  }
+
+  /** A direct room has no topic, because no member could change it. */
+  private static String topic(SourceRoom room) {
+    return room.description().isEmpty() || room.kind() == SourceRoom.Kind.DIRECT
+        ? ""
+        : CodePoints.truncate(clean(room.description().getFirst()), Room.MAX_TOPIC_LENGTH);
+  }
+
+  private static String clean(String text) {
+    return MentionPlaceholders.storable(text).replaceAll("[\\p{Cc}&&[^\\n]]", " ").strip();
   }
 
   /** An existing direct room keeps its settings: a retention period would delete its messages. */
@@ -110,9 +128,7 @@ record RoomImporter(
           .retention()
           .setRetentionDays(id, OptionalInt.of(days), Actor.OPERATOR, ports.clock().instant());
     }
-    if (own.slowModeSeconds() > 0) {
-      ports.imports().setSlowMode(id, own.slowModeSeconds());
-    }
+    ports.imports().setSendingRules(id, own.slowModeSeconds(), own.postsFrom());
     if (own.eventsFrom() != null) {
       ports.rooms().setPublishers(id, own.eventsFrom());
     }

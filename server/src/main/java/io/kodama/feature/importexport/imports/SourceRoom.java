@@ -1,11 +1,11 @@
 package io.kodama.feature.importexport.imports;
 
 import io.kodama.model.EventPublishers;
+import io.kodama.model.PostsFrom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name null for a room that is named after its members
  * @param members the source ids of the members; other authors do not become members
- * @param description the topic and purpose; empty for none
+ * @param description the topic and the purpose, as far as they are set; the first becomes the topic
  * @param own null unless the source is Kodama
  */
 public record SourceRoom(
@@ -23,7 +23,7 @@ public record SourceRoom(
     List<String> members,
     @Nullable String creator,
     boolean archived,
-    String description,
+    List<String> description,
     Set<String> admins,
     @Nullable KodamaFields own) {
 
@@ -41,7 +41,8 @@ public record SourceRoom(
       Map<String, Long> joinedMillis,
       @Nullable Integer retentionDays,
       @Nullable EventPublishers eventsFrom,
-      int slowModeSeconds) {}
+      int slowModeSeconds,
+      PostsFrom postsFrom) {}
 
   /** Returns this room with room admins, who must also be members. */
   public SourceRoom withAdmins(Set<String> ids) {
@@ -56,17 +57,13 @@ public record SourceRoom(
       List<String> members,
       @Nullable String creator,
       boolean archived) {
-    this(id, kind, name, members, creator, archived, "", Set.of(), null);
+    this(id, kind, name, members, creator, archived, List.of(), Set.of(), null);
   }
 
-  /** Returns this room with a description: its distinct, non-blank parts, one on each line. */
+  /** Returns this room with a description: its distinct, non-blank parts. */
   public SourceRoom withDescription(String... parts) {
-    String text =
-        Arrays.stream(parts)
-            .map(String::strip)
-            .filter(part -> !part.isEmpty())
-            .distinct()
-            .collect(Collectors.joining("\n"));
+    List<String> text =
+        Arrays.stream(parts).map(String::strip).filter(part -> !part.isEmpty()).distinct().toList();
     return new SourceRoom(id, kind, name, members, creator, archived, text, admins, own);
   }
 

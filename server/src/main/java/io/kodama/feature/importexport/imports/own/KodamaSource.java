@@ -14,6 +14,7 @@ import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import io.kodama.model.Button;
 import io.kodama.model.EventPublishers;
+import io.kodama.model.PostsFrom;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -104,7 +105,10 @@ public final class KodamaSource implements ImportSource {
     Integer retentionDays = null;
     EventPublishers eventsFrom = null;
     int slowMode = 0;
+    PostsFrom postsFrom = PostsFrom.MEMBERS;
     try {
+      postsFrom =
+          KodamaExportFields.enumValue(room.path("posts_from"), PostsFrom.class).orElse(postsFrom);
       retentionDays = KodamaExportFields.retentionDays(room).orElse(null);
       slowMode = KodamaExportFields.slowModeSeconds(room);
       eventsFrom =
@@ -114,20 +118,26 @@ public final class KodamaSource implements ImportSource {
       sink.skipped(ImportReport.Kind.OTHER, SkipReason.BROKEN, "a room setting in " + place);
     }
     return new SourceRoom(
-        id(room.path("id")),
-        switch (room.path("room_type").asText("")) {
-          case "channel" -> SourceRoom.Kind.CHANNEL;
-          case "direct" -> SourceRoom.Kind.DIRECT;
-          default -> SourceRoom.Kind.GROUP;
-        },
-        KodamaExportFields.text(room.path("name")),
-        List.copyOf(joined.keySet()),
-        owner,
-        room.path("archived").asBoolean(),
-        "",
-        admins,
-        new SourceRoom.KodamaFields(
-            room.path("created").asLong(), joined, retentionDays, eventsFrom, slowMode));
+            id(room.path("id")),
+            switch (room.path("room_type").asText("")) {
+              case "channel" -> SourceRoom.Kind.CHANNEL;
+              case "direct" -> SourceRoom.Kind.DIRECT;
+              default -> SourceRoom.Kind.GROUP;
+            },
+            KodamaExportFields.text(room.path("name")),
+            List.copyOf(joined.keySet()),
+            owner,
+            room.path("archived").asBoolean(),
+            List.of(),
+            admins,
+            new SourceRoom.KodamaFields(
+                room.path("created").asLong(),
+                joined,
+                retentionDays,
+                eventsFrom,
+                slowMode,
+                postsFrom))
+        .withDescription(room.path("topic").asText(""));
   }
 
   private SourceMessage message(JsonNode message, String place, Sink sink) {

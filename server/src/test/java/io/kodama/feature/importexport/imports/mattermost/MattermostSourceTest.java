@@ -104,7 +104,7 @@ class MattermostSourceTest {
         {"type":"direct_channel","direct_channel":{"members":["maru","yuzu"],"header":"Ours"}}""";
 
     assertThat(read(List.of(lines)).rooms.values())
-        .extracting(room -> room.description() + room.admins())
+        .extracting(room -> String.join("\n", room.description()) + room.admins())
         .containsExactly("Top\nWhy[mattermost:yuzu]", "Ours[]");
   }
 

@@ -117,8 +117,8 @@ class SlackExportTest {
           'purpose':{'value':'See <https://w.example|the wiki>'}}]""");
 
     assertThat(read().rooms.values())
-        .extracting(SourceRoom::description)
-        .containsExactly("🚀 Q&A with @ivy\nSee the wiki (https://w.example)");
+        .flatExtracting(SourceRoom::description)
+        .containsExactly("🚀 Q&A with @ivy", "See the wiki (https://w.example)");
   }
 
   @Test
