@@ -32,7 +32,7 @@ const FEATURES: Dependencies = {
   invitations: [],
   mcp: ["integrations"],
   mentions: ["messages"],
-  messages: ["drafts", "emoji", "moderation", "users"],
+  messages: ["drafts", "emoji", "moderation", "notifications", "users"],
   moderation: ["users"],
   notifications: ["users"],
   rooms: ["attachments", "compliance", "drafts", "integrations", "messages", "moderation", "users"],

@@ -10,6 +10,7 @@ import { NotificationPrompt } from "../features/notifications/NotificationPrompt
 import { useUnreadAlerts } from "../features/notifications/useUnreadAlerts";
 import { Sidebar } from "../features/rooms/Sidebar";
 import { Welcome } from "../features/rooms/Welcome";
+import { DueReminders } from "../features/saved/DueReminders";
 import { SearchButton } from "../features/search/SearchButton";
 import { SidebarFooter } from "../features/settings/SidebarFooter";
 import { SignOutFallback } from "../features/settings/SignOutFallback";
@@ -69,6 +70,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
       </a>
       <ConnectionBanner />
       <LazyUnsentBanner />
+      <DueReminders />
       <div className="flex min-h-0 flex-1">
         <div
           {...(listAlone ? { role: "main", id: "main" } : {})}

@@ -14,10 +14,11 @@ import { ErrorNotice } from "../../ui/Notice";
 import { BanDialog } from "../moderation/BanDialog";
 import { BanListDialog } from "../moderation/BanListDialog";
 import { UserPicker } from "../users/UserPicker";
+import { TopicDialog } from "./TopicDialog";
 
 /** The room action that the user selected. */
 export type RoomAction =
-  | { readonly kind: "rename" | "archive" | "leave" | "delete" | "invite" | "bans" }
+  | { readonly kind: "rename" | "topic" | "archive" | "leave" | "delete" | "invite" | "bans" }
   | { readonly kind: "remove" | "handOver" | "ban"; readonly member: Member };
 
 /** Renders the dialog for the selected action. */
@@ -37,6 +38,8 @@ export function RoomActionDialog({
   switch (change.kind) {
     case "rename":
       return <RenameDialog room={room} onClose={onClose} />;
+    case "topic":
+      return <TopicDialog room={room} onClose={onClose} />;
     case "invite":
       return <AddMembersDialog room={room} onClose={onClose} />;
     case "ban":

@@ -19,8 +19,10 @@ import {
 import { BlockButton } from "../moderation/BlockControls";
 import { SlowModeSetting } from "../moderation/SlowModeSetting";
 import { UserProfile } from "../users/UserProfile";
+import { AnnouncementSetting } from "./AnnouncementSetting";
 import { Members } from "./Members";
 import { type RoomAction, RoomActionDialog } from "./RoomActionDialog";
+import { SidebarPlacement } from "./SidebarPlacement";
 
 /** The room details panel: members, settings and actions. */
 export default function RoomDetails({
@@ -78,7 +80,13 @@ export default function RoomDetails({
       </header>
       <div className="quiet-scroll min-h-0 flex-1 overflow-y-auto">
         {room.peer && <UserProfile user={room.peer} />}
+        {room.topic && (
+          <p dir="auto" className="px-5 pb-2 wrap-anywhere text-ink-soft">
+            {room.topic}
+          </p>
+        )}
         {notificationsSlot}
+        <SidebarPlacement roomId={room.roomId} />
         <RoomFiles roomId={room.roomId} />
         {!room.peer && (
           <Members
@@ -89,6 +97,7 @@ export default function RoomDetails({
             onTransferOwnership={(member) => setChange({ kind: "handOver", member })}
           />
         )}
+        {canManage(room) && <AnnouncementSetting room={room} />}
         {canManage(room) && <SlowModeSetting room={room} />}
         <RoomRetention room={room} />
         {managesWebhooks && <IncomingWebhooks room={room} />}
@@ -130,6 +139,11 @@ function Actions({
       {canManage(room) && (
         <Button kind="quiet" onClick={() => onChoose({ kind: "rename" })} size="small">
           {t("admin.rename")}
+        </Button>
+      )}
+      {canManage(room) && (
+        <Button kind="quiet" onClick={() => onChoose({ kind: "topic" })} size="small">
+          {t("topic.edit")}
         </Button>
       )}
       {canManage(room) && (

@@ -1,4 +1,4 @@
-import type { Room } from "@kodama/client";
+import type { Room, SidebarSection } from "@kodama/client";
 import { Compass, Plus } from "lucide-react";
 import { type ReactNode, Suspense } from "react";
 import { useChat, useChatState, useIsGuest } from "../../chat/context";
@@ -9,8 +9,9 @@ import { lazyComponent } from "../../ui/lazy";
 import { Empty } from "../../ui/Notice";
 import type { CreateKind } from "./CreateRoomDialog";
 import { ROW_CLASSES, RoomItem } from "./RoomItem";
-import type { Sections } from "./roomOrder";
+import type { ArrangedSections } from "./roomOrder";
 
+const SectionControls = lazyComponent(() => import("./SectionControls"));
 const MoreRooms = lazyComponent(() => import("./MoreRooms"));
 
 /** The sidebar's room list, in sections. */
@@ -22,7 +23,7 @@ export function RoomList({
   emptySlot,
   onCreate,
 }: {
-  readonly rooms: Sections;
+  readonly rooms: ArrangedSections;
   readonly openRoomId: string | undefined;
   readonly rail: boolean;
   readonly beforeSlot: ReactNode;
@@ -36,7 +37,7 @@ export function RoomList({
   const status = useChatState((state) => state.roomsStatus);
   const hasMore = useChatState((state) => state.roomsCursor !== undefined);
   const shown = { openRoomId, rail };
-  const none = rooms.unread.length + rooms.channels.length + rooms.directs.length === 0;
+  const none = Object.values(rooms).every((list) => list.length === 0);
   return (
     <div className="quiet-scroll -mx-2 min-h-0 flex-1 overflow-y-auto overscroll-contain px-2 pb-2">
       {beforeSlot}
@@ -53,6 +54,16 @@ export function RoomList({
           {rooms.unread.length > 0 && (
             <Section {...shown} title={t("sidebar.unreads")} rooms={rooms.unread} />
           )}
+          <Section {...shown} title={t("sidebar.favorites")} rooms={rooms.favorites} />
+          {rooms.custom.map((section) => (
+            <Section
+              {...shown}
+              key={section.name}
+              title={section.name}
+              rooms={section.rooms}
+              custom={section}
+            />
+          ))}
           <Section
             {...shown}
             title={t("sidebar.channels")}
@@ -94,6 +105,7 @@ function Section({
   openRoomId,
   rail,
   add,
+  custom,
   onAdd,
   children,
 }: {
@@ -101,12 +113,14 @@ function Section({
   readonly rooms: readonly Room[];
   readonly openRoomId: string | undefined;
   readonly rail: boolean;
+  /** Set if the user created the section. */
+  readonly custom?: SidebarSection;
   /** The label of the section's add button. */
   readonly add?: string;
   readonly onAdd?: (() => void) | undefined;
   readonly children?: ReactNode;
 }) {
-  if (rooms.length === 0 && !children) {
+  if (rooms.length === 0 && !children && !custom) {
     return null;
   }
   return (
@@ -120,7 +134,13 @@ function Section({
           rail && "sr-only",
         )}
       >
-        <h2 className="flex-1 text-fine font-semibold tracking-wide md:text-xs">{title}</h2>
+        <h2
+          translate={custom && "no"}
+          className="flex-1 truncate text-fine font-semibold tracking-wide md:text-xs"
+        >
+          {title}
+        </h2>
+        <Suspense>{custom && !rail && <SectionControls section={custom} />}</Suspense>
         {onAdd && !rail && (
           <button
             type="button"

@@ -16,7 +16,14 @@ import { onShortcuts } from "../../ui/shortcuts";
 import type { CreateKind } from "./CreateRoomDialog";
 import { routeTo } from "./RoomItem";
 import { RoomList } from "./RoomList";
-import { EMPTY_ORDER, orderRooms, type Sections, toSections } from "./roomOrder";
+import {
+  type ArrangedSections,
+  applyLayout,
+  EMPTY_ORDER,
+  orderRooms,
+  toSections,
+} from "./roomOrder";
+import { useSidebarLayout } from "./sidebarLayout";
 
 const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"));
 const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
@@ -47,7 +54,16 @@ export function Sidebar({
   const team = useTeamName((state) => state.name);
   const [dialog, setDialog] = useState<CreateKind | "browse" | null>(null);
   const rooms = useSections(openRoomId);
-  const all = useMemo(() => [...rooms.unread, ...rooms.channels, ...rooms.directs], [rooms]);
+  const all = useMemo(
+    () => [
+      ...rooms.unread,
+      ...rooms.favorites,
+      ...rooms.custom.flatMap((section) => section.rooms),
+      ...rooms.channels,
+      ...rooms.directs,
+    ],
+    [rooms],
+  );
   const choices = useListNavigation<HTMLElement>();
   useEffect(() => {
     const go = (next: (typeof all)[number] | undefined) =>
@@ -153,7 +169,8 @@ function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "brows
 }
 
 /** Returns the user's rooms in sections. They are reordered only when another room is opened. */
-function useSections(openRoomId: string | undefined): Sections {
+function useSections(openRoomId: string | undefined): ArrangedSections {
+  const layout = useSidebarLayout();
   const rooms = useChatState((state) => state.rooms);
   const language = useLanguage((state) => state.language);
   const order = useRef(EMPTY_ORDER);
@@ -164,6 +181,6 @@ function useSections(openRoomId: string | undefined): Sections {
       isMentioned: (roomId) => !!rooms.get(roomId)?.unreadMentions,
       isMuted: (roomId) => isMuted(rooms.get(roomId)?.notificationSettings),
     });
-    return toSections(own, order.current, language);
-  }, [rooms, openRoomId, language]);
+    return applyLayout(toSections(own, order.current, language), layout, openRoomId);
+  }, [rooms, openRoomId, language, layout]);
 }

@@ -1,4 +1,4 @@
-import type { Room } from "@kodama/client";
+import type { Room, SidebarLayout, SidebarSection } from "@kodama/client";
 
 /** A room's sort key in the unread section. */
 interface Rank {
@@ -92,5 +92,37 @@ export function toSections(rooms: readonly Room[], order: RoomOrder, language: s
     directs: rest
       .filter((room) => room.name === null)
       .sort((a, b) => latest(b).localeCompare(latest(a)) || a.roomId.localeCompare(b.roomId)),
+  };
+}
+
+export interface ArrangedSections extends Sections {
+  readonly favorites: readonly Room[];
+  readonly custom: readonly (SidebarSection & { readonly rooms: readonly Room[] })[];
+}
+
+/** Moves read rooms to the favorites, or else to their section. A collapsed section shows only the open room. */
+export function applyLayout(
+  { unread, channels, directs }: Sections,
+  layout: SidebarLayout,
+  openRoomId: string | undefined,
+): ArrangedSections {
+  const rest = new Map([...channels, ...directs].map((room) => [room.roomId, room]));
+  const take = (ids: readonly string[]) =>
+    ids.flatMap((id) => {
+      const room = rest.get(id);
+      rest.delete(id);
+      return room ?? [];
+    });
+  return {
+    unread,
+    favorites: take(layout.favorites),
+    custom: layout.sections.map((section) => ({
+      ...section,
+      rooms: take(section.roomIds).filter(
+        (room) => !section.collapsed || room.roomId === openRoomId,
+      ),
+    })),
+    channels: channels.filter((room) => rest.has(room.roomId)),
+    directs: directs.filter((room) => rest.has(room.roomId)),
   };
 }

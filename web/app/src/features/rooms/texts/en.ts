@@ -1,5 +1,6 @@
 export const texts = {
   "sidebar.label": "Conversations",
+  "sidebar.favorites": "Favorites",
   "sidebar.channels": "Channels",
   "sidebar.directs": "Direct messages",
   "sidebar.new": "New conversation",

@@ -3,6 +3,7 @@ import type { texts as english } from "./en";
 
 export const texts: Translated<typeof english> = {
   "sidebar.label": "会話",
+  "sidebar.favorites": "お気に入り",
   "sidebar.channels": "チャンネル",
   "sidebar.directs": "ダイレクト",
   "sidebar.new": "新しい会話",

@@ -62,10 +62,11 @@ final class PersonalizedFrames {
         own.stream().filter(o -> o.seq() == message.seq()).toList();
     return messageReactions.isEmpty()
         ? message
-        : message.withReactions(
-            message.revision().reactions().stream()
-                .map(r -> personalize(r, messageReactions))
-                .toList());
+        : OwnReaction.markResponses(message, messageReactions)
+            .withReactions(
+                message.revision().reactions().stream()
+                    .map(r -> personalize(r, messageReactions))
+                    .toList());
   }
 
   private static Reaction personalize(Reaction reaction, List<OwnReaction> own) {

@@ -158,7 +158,7 @@ public final class RoomFeeds {
         if (feed == null) {
           continue;
         }
-        if (!message.revision().reactions().isEmpty()) {
+        if (!message.revision().reactions().isEmpty() || message.extras().hasResponses()) {
           // A message republished long after its commit. Read it from the store, which knows who
           // reacted.
           if (feed.detectGap(message.seq())) {

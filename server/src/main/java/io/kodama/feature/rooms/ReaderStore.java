@@ -1,6 +1,5 @@
 package io.kodama.feature.rooms;
 
-import io.kodama.core.store.MessageChangeStore;
 import io.kodama.model.Message;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
@@ -12,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the members who have or have not read or confirmed a message. Thread-safe and blocking. */
-record ReaderStore(Database database, MessageChangeStore changes) {
+record ReaderStore(Database database) {
   private static final Sql LIST = Sql.of("list_readers");
 
   enum State {
@@ -29,18 +28,13 @@ record ReaderStore(Database database, MessageChangeStore changes) {
 
   /** Returns current members except the author and bots, by descending id. */
   Readers list(Message message, State state, @Nullable String cursor, int limit) {
-    List<UserId> confirmed =
-        switch (state) {
-          case READ, UNREAD -> List.of();
-          case CONFIRMED, UNCONFIRMED -> CONFIRMERS;
-        };
+
     return database
         .query(LIST)
         .set("room_id", message.roomId())
         .set("seq", message.seq())
         .set("author", message.userId())
         .set("state", state)
-        .setLongs("confirmed", confirmed, UserId::value)
         .set("before", KeysetPagination.upperBound(cursor))
         .set("limit", limit + 1)
         .single(

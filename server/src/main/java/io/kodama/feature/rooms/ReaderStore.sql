@@ -7,5 +7,7 @@ WITH matching AS MATERIALIZED (
     AND CASE :state::text
       WHEN 'read' THEN greatest(read_seq, furthest_seq) >= :seq
       WHEN 'unread' THEN greatest(read_seq, furthest_seq) < :seq
-      ELSE (user_id IN (SELECT unnest(:confirmed::bigint[]))) = (:state = 'confirmed') END)
+      ELSE (user_id IN (
+        SELECT user_id FROM message_responses WHERE room_id = :room_id AND seq = :seq AND kind = '/confirmation' AND choices <> 0
+      )) = (:state = 'confirmed') END)
 SELECT (SELECT count(*) FROM matching), ARRAY(SELECT user_id FROM matching WHERE user_id < :before ORDER BY user_id DESC LIMIT :limit)

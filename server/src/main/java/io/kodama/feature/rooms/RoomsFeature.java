@@ -56,7 +56,7 @@ public record RoomsFeature(CoreServices core) implements Feature {
     api.add(new RoomEventRoutes(rooms, api.access()));
     api.add(
         new ReaderRoutes(
-            new ReaderStore(core.database(), core.stores().changes()),
+            new ReaderStore(core.database()),
             core.stores().messages(),
             core.stores().profiles(),
             api.access()));

@@ -1,0 +1,59 @@
+package io.kodama.feature.linkpreviews;
+
+import io.kodama.core.api.MessageChangeRoutes;
+import io.kodama.core.api.MessageChangeService;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Permission;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.model.Message;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Removes the link previews of a message, and serves their images. */
+record LinkPreviewRoutes(LinkPreviewStore store, RoomAccess access, MessageChangeService changes)
+    implements Routes {
+  static final String IMAGES_PATH = "/link-images/";
+  private static final Map<String, String> IMAGE_HEADERS =
+      Map.of(
+          "Cache-Control",
+          "private, max-age=86400",
+          "Content-Security-Policy",
+          "default-src 'none'; sandbox",
+          "Cross-Origin-Resource-Policy",
+          "cross-origin");
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of(
+            "DELETE", MessageChangeRoutes.MESSAGE_PATH + "/links", Permission.WRITE, this::remove),
+        Endpoint.unauthenticated("GET", IMAGES_PATH + ":token", this::getImage));
+  }
+
+  private ApiResponse remove(ApiRequest request) {
+    Message message =
+        changes.submit(
+            access.requireMember(request.roomInPath(), request.userId()),
+            request.seqInPath(),
+            new MessageChangeStore.Change.RemoveLinks());
+    store.deleteImagesExcept(message.roomId(), message.seq(), List.of());
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse getImage(ApiRequest request) {
+    byte[] jpeg =
+        Optional.ofNullable(request.path().get("token"))
+            .filter(token -> token.matches("[0-9a-f-]{36}"))
+            .flatMap(store::findImage)
+            .orElseThrow(() -> ApiException.notFound("image"));
+    return new ApiResponse(
+        200, new ApiResponse.Bytes(Buffer.buffer(jpeg), "image/jpeg"), IMAGE_HEADERS);
+  }
+}

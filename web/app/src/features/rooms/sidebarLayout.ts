@@ -1,0 +1,45 @@
+import type { SidebarLayout } from "@kodama/client";
+import { createStore, useStore } from "zustand";
+import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
+import type { Chat, ChatPlugin } from "../../chat/chat";
+import { useChat } from "../../chat/context";
+import { perChat } from "../../chat/perChat";
+
+const PREFIX = "kodama.sidebar.";
+export const EMPTY_LAYOUT: SidebarLayout = { rev: 0, sections: [], favorites: [] };
+
+const storageKey = (chat: Chat): string => PREFIX + chat.store.getState().self.userId;
+
+/** The user's favorites and sections. The browser keeps a copy, so that rooms do not move at start-up. */
+export const layoutOf = perChat((chat) =>
+  createStore<SidebarLayout>(() => {
+    try {
+      return { ...EMPTY_LAYOUT, ...JSON.parse(readStorage(storageKey(chat)) ?? "{}") };
+    } catch {
+      return EMPTY_LAYOUT;
+    }
+  }),
+);
+
+export function useSidebarLayout(): SidebarLayout {
+  return useStore(layoutOf(useChat()));
+}
+
+export const sidebarPlugin: ChatPlugin = {
+  start(chat) {
+    const layout = layoutOf(chat);
+    const load = () =>
+      void chat.refresher.runNow("sidebar", async (isLatest) => {
+        const current = await chat.client.api.sidebar();
+        if (isLatest()) {
+          layout.setState(current);
+        }
+      });
+    return [
+      chat.client.on("welcome", load),
+      chat.client.on("sidebar", load),
+      layout.subscribe((current) => writeStorage(storageKey(chat), JSON.stringify(current))),
+    ];
+  },
+  signOut: () => clearStorage(PREFIX),
+};

@@ -1,0 +1,57 @@
+import { expect, inject, test } from "vitest";
+import { account } from "../src/accounts.js";
+import { button, closeDialog, composer, sidebar } from "../src/browser.js";
+import { checkScreen } from "../src/screens.js";
+import { visitors } from "../src/visitors.js";
+
+const url = inject("url");
+const open = visitors();
+
+async function group() {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await ann.api.createRoom({
+    roomType: "group",
+    name: "Launch",
+    memberIds: [ken.userId],
+  });
+  const path = `/r/${roomId}`;
+  const page = await open(ann, path);
+  await button(page, "Conversation details").click();
+  return { ann, ken, roomId, path, page };
+}
+
+test("sections and favorites appear on the user's other device", async () => {
+  const { ann, roomId, path, page } = await group();
+  const other = await open(ann, path);
+  const roomIn = (name: string) =>
+    sidebar(other).getByRole("region", { name }).getByRole("link", { name: "Launch" });
+  await button(page, "New section").click();
+  await page.getByRole("textbox", { name: "Name", exact: true }).fill("Projects");
+  await closeDialog(page, "Save");
+  await roomIn("Projects").waitFor();
+  await sidebar(other).getByRole("button", { name: "Projects", exact: true }).press("Enter");
+  await sidebar(other)
+    .getByRole("button", { name: "Projects", exact: true, expanded: false })
+    .waitFor();
+  await page.getByRole("switch", { name: "Favorite" }).click();
+  await roomIn("Favorites").waitFor();
+  expect(await ann.api.sidebar()).toEqual({
+    rev: 3,
+    favorites: [roomId],
+    sections: [{ name: "Projects", roomIds: [roomId], collapsed: true }],
+  });
+  await checkScreen(page, "sidebar-sections");
+});
+
+test("a member sees a new topic, and cannot post in an announcement room", async () => {
+  const { ken, path, page } = await group();
+  const member = await open(ken, path);
+  await composer(member).waitFor();
+  await button(page, "Edit topic").click();
+  await page.getByRole("textbox", { name: "Topic" }).fill("Ships <b>Friday</b>");
+  await closeDialog(page, "Save");
+  await member.getByText("Ships <b>Friday</b>").waitFor();
+  await page.getByRole("switch", { name: "Only admins can post" }).click();
+  await composer(member).waitFor({ state: "hidden" });
+  await checkScreen(member, "announcement-room");
+});
