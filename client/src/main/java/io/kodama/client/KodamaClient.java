@@ -1,5 +1,7 @@
 package io.kodama.client;
 
+import java.util.Set;
+import java.util.TreeSet;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ErrorCode;
 import io.kodama.client.frame.Keep;
@@ -351,7 +353,7 @@ public final class KodamaClient implements AutoCloseable {
     private ChangeStore changeStore = ChangeStore.inMemory();
     private Cursors cursors = Cursors.inMemory();
     private boolean changes;
-    private boolean focus;
+    private final Set<String> features = new TreeSet<>();
     private ToLongFunction<String> firstKept = room -> ChangeTracker.NONE_RETAINED;
     private Start start = Start.LATEST;
     private Backoff backoff = Backoff.DEFAULT;
@@ -421,7 +423,10 @@ public final class KodamaClient implements AutoCloseable {
      * KodamaClient#focus}, initially none. By default, the listener receives them for all rooms.
      */
     public Builder focus() {
-      this.focus = true;
+      features.add(RoomFocus.FEATURE); return this; }
+
+/** Enables {@link KodamaListener#onSidebar}. */
+public Builder sidebar() { features.add("sidebar");
       return this;
     }
 
@@ -544,7 +549,7 @@ public final class KodamaClient implements AutoCloseable {
               new ClientSettings.Network(targets, answerTimeout),
               deviceId,
               changes,
-              focus ? List.of(RoomFocus.FEATURE) : List.of(),
+              List.copyOf(features),
               tokens,
               start,
               backoff,

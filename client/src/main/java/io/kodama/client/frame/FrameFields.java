@@ -31,7 +31,10 @@ final class FrameFields {
 
   /** The message fields that hold arrays of objects. */
   private static final Set<String> OBJECT_ARRAY_FIELDS =
-      Set.of("reactions", "mentions", "group_mentions", "files", "buttons");
+      Set.of("reactions", "mentions", "group_mentions", "files", "buttons", "options", "links");
+
+/** The message fields that hold objects. */
+private static final Set<String> OBJECT_FIELDS = Set.of("replies", "poll", "confirmations", "forwarded");
 
   private final ParseMode mode;
   private final Map<String, Object> values = new HashMap<>();
@@ -75,7 +78,7 @@ final class FrameFields {
   }
 
   private void putObject(String name, JsonParser in) throws IOException {
-    if (mode == ParseMode.POSTS && name.equals("replies")) {
+    if (mode == ParseMode.POSTS && OBJECT_FIELDS.contains(name)) {
       values.put(name, read(in, mode));
     } else {
       in.skipChildren();

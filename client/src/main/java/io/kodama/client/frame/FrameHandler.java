@@ -40,6 +40,8 @@ public interface FrameHandler {
 
   default void onUnread(MarkedUnread unread) {}
 
+default void onSidebar(long rev) {}
+
   default void onEvent(LiveEvent event) {}
 
   /** Called for any other frame. */

@@ -41,7 +41,7 @@ public final class Post {
       List<Mention> mentions,
       List<GroupMention> groupMentions,
       List<Attachment> files,
-      List<Button> buttons) {}
+      List<Button> buttons, @Nullable Poll poll, @Nullable Confirmations confirmations, @Nullable Forwarded forwarded, List<LinkPreview> links) {}
 
   private final State state;
 
@@ -70,6 +70,10 @@ public final class Post {
     builder.groupMentions = state.groupMentions;
     builder.files = state.files;
     builder.buttons = state.buttons;
+builder.poll = state.poll;
+builder.confirmations = state.confirmations;
+builder.forwarded = state.forwarded;
+builder.links = state.links;
     return builder;
   }
 
@@ -155,9 +159,21 @@ public final class Post {
     return state.buttons;
   }
 
+/** Returns the poll, or null. */
+public @Nullable Poll poll() { return state.poll; }
+
+/** Returns the confirmations, or null if the author did not ask for them. */
+public @Nullable Confirmations confirmations() { return state.confirmations; }
+
+/** Returns the forwarded message, or null. Without a comment, both have the same content. */
+public @Nullable Forwarded forwarded() { return state.forwarded; }
+
+/** Returns the link previews, which the server adds in a later change. */
+public List<LinkPreview> links() { return state.links; }
+
   /**
    * Returns the newer of this state and another state of the same message. If the newer state omits
-   * whether a reaction is the user's own, the previous value is kept.
+   * whether a reaction, vote or confirmation is the user's own, the previous value is kept.
    */
   public Post updated(Post other) {
     if (other.rev() <= rev()) {
@@ -167,7 +183,9 @@ public final class Post {
         other.reactions().stream()
             .map(one -> one.mine() == null ? one.withMine(isMine(one.reaction())) : one)
             .toList();
-    return known.equals(other.reactions()) ? other : other.toBuilder().reactions(known).build();
+    Poll poll = other.poll(); Confirmations confirmations = other.confirmations();
+Post merged = other.toBuilder().reactions(known).poll(poll == null ? null : poll.keepingMine(poll())).confirmations(confirmations == null ? null : confirmations.keepingMine(confirmations())).build();
+return merged.equals(other) ? other : merged;
   }
 
   private boolean isMine(String reaction) {
@@ -207,6 +225,10 @@ public final class Post {
     private List<GroupMention> groupMentions = List.of();
     private List<Attachment> files = List.of();
     private List<Button> buttons = List.of();
+private @Nullable Poll poll;
+private @Nullable Confirmations confirmations;
+private @Nullable Forwarded forwarded;
+private List<LinkPreview> links = List.of();
 
     private Builder(Message message) {
       this.message = message;
@@ -283,6 +305,14 @@ public final class Post {
       return this;
     }
 
+public Builder poll(@Nullable Poll current) { this.poll = current; return this; }
+
+public Builder confirmations(@Nullable Confirmations current) { this.confirmations = current; return this; }
+
+public Builder forwarded(@Nullable Forwarded current) { this.forwarded = current; return this; }
+
+public Builder links(List<LinkPreview> current) { this.links = List.copyOf(current); return this; }
+
     public Post build() {
       return new Post(
           new State(
@@ -299,7 +329,7 @@ public final class Post {
               mentions,
               groupMentions,
               files,
-              buttons));
+              buttons, poll, confirmations, forwarded, links));
     }
   }
 }

@@ -64,17 +64,14 @@ final class PostJson {
       write(post.reactions(), out);
       write("quote_seq", post.quoteSeq(), out);
       write("thread_seq", post.threadSeq(), out);
-      if (post.threadSeq() != null && post.inRoom()) {
-        out.writeBooleanField("in_room", true);
-      }
-      if (post.quiet()) {
-        out.writeBooleanField("quiet", true);
-      }
+      writeFlag("in_room", post.threadSeq() != null && post.inRoom(), out);
+      writeFlag("quiet", post.quiet(), out);
       write(post.replies(), out);
       writeMentions(post.mentions(), out);
       writeGroupMentions(post.groupMentions(), out);
       writeFiles(post.files(), out);
       writeButtons(post.buttons(), out);
+writePoll(post.poll(), out); writeConfirmations(post.confirmations(), out); writeForwarded(post.forwarded(), out); writeLinks(post.links(), out);
       out.writeEndObject();
     }
 
@@ -99,9 +96,7 @@ final class PostJson {
         out.writeStringField("reaction", reaction.reaction());
         out.writeNumberField("count", reaction.count());
         writeUsers(reaction.userIds(), out);
-        if (reaction.mine() != null) {
-          out.writeBooleanField("mine", reaction.mine());
-        }
+        writeOptional("mine", reaction.mine(), out);
         out.writeEndObject();
       }
       out.writeEndArray();
@@ -129,9 +124,7 @@ final class PostJson {
         out.writeStartObject();
         out.writeNumberField("from", mention.from());
         out.writeNumberField("to", mention.to());
-        if (mention.userId() != null) {
-          out.writeStringField("user_id", mention.userId());
-        }
+        writeOptional("user_id", mention.userId(), out);
         out.writeEndObject();
       }
       out.writeEndArray();
@@ -147,12 +140,8 @@ final class PostJson {
         out.writeStartObject();
         out.writeNumberField("from", mention.from());
         out.writeNumberField("to", mention.to());
-        if (mention.groupId() != null) {
-          out.writeStringField("group_id", mention.groupId());
-        }
-        if (mention.here()) {
-          out.writeBooleanField("here", true);
-        }
+        writeOptional("group_id", mention.groupId(), out);
+        writeFlag("here", mention.here(), out);
         out.writeEndObject();
       }
       out.writeEndArray();
@@ -167,13 +156,32 @@ final class PostJson {
         out.writeStartObject();
         out.writeStringField("id", button.id());
         out.writeStringField("label", button.label());
-        if (button.style() != null) {
-          out.writeStringField("style", button.style());
-        }
+        writeOptional("style", button.style(), out);
         out.writeEndObject();
       }
       out.writeEndArray();
     }
+
+private static void writePoll(@Nullable Poll poll, JsonGenerator out) throws IOException { if (poll == null) { return; }
+out.writeObjectFieldStart("poll"); out.writeArrayFieldStart("options");
+for (Poll.Option option : poll.options()) { out.writeStartObject(); out.writeStringField("text", option.text()); out.writeNumberField("count", option.count());
+if (!poll.anonymous()) { writeUsers(option.userIds(), out); } writeOptional("mine", option.mine(), out); out.writeEndObject(); }
+out.writeEndArray(); writeFlag("multiple", poll.multiple(), out); writeFlag("anonymous", poll.anonymous(), out); writeFlag("closed", poll.closed(), out); out.writeEndObject(); }
+
+private static void writeConfirmations(@Nullable Confirmations confirmations, JsonGenerator out) throws IOException { if (confirmations == null) { return; }
+out.writeObjectFieldStart("confirmations"); out.writeNumberField("count", confirmations.count()); writeOptional("mine", confirmations.mine(), out); out.writeEndObject(); }
+
+private static void writeForwarded(@Nullable Forwarded forwarded, JsonGenerator out) throws IOException { if (forwarded == null) { return; }
+out.writeObjectFieldStart("forwarded"); write("timestamp", forwarded.timestamp(), out); out.writeStringField("content", forwarded.content()); writeFiles(forwarded.files(), out);
+writeOptional("user_id", forwarded.userId(), out); writeOptional("room_id", forwarded.roomId(), out); write("seq", forwarded.seq(), out); out.writeEndObject(); }
+
+private static void writeLinks(List<LinkPreview> links, JsonGenerator out) throws IOException { if (links.isEmpty()) { return; }
+out.writeArrayFieldStart("links"); for (LinkPreview link : links) { out.writeStartObject(); out.writeStringField("url", link.url());
+writeOptional("title", link.title(), out); writeOptional("description", link.description(), out); writeOptional("site", link.site(), out); writeOptional("image_url", link.imageUrl(), out); out.writeEndObject(); } out.writeEndArray(); }
+
+private static void writeFlag(String name, boolean value, JsonGenerator out) throws IOException { if (value) { out.writeBooleanField(name, true); } }
+
+private static void writeOptional(String name, @Nullable Object value, JsonGenerator out) throws IOException { if (value != null) { out.writeObjectField(name, value); } }
 
     private static void writeFiles(List<Attachment> files, JsonGenerator out) throws IOException {
       if (files.isEmpty()) {

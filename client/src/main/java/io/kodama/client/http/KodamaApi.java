@@ -104,6 +104,15 @@ public final class KodamaApi {
     return new ModerationApi(transport);
   }
 
+/** Returns the API for scheduled messages and reminders. */
+public ScheduledApi scheduled() { return new ScheduledApi(transport); }
+
+/** Returns the API for room topics and announcement rooms. */
+public RoomSettingsApi roomSettings() { return new RoomSettingsApi(transport); }
+
+/** Returns the API for signing in by QR code. */
+public SignInCodeApi signInCodes() { return new SignInCodeApi(transport); }
+
   public URI base() {
     return transport.base();
   }
@@ -476,7 +485,7 @@ public final class KodamaApi {
     return roomPath(roomId) + "/members/" + QueryBuilder.encode(userId);
   }
 
-  private static String savedPath(String messageId) {
+  static String savedPath(String messageId) {
     return "/saved/" + QueryBuilder.encode(messageId);
   }
 
@@ -485,7 +494,7 @@ public final class KodamaApi {
   }
 
   /** Builds a body from alternating names and values, omitting null values. */
-  private static Map<String, Object> body(@Nullable Object... namesAndValues) {
+  static Map<String, Object> body(@Nullable Object... namesAndValues) {
     Map<String, Object> body = new LinkedHashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
       Object value = namesAndValues[i + 1];

@@ -1,0 +1,5 @@
+package io.kodama.client.frame;
+
+
+/** Identifies the message to forward. */
+public record ForwardSource(String roomId, long seq) {}

@@ -1,0 +1,11 @@
+package io.kodama.client.http;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of email for missed mentions and direct messages.
+ *
+ * @param available whether the server sends such email and the account has an address
+ * @param delayS the seconds that a message must stay unread; null if the server sends no such email
+ */
+public record EmailNotificationSettings(boolean enabled, boolean available, String language, @Nullable Integer delayS) {}
