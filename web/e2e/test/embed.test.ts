@@ -31,6 +31,17 @@ afterAll(async () => {
   await browser.close();
 });
 
+async function openWidget(roomId: string, token: string) {
+  const { page } = await Visitor.open(browser, url);
+  await page.route("**/chat-token", (route) => route.fulfill({ body: token }));
+  await page.goto("/");
+  await page.setContent(
+    `<body><script src="${inject("url")}/embed/widget.js" data-room="${roomId}" data-token="/chat-token"></script>`,
+  );
+  const room = page.frameLocator("iframe.kodama-room");
+  return { page, room };
+}
+
 test("two users chat in a widget embedded in another application", async () => {
   const [seller, customer] = await Promise.all([
     Visitor.open(browser, url),
@@ -104,13 +115,7 @@ test("the widget explains slow mode and returns the rejected text to the input",
   const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
   const { roomId } = await ann.api.createRoom({ roomType: "group", memberIds: [ken.userId] });
   await ann.api.updateRoom(roomId, { slowModeS: 3_600 });
-  const { page } = await Visitor.open(browser, url);
-  await page.route("**/chat-token", (route) => route.fulfill({ body: ken.token }));
-  await page.goto("/");
-  await page.setContent(
-    `<body><script src="${server}/embed/widget.js" data-room="${roomId}" data-token="/chat-token"></script>`,
-  );
-  const room = page.frameLocator("iframe.kodama-room");
+  const { page, room } = await openWidget(roomId, ken.token);
   for (const text of ["First", "Second"]) {
     await room.getByRole("textbox").fill(text);
     await page.keyboard.press("Enter");
@@ -118,6 +123,48 @@ test("the widget explains slow mode and returns the rejected text to the input",
   await room.getByRole("listitem").getByText("slow mode is on").waitFor();
   await room.getByRole("button", { name: "Edit" }).click();
   expect(await room.getByRole("textbox").inputValue()).toBe("Second");
+});
+
+test("the widget shows a forward, votes and confirms in an announcement room", async () => {
+  const server = inject("url");
+  const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
+  const { roomId } = await ann.api.createRoom({ roomType: "group", memberIds: [ken.userId] });
+  await ann.api.updateRoom(roomId, { postsFrom: "admins" });
+  const { room } = await openWidget(roomId, ken.token);
+  await room.getByText("Only admins can post").waitFor();
+  expect(await room.getByRole("textbox").count()).toBe(0);
+  const poll = { options: ["<b>Sat</b>", "Sun"], multiple: true };
+  await ann.api.sendMessage(roomId, {
+    clientId: crypto.randomUUID(),
+    content: "When?",
+    poll,
+    confirm: true,
+  });
+
+  for (const name of ["<b>Sat</b>", "Sun", "Confirm"]) {
+    await room.getByRole("button", { name }).dispatchEvent("click");
+  }
+  await room.getByText("1 confirmed").waitFor();
+  await ann.api.changes.vote(roomId, 1, [1]);
+  await room.getByRole("button", { name: "Sun, votes: 2" }).waitFor();
+  expect(await room.getByRole("button", { pressed: true }).count()).toBe(3);
+  await room.getByRole("button", { name: "Sun" }).press("Enter");
+  await room
+    .getByRole("button", { name: "Sun, votes: 1", pressed: false })
+    .and(room.locator(":focus"))
+    .waitFor();
+  await ann.api.changes.closePoll(roomId, 1);
+  await room.getByRole("button", { name: "Sun", disabled: true }).waitFor();
+
+  await ann.api.sendMessage(roomId, {
+    clientId: crypto.randomUUID(),
+    content: "",
+    forward: { roomId, seq: 1 },
+  });
+  await room.getByRole("blockquote").getByText("When?").waitFor();
+  expect(await room.getByText("When?").count()).toBe(2);
+  await ann.api.putMember(roomId, ken.userId, "admin");
+  await room.getByRole("textbox").waitFor();
 });
 
 test("the embedding guide shows the code that the example runs", () => {

@@ -1,13 +1,12 @@
 import type { Message, OutboxEntry, User } from "@kodama/client";
-import { element } from "./dom";
+import { element, linkify } from "./dom";
+import { type ExtrasContext, messageExtras } from "./message-extras";
 import { LANGUAGE, texts } from "./texts";
 
-const LINK = /https?:\/\/[^\s<>"'、。）」]+[^\s<>"'、。）」.,;:!?)\]]/g;
 const TIME = new Intl.DateTimeFormat(LANGUAGE, { hour: "2-digit", minute: "2-digit" });
 
 /** The state and the actions of the room that its list items use. */
-export interface ItemContext {
-  readonly selfId: string;
+export interface ItemContext extends ExtrasContext {
   readonly users: ReadonlyMap<string, User>;
   isCollapsed(message: Message): boolean;
   onShow(message: Message): void;
@@ -70,6 +69,13 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
       );
     }
   }
+  if (!isPending && !context.isCollapsed(message)) {
+    // A forward without a comment repeats the forwarded text as its content.
+    if (message.content === message.forwarded?.content && !message.poll) {
+      text.remove();
+    }
+    item.append(...messageExtras(message, context));
+  }
   return item;
 }
 
@@ -90,19 +96,4 @@ export function describeRejection({ refusal, createdAtMs }: OutboxEntry): string
     return refusal.code === "not_allowed" ? texts.blockedRoom : texts.blockedWord;
   }
   return texts.refused;
-}
-
-function* linkify(content: string): Generator<string | Node> {
-  let end = 0;
-  for (const { 0: url, index } of content.matchAll(LINK)) {
-    yield content.slice(end, index);
-    const link = document.createElement("a");
-    link.href = url;
-    link.target = "_blank";
-    link.rel = "noopener noreferrer";
-    link.textContent = url;
-    yield link;
-    end = index + url.length;
-  }
-  yield content.slice(end);
 }

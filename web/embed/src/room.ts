@@ -1,5 +1,6 @@
 import {
   KodamaClient,
+  type PostsFrom,
   type Timeline,
   TokenSession,
   UnauthenticatedError,
@@ -8,6 +9,7 @@ import {
 import { actionsId, describeRejection, type ItemContext, messageItem } from "./message-item";
 import { moderate } from "./moderation-dialog";
 import type { Theme, TokenRequest, TokenResponse } from "./protocol";
+import { responseHandlers } from "./responses";
 import { LANGUAGE, texts } from "./texts";
 
 const get = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
@@ -74,6 +76,34 @@ async function loadBlocks(client: KodamaClient): Promise<void> {
   }
 }
 
+/** Replaces the input with an explanation while the user cannot post in an announcement room. */
+function watchPostingRights(client: KodamaClient, roomId: string): void {
+  let latest = 0;
+  let postsFrom: PostsFrom | undefined;
+  const refresh = async () => {
+    const request = ++latest;
+    // After a failure the input stays as it is. The server enforces the rule anyway.
+    const room = await client.api.room(roomId).catch(() => undefined);
+    if (room && request === latest) {
+      postsFrom = room.postsFrom;
+      form.hidden = postsFrom === "admins" && room.role === "member";
+      get("read-only").textContent = form.hidden ? texts.adminsOnly : "";
+    }
+  };
+  client.on("welcome", refresh);
+  client.on("room", (change) => {
+    if (change.roomId !== roomId) {
+      return;
+    }
+    if (change.userId === client.userId) {
+      void refresh();
+    } else if (change.roomType && change.postsFrom !== postsFrom) {
+      postsFrom = change.postsFrom;
+      void refresh();
+    }
+  });
+}
+
 /** Rendering replaces all list items, so the focus is restored by ID. */
 function focus(id: string | undefined): void {
   if (id) {
@@ -85,6 +115,8 @@ function itemContext(client: KodamaClient, update: () => void): ItemContext {
   return {
     selfId: client.userId,
     users,
+    nameOf: (userId) => users.get(userId)?.displayName,
+    ...responseHandlers(client.api.changes, (isStored) => showNotice(isStored ? "" : texts.failed)),
     isCollapsed: ({ userId, seq }) => blocked.has(userId) && !revealed.has(seq),
     onShow: (message) => {
       revealed.add(message.seq);
@@ -183,6 +215,7 @@ async function open(): Promise<void> {
       form.requestSubmit();
     }
   };
+  watchPostingRights(client, roomId);
   client.start();
   showNotice("");
   text.disabled = false;
