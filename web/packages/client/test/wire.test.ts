@@ -229,6 +229,23 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   getLdapStatus: (api) => api.admin.ldap.status(),
   testLdapConnection: (api) => api.admin.ldap.test(),
   startLdapSync: (api, body) => api.admin.ldap.sync(body),
+  vote: (api, { options }: { options: number[] }) => api.changes.vote("5", 12, options),
+  listReaders: (api) => api.changes.readers("5", 12),
+  getSidebar: (api) => api.sidebar(),
+  replaceSidebar: (api, body) => api.setSidebar(body),
+  scheduleMessage: (api, body) => api.scheduled.create(body),
+  listScheduledMessages: (api) => api.scheduled.list(),
+  updateScheduledMessage: (api, body) => api.scheduled.update("9", body),
+  saveMessage: (api, { remindAt }: { remindAt: string }) => api.setReminder("9", remindAt),
+  sendTestNotification: (api) => api.sendTestNotification(),
+  getMessageDelivery: (api) => api.messageDelivery("5", 12),
+  listUserDeliveries: (api) => api.admin.deliveries("1"),
+  getEmailNotificationSettings: (api) => api.emailNotificationSettings(),
+  updateEmailNotificationSettings: (api, body) => api.changeEmailNotificationSettings(body),
+  createSignInCode: (api, body: ProofBody) => api.access.createSignInCode(proofOf(body)),
+  getSignInCodeAccount: (api, { code }: { code: string }) => api.access.signInCodeAccount(code),
+  signInByCode: (api, { code, deviceId }: Record<"code" | "deviceId", string>) =>
+    api.access.signInByCode(code, deviceId),
 };
 
 const exchanges = examples<Exchange>("http.json");

@@ -109,8 +109,10 @@ final class InboundHandler implements FrameHandler {
     dispatcher.dispatch(listener -> listener.onUnread(unread));
   }
 
-@Override
-public void onSidebar(long rev) { dispatcher.dispatch(listener -> listener.onSidebar(rev)); }
+  @Override
+  public void onSidebar(long rev) {
+    dispatcher.dispatch(listener -> listener.onSidebar(rev));
+  }
 
   @Override
   public void onEvent(LiveEvent event) {

@@ -1,9 +1,8 @@
 package io.kodama.client;
 
-import java.util.Set;
-import java.util.TreeSet;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ErrorCode;
+import io.kodama.client.frame.ForwardSource;
 import io.kodama.client.frame.Keep;
 import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.NewPost;
@@ -15,6 +14,8 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -146,7 +147,10 @@ public final class KodamaClient implements AutoCloseable {
   }
 
   private @Nullable RefusedException validate(NewPost post) {
-    if (post.roomId().length() > MAX_NAME_LENGTH || post.messageType().length() > MAX_NAME_LENGTH) {
+    ForwardSource source = post.forward();
+    if (post.roomId().length() > MAX_NAME_LENGTH
+        || (source != null && source.roomId().length() > MAX_NAME_LENGTH)
+        || post.messageType().length() > MAX_NAME_LENGTH) {
       return new RefusedException(ErrorCode.BAD_REQUEST, "the room ID or message type is too long");
     }
     return validate(post.content());
@@ -423,10 +427,13 @@ public final class KodamaClient implements AutoCloseable {
      * KodamaClient#focus}, initially none. By default, the listener receives them for all rooms.
      */
     public Builder focus() {
-      features.add(RoomFocus.FEATURE); return this; }
+      features.add(RoomFocus.FEATURE);
+      return this;
+    }
 
-/** Enables {@link KodamaListener#onSidebar}. */
-public Builder sidebar() { features.add("sidebar");
+    /** Enables {@link KodamaListener#onSidebar}. */
+    public Builder sidebar() {
+      features.add("sidebar");
       return this;
     }
 

@@ -58,8 +58,11 @@ public interface KodamaListener {
   /** Called when the user marks messages as unread. Requires changes to be enabled. */
   default void onUnread(MarkedUnread unread) {}
 
-/** Called with the new revision of the user's sidebar. Requires {@link KodamaClient.Builder#sidebar}. Not repeated after a reconnect. */
-default void onSidebar(long rev) {}
+  /**
+   * Called with the new revision of the user's sidebar. Requires {@link
+   * KodamaClient.Builder#sidebar}. Not repeated after a reconnect.
+   */
+  default void onSidebar(long rev) {}
 
   default void onTyping(ServerFrame.Typing typing) {}
 

@@ -94,8 +94,10 @@ final class WelcomeCollector implements FrameHandler {
     buffered.add(handler -> handler.onUnread(unread));
   }
 
-@Override
-public void onSidebar(long rev) { buffered.add(handler -> handler.onSidebar(rev)); }
+  @Override
+  public void onSidebar(long rev) {
+    buffered.add(handler -> handler.onSidebar(rev));
+  }
 
   @Override
   public void onEvent(LiveEvent event) {

@@ -45,7 +45,7 @@ class WireExamplesTest {
     return examples("server-frames.json")
         .filter(
             example ->
-                !Set.of("changes", "unread", "people", "state", "event")
+                !Set.of("changes", "unread", "people", "state", "sidebar", "event")
                     .contains(example.path("frame").path("type").asText()));
   }
 
@@ -54,7 +54,10 @@ class WireExamplesTest {
     return examples("client-frames.json")
         .map(example -> example.path("frame"))
         .filter(frame -> frame.path("type").asText().equals("send"))
-        .filter(frame -> Stream.of("quote_seq", "thread_seq", "file_ids").noneMatch(frame::has));
+        .filter(
+            frame ->
+                Stream.of("quote_seq", "thread_seq", "file_ids", "poll", "forward")
+                    .noneMatch(frame::has));
   }
 
   /** Records the frame fields that the load generator uses. */

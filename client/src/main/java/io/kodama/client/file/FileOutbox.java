@@ -1,13 +1,8 @@
 package io.kodama.client.file;
 
-import java.net.URLEncoder;
-import java.net.URLDecoder;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import io.kodama.client.frame.NewPoll;
-import java.util.Objects;
-import io.kodama.client.frame.ForwardSource;
 import io.kodama.client.OutboxStore;
+import io.kodama.client.frame.ForwardSource;
+import io.kodama.client.frame.NewPoll;
 import io.kodama.client.frame.NewPost;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -15,11 +10,16 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A file-backed outbox that survives process and machine crashes. Each message is synced to disk
@@ -75,9 +75,12 @@ public final class FileOutbox implements OutboxStore {
               case "in_room" -> message.alsoInRoom();
               case "quiet" -> message.quietly();
               case "file_ids" -> message.withFiles(List.of(value.split(",", -1)));
-case "poll" -> message.withPoll(decodePoll(value));
-case "confirm" -> message.requestingConfirmation();
-case "forward" -> { String[] source = value.split(",", 2); yield message.forwarding(source[1], Long.parseLong(source[0])); }
+              case "poll" -> message.withPoll(decodePoll(value));
+              case "confirm" -> message.requestingConfirmation();
+              case "forward" -> {
+                String[] source = value.split(",", 2);
+                yield message.forwarding(source[1], Long.parseLong(source[0]));
+              }
               default -> message; // an option from a later version
             };
       }
@@ -104,10 +107,15 @@ case "forward" -> { String[] source = value.split(",", 2); yield message.forward
       for (Map.Entry<String, Object> option : message.options().entrySet()) {
         out.writeUTF(option.getKey());
         out.writeUTF(
-            switch (option.getKey()) { case "file_ids" -> String.join(",", message.fileIds());
-case "poll" -> encodePoll(Objects.requireNonNull(message.poll()));
-case "forward" -> { ForwardSource source = Objects.requireNonNull(message.forward()); yield source.seq() + "," + source.roomId(); }
-default -> option.getValue().toString(); });
+            switch (option.getKey()) {
+              case "file_ids" -> String.join(",", message.fileIds());
+              case "poll" -> encodePoll(Objects.requireNonNull(message.poll()));
+              case "forward" -> {
+                ForwardSource source = Objects.requireNonNull(message.forward());
+                yield source.seq() + "," + source.roomId();
+              }
+              default -> option.getValue().toString();
+            });
       }
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to encode a message", e);
@@ -115,11 +123,23 @@ default -> option.getValue().toString(); });
     records.add(message.clientId(), entry.toByteArray());
   }
 
-/** Joins the two flags and the URL-encoded options with commas. */
-private static String encodePoll(NewPoll poll) { return poll.options().stream().map(text -> URLEncoder.encode(text, StandardCharsets.UTF_8)).collect(Collectors.joining(",", poll.multiple() + "," + poll.anonymous() + ",", "")); }
+  /** Joins the two flags and the URL-encoded options with commas. */
+  private static String encodePoll(NewPoll poll) {
+    return poll.options().stream()
+        .map(text -> URLEncoder.encode(text, StandardCharsets.UTF_8))
+        .collect(Collectors.joining(",", poll.multiple() + "," + poll.anonymous() + ",", ""));
+  }
 
-private static NewPoll decodePoll(String value) { String[] parts = value.split(",", -1);
-return new NewPoll(Stream.of(parts).skip(2).map(text -> URLDecoder.decode(text, StandardCharsets.UTF_8)).toList(), Boolean.parseBoolean(parts[0]), Boolean.parseBoolean(parts[1])); }
+  private static NewPoll decodePoll(String value) {
+    String[] parts = value.split(",", -1);
+    return new NewPoll(
+        Stream.of(parts)
+            .skip(2)
+            .map(text -> URLDecoder.decode(text, StandardCharsets.UTF_8))
+            .toList(),
+        Boolean.parseBoolean(parts[0]),
+        Boolean.parseBoolean(parts[1]));
+  }
 
   @Override
   public void remove(UUID clientId) {

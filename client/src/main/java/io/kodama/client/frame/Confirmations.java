@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Confirmations(int count, @Nullable Boolean mine) {
 
-/** Fills in an absent {@code mine} from an earlier state. */
-Confirmations keepingMine(@Nullable Confirmations earlier) {
-return mine != null ? this : new Confirmations(count, earlier != null && Boolean.TRUE.equals(earlier.mine)); }
+  /** Fills in an absent {@code mine} from an earlier state. */
+  Confirmations keepingMine(@Nullable Confirmations earlier) {
+    return mine != null
+        ? this
+        : new Confirmations(count, earlier != null && Boolean.TRUE.equals(earlier.mine));
+  }
 }

@@ -1,5 +1,4 @@
 package io.kodama.client.frame;
 
-
 /** Identifies the message to forward. */
 public record ForwardSource(String roomId, long seq) {}

@@ -76,7 +76,12 @@ public final class FrameCodec {
         out.writeString(text.toString());
       }
       out.writeEndArray();
-} else if (value instanceof Map<?, ?> fields) { out.writeObjectFieldStart(name); for (Map.Entry<?, ?> field : fields.entrySet()) { write(field.getKey().toString(), field.getValue(), out); } out.writeEndObject();
+    } else if (value instanceof Map<?, ?> fields) {
+      out.writeObjectFieldStart(name);
+      for (Map.Entry<?, ?> field : fields.entrySet()) {
+        write(field.getKey().toString(), field.getValue(), out);
+      }
+      out.writeEndObject();
     } else {
       out.writeObjectField(name, value);
     }

@@ -33,8 +33,9 @@ final class FrameFields {
   private static final Set<String> OBJECT_ARRAY_FIELDS =
       Set.of("reactions", "mentions", "group_mentions", "files", "buttons", "options", "links");
 
-/** The message fields that hold objects. */
-private static final Set<String> OBJECT_FIELDS = Set.of("replies", "poll", "confirmations", "forwarded");
+  /** The message fields that hold objects. */
+  private static final Set<String> OBJECT_FIELDS =
+      Set.of("replies", "poll", "confirmations", "forwarded");
 
   private final ParseMode mode;
   private final Map<String, Object> values = new HashMap<>();

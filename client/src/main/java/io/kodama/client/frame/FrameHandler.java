@@ -40,7 +40,7 @@ public interface FrameHandler {
 
   default void onUnread(MarkedUnread unread) {}
 
-default void onSidebar(long rev) {}
+  default void onSidebar(long rev) {}
 
   default void onEvent(LiveEvent event) {}
 

@@ -48,7 +48,7 @@ final class FrameReader {
       case "unread" ->
           handler.onUnread(
               new MarkedUnread(in.text("room_id"), in.number("read_seq"), in.number("unread")));
-case "sidebar" -> handler.onSidebar(in.number("rev"));
+      case "sidebar" -> handler.onSidebar(in.number("rev"));
       case "event" -> handler.onEvent(event(in));
       default -> handler.onOther(toFrame(in));
     }
@@ -170,18 +170,52 @@ case "sidebar" -> handler.onSidebar(in.number("rev"));
             in.objects("group_mentions").stream().map(FrameReader::groupMention).toList())
         .files(in.objects("files").stream().map(FrameReader::file).toList())
         .buttons(in.objects("buttons").stream().map(FrameReader::button).toList())
-.poll(poll(in.objectOrNull("poll"))).confirmations(confirmations(in.objectOrNull("confirmations"))).forwarded(forwarded(in.objectOrNull("forwarded"))).links(in.objects("links").stream().map(FrameReader::link).toList())        .build();
+        .poll(poll(in.objectOrNull("poll")))
+        .confirmations(confirmations(in.objectOrNull("confirmations")))
+        .forwarded(forwarded(in.objectOrNull("forwarded")))
+        .links(in.objects("links").stream().map(FrameReader::link).toList())
+        .build();
   }
 
-private static @Nullable Poll poll(@Nullable FrameFields in) { return in == null ? null : new Poll(in.objects("options").stream().map(FrameReader::pollOption).toList(), in.flag("multiple"), in.flag("anonymous"), in.flag("closed")); }
+  private static @Nullable Poll poll(@Nullable FrameFields in) {
+    return in == null
+        ? null
+        : new Poll(
+            in.objects("options").stream().map(FrameReader::pollOption).toList(),
+            in.flag("multiple"),
+            in.flag("anonymous"),
+            in.flag("closed"));
+  }
 
-private static Poll.Option pollOption(FrameFields in) { return new Poll.Option(in.text("text"), (int) in.number("count"), in.texts("user_ids"), in.flagOrNull("mine")); }
+  private static Poll.Option pollOption(FrameFields in) {
+    return new Poll.Option(
+        in.text("text"), (int) in.number("count"), in.texts("user_ids"), in.flagOrNull("mine"));
+  }
 
-private static @Nullable Confirmations confirmations(@Nullable FrameFields in) { return in == null ? null : new Confirmations((int) in.number("count"), in.flagOrNull("mine")); }
+  private static @Nullable Confirmations confirmations(@Nullable FrameFields in) {
+    return in == null ? null : new Confirmations((int) in.number("count"), in.flagOrNull("mine"));
+  }
 
-private static @Nullable Forwarded forwarded(@Nullable FrameFields in) { return in == null ? null : new Forwarded(in.instant("timestamp"), in.text("content"), in.objects("files").stream().map(FrameReader::file).toList(), in.textOrNull("user_id"), in.textOrNull("room_id"), in.numberOrNull("seq")); }
+  private static @Nullable Forwarded forwarded(@Nullable FrameFields in) {
+    return in == null
+        ? null
+        : new Forwarded(
+            in.instant("timestamp"),
+            in.text("content"),
+            in.objects("files").stream().map(FrameReader::file).toList(),
+            in.textOrNull("user_id"),
+            in.textOrNull("room_id"),
+            in.numberOrNull("seq"));
+  }
 
-private static LinkPreview link(FrameFields in) { return new LinkPreview(in.text("url"), in.textOrNull("title"), in.textOrNull("description"), in.textOrNull("site"), in.textOrNull("image_url")); }
+  private static LinkPreview link(FrameFields in) {
+    return new LinkPreview(
+        in.text("url"),
+        in.textOrNull("title"),
+        in.textOrNull("description"),
+        in.textOrNull("site"),
+        in.textOrNull("image_url"));
+  }
 
   private static Button button(FrameFields in) {
     return new Button(in.text("id"), in.text("label"), in.textOrNull("style"));

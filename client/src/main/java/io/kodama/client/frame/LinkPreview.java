@@ -7,4 +7,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param imageUrl the server's copy of the image; resolve it against the server's base URL
  */
-public record LinkPreview(String url, @Nullable String title, @Nullable String description, @Nullable String site, @Nullable String imageUrl) {}
+public record LinkPreview(
+    String url,
+    @Nullable String title,
+    @Nullable String description,
+    @Nullable String site,
+    @Nullable String imageUrl) {}

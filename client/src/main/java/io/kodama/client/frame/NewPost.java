@@ -19,9 +19,9 @@ public final class NewPost {
   private static final String IN_ROOM = "in_room";
   private static final String QUIET = "quiet";
   private static final String FILE_IDS = "file_ids";
-private static final String POLL = "poll";
-private static final String CONFIRM = "confirm";
-private static final String FORWARD = "forward";
+  private static final String POLL = "poll";
+  private static final String CONFIRM = "confirm";
+  private static final String FORWARD = "forward";
 
   private final UUID clientId;
   private final String roomId;
@@ -89,14 +89,26 @@ private static final String FORWARD = "forward";
     return with(FILE_IDS, List.copyOf(fileIds));
   }
 
-/** Returns a copy with a poll. The content is the question. */
-public NewPost withPoll(NewPoll poll) { return with(POLL, Map.of("options", poll.options(), "multiple", poll.multiple(), "anonymous", poll.anonymous())); }
+  /** Returns a copy with a poll. The content is the question. */
+  public NewPost withPoll(NewPoll poll) {
+    return with(
+        POLL,
+        Map.of(
+            "options", poll.options(), "multiple", poll.multiple(), "anonymous", poll.anonymous()));
+  }
 
-/** Returns a copy that asks the members to confirm the message. */
-public NewPost requestingConfirmation() { return with(CONFIRM, true); }
+  /** Returns a copy that asks the members to confirm the message. */
+  public NewPost requestingConfirmation() {
+    return with(CONFIRM, true);
+  }
 
-/** Returns a copy that forwards a text or file message that the sender can read. The content is then a comment, and may be empty. */
-public NewPost forwarding(String sourceRoomId, long seq) { return with(FORWARD, Map.of("room_id", sourceRoomId, "seq", seq)); }
+  /**
+   * Returns a copy that forwards a text or file message that the sender can read. The content is
+   * then a comment, and may be empty.
+   */
+  public NewPost forwarding(String sourceRoomId, long seq) {
+    return with(FORWARD, Map.of("room_id", sourceRoomId, "seq", seq));
+  }
 
   private NewPost with(String name, Object value) {
     Map<String, Object> more = new TreeMap<>(options);
@@ -144,12 +156,28 @@ public NewPost forwarding(String sourceRoomId, long seq) { return with(FORWARD, 
         : List.of();
   }
 
-public @Nullable NewPoll poll() { return options.get(POLL) instanceof Map<?, ?> poll && poll.get("options") instanceof List<?> texts ? new NewPoll(texts.stream().map(String.class::cast).toList(), Boolean.TRUE.equals(poll.get("multiple")), Boolean.TRUE.equals(poll.get("anonymous"))) : null; }
+  public @Nullable NewPoll poll() {
+    return options.get(POLL) instanceof Map<?, ?> poll
+            && poll.get("options") instanceof List<?> texts
+        ? new NewPoll(
+            texts.stream().map(String.class::cast).toList(),
+            Boolean.TRUE.equals(poll.get("multiple")),
+            Boolean.TRUE.equals(poll.get("anonymous")))
+        : null;
+  }
 
-/** Returns whether the members are asked to confirm the message. */
-public boolean confirm() { return options.containsKey(CONFIRM); }
+  /** Returns whether the members are asked to confirm the message. */
+  public boolean confirm() {
+    return options.containsKey(CONFIRM);
+  }
 
-public @Nullable ForwardSource forward() { return options.get(FORWARD) instanceof Map<?, ?> source && source.get("room_id") instanceof String room && source.get("seq") instanceof Long seq ? new ForwardSource(room, seq) : null; }
+  public @Nullable ForwardSource forward() {
+    return options.get(FORWARD) instanceof Map<?, ?> source
+            && source.get("room_id") instanceof String room
+            && source.get("seq") instanceof Long seq
+        ? new ForwardSource(room, seq)
+        : null;
+  }
 
   /** Returns all options except content and type, keyed by their wire names. */
   public Map<String, Object> options() {

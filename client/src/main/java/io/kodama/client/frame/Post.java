@@ -41,7 +41,11 @@ public final class Post {
       List<Mention> mentions,
       List<GroupMention> groupMentions,
       List<Attachment> files,
-      List<Button> buttons, @Nullable Poll poll, @Nullable Confirmations confirmations, @Nullable Forwarded forwarded, List<LinkPreview> links) {}
+      List<Button> buttons,
+      @Nullable Poll poll,
+      @Nullable Confirmations confirmations,
+      @Nullable Forwarded forwarded,
+      List<LinkPreview> links) {}
 
   private final State state;
 
@@ -70,10 +74,10 @@ public final class Post {
     builder.groupMentions = state.groupMentions;
     builder.files = state.files;
     builder.buttons = state.buttons;
-builder.poll = state.poll;
-builder.confirmations = state.confirmations;
-builder.forwarded = state.forwarded;
-builder.links = state.links;
+    builder.poll = state.poll;
+    builder.confirmations = state.confirmations;
+    builder.forwarded = state.forwarded;
+    builder.links = state.links;
     return builder;
   }
 
@@ -159,17 +163,25 @@ builder.links = state.links;
     return state.buttons;
   }
 
-/** Returns the poll, or null. */
-public @Nullable Poll poll() { return state.poll; }
+  /** Returns the poll, or null. */
+  public @Nullable Poll poll() {
+    return state.poll;
+  }
 
-/** Returns the confirmations, or null if the author did not ask for them. */
-public @Nullable Confirmations confirmations() { return state.confirmations; }
+  /** Returns the confirmations, or null if the author did not ask for them. */
+  public @Nullable Confirmations confirmations() {
+    return state.confirmations;
+  }
 
-/** Returns the forwarded message, or null. Without a comment, both have the same content. */
-public @Nullable Forwarded forwarded() { return state.forwarded; }
+  /** Returns the forwarded message, or null. Without a comment, both have the same content. */
+  public @Nullable Forwarded forwarded() {
+    return state.forwarded;
+  }
 
-/** Returns the link previews, which the server adds in a later change. */
-public List<LinkPreview> links() { return state.links; }
+  /** Returns the link previews, which the server adds in a later change. */
+  public List<LinkPreview> links() {
+    return state.links;
+  }
 
   /**
    * Returns the newer of this state and another state of the same message. If the newer state omits
@@ -183,9 +195,16 @@ public List<LinkPreview> links() { return state.links; }
         other.reactions().stream()
             .map(one -> one.mine() == null ? one.withMine(isMine(one.reaction())) : one)
             .toList();
-    Poll poll = other.poll(); Confirmations confirmations = other.confirmations();
-Post merged = other.toBuilder().reactions(known).poll(poll == null ? null : poll.keepingMine(poll())).confirmations(confirmations == null ? null : confirmations.keepingMine(confirmations())).build();
-return merged.equals(other) ? other : merged;
+    Poll poll = other.poll();
+    Confirmations confirmations = other.confirmations();
+    Post merged =
+        other.toBuilder()
+            .reactions(known)
+            .poll(poll == null ? null : poll.keepingMine(poll()))
+            .confirmations(
+                confirmations == null ? null : confirmations.keepingMine(confirmations()))
+            .build();
+    return merged.equals(other) ? other : merged;
   }
 
   private boolean isMine(String reaction) {
@@ -225,10 +244,10 @@ return merged.equals(other) ? other : merged;
     private List<GroupMention> groupMentions = List.of();
     private List<Attachment> files = List.of();
     private List<Button> buttons = List.of();
-private @Nullable Poll poll;
-private @Nullable Confirmations confirmations;
-private @Nullable Forwarded forwarded;
-private List<LinkPreview> links = List.of();
+    private @Nullable Poll poll;
+    private @Nullable Confirmations confirmations;
+    private @Nullable Forwarded forwarded;
+    private List<LinkPreview> links = List.of();
 
     private Builder(Message message) {
       this.message = message;
@@ -305,13 +324,25 @@ private List<LinkPreview> links = List.of();
       return this;
     }
 
-public Builder poll(@Nullable Poll current) { this.poll = current; return this; }
+    public Builder poll(@Nullable Poll current) {
+      this.poll = current;
+      return this;
+    }
 
-public Builder confirmations(@Nullable Confirmations current) { this.confirmations = current; return this; }
+    public Builder confirmations(@Nullable Confirmations current) {
+      this.confirmations = current;
+      return this;
+    }
 
-public Builder forwarded(@Nullable Forwarded current) { this.forwarded = current; return this; }
+    public Builder forwarded(@Nullable Forwarded current) {
+      this.forwarded = current;
+      return this;
+    }
 
-public Builder links(List<LinkPreview> current) { this.links = List.copyOf(current); return this; }
+    public Builder links(List<LinkPreview> current) {
+      this.links = List.copyOf(current);
+      return this;
+    }
 
     public Post build() {
       return new Post(
@@ -329,7 +360,11 @@ public Builder links(List<LinkPreview> current) { this.links = List.copyOf(curre
               mentions,
               groupMentions,
               files,
-              buttons, poll, confirmations, forwarded, links));
+              buttons,
+              poll,
+              confirmations,
+              forwarded,
+              links));
     }
   }
 }

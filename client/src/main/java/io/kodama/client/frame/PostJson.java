@@ -71,7 +71,10 @@ final class PostJson {
       writeGroupMentions(post.groupMentions(), out);
       writeFiles(post.files(), out);
       writeButtons(post.buttons(), out);
-writePoll(post.poll(), out); writeConfirmations(post.confirmations(), out); writeForwarded(post.forwarded(), out); writeLinks(post.links(), out);
+      writePoll(post.poll(), out);
+      writeConfirmations(post.confirmations(), out);
+      writeForwarded(post.forwarded(), out);
+      writeLinks(post.links(), out);
       out.writeEndObject();
     }
 
@@ -162,26 +165,85 @@ writePoll(post.poll(), out); writeConfirmations(post.confirmations(), out); writ
       out.writeEndArray();
     }
 
-private static void writePoll(@Nullable Poll poll, JsonGenerator out) throws IOException { if (poll == null) { return; }
-out.writeObjectFieldStart("poll"); out.writeArrayFieldStart("options");
-for (Poll.Option option : poll.options()) { out.writeStartObject(); out.writeStringField("text", option.text()); out.writeNumberField("count", option.count());
-if (!poll.anonymous()) { writeUsers(option.userIds(), out); } writeOptional("mine", option.mine(), out); out.writeEndObject(); }
-out.writeEndArray(); writeFlag("multiple", poll.multiple(), out); writeFlag("anonymous", poll.anonymous(), out); writeFlag("closed", poll.closed(), out); out.writeEndObject(); }
+    private static void writePoll(@Nullable Poll poll, JsonGenerator out) throws IOException {
+      if (poll == null) {
+        return;
+      }
+      out.writeObjectFieldStart("poll");
+      out.writeArrayFieldStart("options");
+      for (Poll.Option option : poll.options()) {
+        out.writeStartObject();
+        out.writeStringField("text", option.text());
+        out.writeNumberField("count", option.count());
+        if (!poll.anonymous()) {
+          writeUsers(option.userIds(), out);
+        }
+        writeOptional("mine", option.mine(), out);
+        out.writeEndObject();
+      }
+      out.writeEndArray();
+      writeFlag("multiple", poll.multiple(), out);
+      writeFlag("anonymous", poll.anonymous(), out);
+      writeFlag("closed", poll.closed(), out);
+      out.writeEndObject();
+    }
 
-private static void writeConfirmations(@Nullable Confirmations confirmations, JsonGenerator out) throws IOException { if (confirmations == null) { return; }
-out.writeObjectFieldStart("confirmations"); out.writeNumberField("count", confirmations.count()); writeOptional("mine", confirmations.mine(), out); out.writeEndObject(); }
+    private static void writeConfirmations(@Nullable Confirmations confirmations, JsonGenerator out)
+        throws IOException {
+      if (confirmations == null) {
+        return;
+      }
+      out.writeObjectFieldStart("confirmations");
+      out.writeNumberField("count", confirmations.count());
+      writeOptional("mine", confirmations.mine(), out);
+      out.writeEndObject();
+    }
 
-private static void writeForwarded(@Nullable Forwarded forwarded, JsonGenerator out) throws IOException { if (forwarded == null) { return; }
-out.writeObjectFieldStart("forwarded"); write("timestamp", forwarded.timestamp(), out); out.writeStringField("content", forwarded.content()); writeFiles(forwarded.files(), out);
-writeOptional("user_id", forwarded.userId(), out); writeOptional("room_id", forwarded.roomId(), out); write("seq", forwarded.seq(), out); out.writeEndObject(); }
+    private static void writeForwarded(@Nullable Forwarded forwarded, JsonGenerator out)
+        throws IOException {
+      if (forwarded == null) {
+        return;
+      }
+      out.writeObjectFieldStart("forwarded");
+      write("timestamp", forwarded.timestamp(), out);
+      out.writeStringField("content", forwarded.content());
+      writeFiles(forwarded.files(), out);
+      writeOptional("user_id", forwarded.userId(), out);
+      writeOptional("room_id", forwarded.roomId(), out);
+      write("seq", forwarded.seq(), out);
+      out.writeEndObject();
+    }
 
-private static void writeLinks(List<LinkPreview> links, JsonGenerator out) throws IOException { if (links.isEmpty()) { return; }
-out.writeArrayFieldStart("links"); for (LinkPreview link : links) { out.writeStartObject(); out.writeStringField("url", link.url());
-writeOptional("title", link.title(), out); writeOptional("description", link.description(), out); writeOptional("site", link.site(), out); writeOptional("image_url", link.imageUrl(), out); out.writeEndObject(); } out.writeEndArray(); }
+    private static void writeLinks(List<LinkPreview> links, JsonGenerator out) throws IOException {
+      if (links.isEmpty()) {
+        return;
+      }
+      out.writeArrayFieldStart("links");
+      for (LinkPreview link : links) {
+        out.writeStartObject();
+        out.writeStringField("url", link.url());
+        writeOptional("title", link.title(), out);
+        writeOptional("description", link.description(), out);
+        writeOptional("site", link.site(), out);
+        writeOptional("image_url", link.imageUrl(), out);
+        out.writeEndObject();
+      }
+      out.writeEndArray();
+    }
 
-private static void writeFlag(String name, boolean value, JsonGenerator out) throws IOException { if (value) { out.writeBooleanField(name, true); } }
+    private static void writeFlag(String name, boolean value, JsonGenerator out)
+        throws IOException {
+      if (value) {
+        out.writeBooleanField(name, true);
+      }
+    }
 
-private static void writeOptional(String name, @Nullable Object value, JsonGenerator out) throws IOException { if (value != null) { out.writeObjectField(name, value); } }
+    private static void writeOptional(String name, @Nullable Object value, JsonGenerator out)
+        throws IOException {
+      if (value != null) {
+        out.writeObjectField(name, value);
+      }
+    }
 
     private static void writeFiles(List<Attachment> files, JsonGenerator out) throws IOException {
       if (files.isEmpty()) {

@@ -1,12 +1,12 @@
 package io.kodama.client.http;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the caller's account: sessions, devices, notifications and the sidebar. Threading is as in {@link
- * KodamaApi}.
+ * Manages the caller's account: sessions, devices, notifications and the sidebar. Threading is as
+ * in {@link KodamaApi}.
  */
 public final class AccountApi {
 
@@ -67,31 +67,48 @@ public final class AccountApi {
     transport.call("PUT", "/users/me/notifications", settings);
   }
 
-public EmailNotificationSettings emailNotifications() { return transport.call("GET", "/users/me/notifications/email", null, EmailNotificationSettings.class); }
+  public EmailNotificationSettings emailNotifications() {
+    return transport.call(
+        "GET", "/users/me/notifications/email", null, EmailNotificationSettings.class);
+  }
 
-/** Updates the values that are not null. The language is {@code en} or {@code ja}. */
-public void changeEmailNotifications(@Nullable Boolean enabled, @Nullable String language) { transport.call("PATCH", "/users/me/notifications/email", KodamaApi.body("enabled", enabled, "language", language)); }
+  /** Updates the values that are not null. The language is {@code en} or {@code ja}. */
+  public void changeEmailNotifications(@Nullable Boolean enabled, @Nullable String language) {
+    transport.call(
+        "PATCH",
+        "/users/me/notifications/email",
+        KodamaApi.body("enabled", enabled, "language", language));
+  }
 
-/** Returns whether the caller was notified of a message of the last three days, and why. */
-public MessageDelivery delivery(String roomId, long seq) { String path = KodamaApi.roomPath(roomId) + "/messages/" + seq + "/delivery"; return transport.call("GET", path, null, MessageDelivery.class); }
+  /** Returns whether the caller was notified of a message of the last three days, and why. */
+  public MessageDelivery delivery(String roomId, long seq) {
+    String path = KodamaApi.roomPath(roomId) + "/messages/" + seq + "/delivery";
+    return transport.call("GET", path, null, MessageDelivery.class);
+  }
 
-/** Notifies each of the caller's subscribed devices. Blocks for up to 15 seconds. */
-public List<DeviceDelivery> sendTestNotification() { return transport.call("POST", "/push/test", null, TestResponse.class).devices(); }
+  /** Notifies each of the caller's subscribed devices. Blocks for up to 15 seconds. */
+  public List<DeviceDelivery> sendTestNotification() {
+    return transport.call("POST", "/push/test", null, TestResponse.class).devices();
+  }
 
-public Sidebar sidebar() { return transport.call("GET", "/users/me/sidebar", null, Sidebar.class); }
+  public Sidebar sidebar() {
+    return transport.call("GET", "/users/me/sidebar", null, Sidebar.class);
+  }
 
-/**
- * Replaces the sidebar and returns it with its new revision.
- *
- * @throws ProblemException with {@code changed} unless the given revision is the current one
- */
-public Sidebar setSidebar(Sidebar sidebar) { return transport.call("PUT", "/users/me/sidebar", sidebar, Sidebar.class); }
+  /**
+   * Replaces the sidebar and returns it with its new revision.
+   *
+   * @throws ProblemException with {@code changed} unless the given revision is the current one
+   */
+  public Sidebar setSidebar(Sidebar sidebar) {
+    return transport.call("PUT", "/users/me/sidebar", sidebar, Sidebar.class);
+  }
 
   private static String pushPath(String deviceId) {
     return "/devices/" + QueryBuilder.encode(deviceId) + "/push";
   }
 
-private record TestResponse(List<DeviceDelivery> devices) {}
+  private record TestResponse(List<DeviceDelivery> devices) {}
 
   private record SessionsResponse(List<SignIn> signIns) {}
 

@@ -176,19 +176,28 @@ public final class AdminApi {
     transport.call("PATCH", "/admin/settings", new WordList(words));
   }
 
-/** Returns whether the server fetches link previews. */
-public boolean linkPreviews() { return transport.call("GET", "/admin/settings", null, PreviewSetting.class).linkPreviews(); }
+  /** Returns whether the server fetches link previews. */
+  public boolean linkPreviews() {
+    return transport.call("GET", "/admin/settings", null, PreviewSetting.class).linkPreviews();
+  }
 
-public void setLinkPreviews(boolean enabled) { transport.call("PATCH", "/admin/settings", new PreviewSetting(enabled)); }
+  public void setLinkPreviews(boolean enabled) {
+    transport.call("PATCH", "/admin/settings", new PreviewSetting(enabled));
+  }
 
-/** Returns a user's 20 newest delivery reports, optionally of one room or one of its messages. */
-public List<MessageDelivery> deliveries(String userId, @Nullable String roomId, @Nullable Long seq) {
-QueryBuilder path = new QueryBuilder("/admin/users/" + QueryBuilder.encode(userId) + "/deliveries").with("room_id", roomId).with("seq", seq);
-return transport.call("GET", path, null, DeliveriesResponse.class).deliveries(); }
+  /** Returns a user's 20 newest delivery reports, optionally of one room or one of its messages. */
+  public List<MessageDelivery> deliveries(
+      String userId, @Nullable String roomId, @Nullable Long seq) {
+    QueryBuilder path =
+        new QueryBuilder("/admin/users/" + QueryBuilder.encode(userId) + "/deliveries")
+            .with("room_id", roomId)
+            .with("seq", seq);
+    return transport.call("GET", path, null, DeliveriesResponse.class).deliveries();
+  }
 
-private record PreviewSetting(boolean linkPreviews) {}
+  private record PreviewSetting(boolean linkPreviews) {}
 
-private record DeliveriesResponse(List<MessageDelivery> deliveries) {}
+  private record DeliveriesResponse(List<MessageDelivery> deliveries) {}
 
   private record WordList(List<String> blockedWords) {}
 

@@ -8,7 +8,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param push the push service, or null if the device is not subscribed
  * @param received whether the server has a delivery receipt from the device
- * @param outcome the result of the push notification, such as {@code accepted}; null if there was none
+ * @param outcome the result of the push notification, such as {@code accepted}; null if there was
+ *     none
  * @param detail the push service's status code or error
  */
-public record DeviceDelivery(String deviceId, @Nullable String client, @Nullable String push, boolean received, @Nullable String outcome, @Nullable String detail, @Nullable Instant at, @Nullable Instant retryAt) {}
+public record DeviceDelivery(
+    String deviceId,
+    @Nullable String client,
+    @Nullable String push,
+    boolean received,
+    @Nullable String outcome,
+    @Nullable String detail,
+    @Nullable Instant at,
+    @Nullable Instant retryAt) {}

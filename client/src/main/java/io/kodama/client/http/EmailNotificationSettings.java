@@ -8,4 +8,5 @@ import org.jspecify.annotations.Nullable;
  * @param available whether the server sends such email and the account has an address
  * @param delayS the seconds that a message must stay unread; null if the server sends no such email
  */
-public record EmailNotificationSettings(boolean enabled, boolean available, String language, @Nullable Integer delayS) {}
+public record EmailNotificationSettings(
+    boolean enabled, boolean available, String language, @Nullable Integer delayS) {}

@@ -104,14 +104,20 @@ public final class KodamaApi {
     return new ModerationApi(transport);
   }
 
-/** Returns the API for scheduled messages and reminders. */
-public ScheduledApi scheduled() { return new ScheduledApi(transport); }
+  /** Returns the API for scheduled messages and reminders. */
+  public ScheduledApi scheduled() {
+    return new ScheduledApi(transport);
+  }
 
-/** Returns the API for room topics and announcement rooms. */
-public RoomSettingsApi roomSettings() { return new RoomSettingsApi(transport); }
+  /** Returns the API for room topics and announcement rooms. */
+  public RoomSettingsApi roomSettings() {
+    return new RoomSettingsApi(transport);
+  }
 
-/** Returns the API for signing in by QR code. */
-public SignInCodeApi signInCodes() { return new SignInCodeApi(transport); }
+  /** Returns the API for signing in by QR code. */
+  public SignInCodeApi signInCodes() {
+    return new SignInCodeApi(transport);
+  }
 
   public URI base() {
     return transport.base();

@@ -1,12 +1,12 @@
 package io.kodama.client.http;
 
-import java.util.Locale;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.Post;
 import io.kodama.client.frame.PostPage;
 import io.kodama.client.frame.Reaction;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -117,30 +117,47 @@ public final class PostApi {
     return new Changes(roomId, afterRev, page.rev, page.messages, page.hasMore);
   }
 
-/**
- * Replaces the caller's vote.
- *
- * @param options the indexes of the chosen options, from 0; empty to withdraw the vote
- * @throws ProblemException with {@code closed} if voting has ended
- */
-public void vote(String roomId, long seq, List<Integer> options) { transport.call("PUT", messagePath(roomId, seq) + "/vote", Map.of("options", options)); }
+  /**
+   * Replaces the caller's vote.
+   *
+   * @param options the indexes of the chosen options, from 0; empty to withdraw the vote
+   * @throws ProblemException with {@code closed} if voting has ended
+   */
+  public void vote(String roomId, long seq, List<Integer> options) {
+    transport.call("PUT", messagePath(roomId, seq) + "/vote", Map.of("options", options));
+  }
 
-/** Ends voting permanently. For the author and room admins. */
-public void closePoll(String roomId, long seq) { transport.call("POST", messagePath(roomId, seq) + "/poll/close", null); }
+  /** Ends voting permanently. For the author and room admins. */
+  public void closePoll(String roomId, long seq) {
+    transport.call("POST", messagePath(roomId, seq) + "/poll/close", null);
+  }
 
-/** Confirms another user's message that asks for confirmation. */
-public void confirm(String roomId, long seq) { transport.call("PUT", messagePath(roomId, seq) + "/confirmation", null); }
+  /** Confirms another user's message that asks for confirmation. */
+  public void confirm(String roomId, long seq) {
+    transport.call("PUT", messagePath(roomId, seq) + "/confirmation", null);
+  }
 
-/** Withdraws the caller's confirmation. */
-public void unconfirm(String roomId, long seq) { transport.call("DELETE", messagePath(roomId, seq) + "/confirmation", null); }
+  /** Withdraws the caller's confirmation. */
+  public void unconfirm(String roomId, long seq) {
+    transport.call("DELETE", messagePath(roomId, seq) + "/confirmation", null);
+  }
 
-/** Permanently removes the link previews from one of the caller's messages. */
-public void removeLinks(String roomId, long seq) { transport.call("DELETE", messagePath(roomId, seq) + "/links", null); }
+  /** Permanently removes the link previews from one of the caller's messages. */
+  public void removeLinks(String roomId, long seq) {
+    transport.call("DELETE", messagePath(roomId, seq) + "/links", null);
+  }
 
-/** Lists the members in a state, except the author and bots. {@code cursor} comes from the previous page. */
-public ReaderPage readers(String roomId, long seq, ReaderState state, @Nullable String cursor) {
-QueryBuilder path = new QueryBuilder(messagePath(roomId, seq) + "/readers").with("state", state.name().toLowerCase(Locale.ROOT)).with("cursor", cursor);
-return transport.call("GET", path, null, ReaderPage.class); }
+  /**
+   * Lists the members in a state, except the author and bots. {@code cursor} comes from the
+   * previous page.
+   */
+  public ReaderPage readers(String roomId, long seq, ReaderState state, @Nullable String cursor) {
+    QueryBuilder path =
+        new QueryBuilder(messagePath(roomId, seq) + "/readers")
+            .with("state", state.name().toLowerCase(Locale.ROOT))
+            .with("cursor", cursor);
+    return transport.call("GET", path, null, ReaderPage.class);
+  }
 
   /** Searches the current content of the messages in the caller's rooms. */
   public FoundPage search(PostSearch search) {

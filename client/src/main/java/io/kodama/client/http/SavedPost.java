@@ -1,14 +1,14 @@
 package io.kodama.client.http;
 
-import java.time.Instant;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import io.kodama.client.frame.Post;
+import java.io.IOException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A saved message.
@@ -19,13 +19,22 @@ import io.kodama.client.frame.Post;
 @JsonDeserialize(using = SavedPost.Deserializer.class)
 public record SavedPost(Post message, @Nullable Instant remindAt, @Nullable Instant remindedAt) {
 
-/** In the wire format, the times are fields of the message object. */
-static final class Deserializer extends StdDeserializer<SavedPost> {
+  /** In the wire format, the times are fields of the message object. */
+  static final class Deserializer extends StdDeserializer<SavedPost> {
 
-private static final long serialVersionUID = 1L;
+    private static final long serialVersionUID = 1L;
 
-Deserializer() { super(SavedPost.class); }
+    Deserializer() {
+      super(SavedPost.class);
+    }
 
-@Override
-public SavedPost deserialize(JsonParser in, DeserializationContext context) throws IOException { JsonNode saved = context.readTree(in);
-return new SavedPost(context.readTreeAsValue(saved, Post.class), context.readTreeAsValue(saved.get("remind_at"), Instant.class), context.readTreeAsValue(saved.get("reminded_at"), Instant.class)); } } }
+    @Override
+    public SavedPost deserialize(JsonParser in, DeserializationContext context) throws IOException {
+      JsonNode saved = context.readTree(in);
+      return new SavedPost(
+          context.readTreeAsValue(saved, Post.class),
+          context.readTreeAsValue(saved.get("remind_at"), Instant.class),
+          context.readTreeAsValue(saved.get("reminded_at"), Instant.class));
+    }
+  }
+}

@@ -1,16 +1,35 @@
 package io.kodama.client.http;
 
-import java.util.List;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
-import io.kodama.client.frame.NewPoll;
-import io.kodama.client.frame.ForwardSource;
 import io.kodama.client.frame.Button;
+import io.kodama.client.frame.ForwardSource;
+import io.kodama.client.frame.NewPoll;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A message that the server sends later. The options are as in {@link io.kodama.client.frame.NewPost}.
+ * A message that the server sends later. The options are as in {@link
+ * io.kodama.client.frame.NewPost}.
  *
- * @param state {@code waiting} or {@code failed}; a repeated request can also return {@code sent} or {@code cancelled}
+ * @param state {@code waiting} or {@code failed}; a repeated request can also return {@code sent}
+ *     or {@code cancelled}
  * @param reason the HTTP API error code of a failed message
  */
-public record ScheduledMessage(String scheduledId, String roomId, String clientId, String content, Instant sendAt, String state, @Nullable String reason, @Nullable String messageType, @Nullable Long quoteSeq, @Nullable Long threadSeq, boolean inRoom, boolean quiet, @Nullable List<String> fileIds, @Nullable List<Button> buttons, @Nullable NewPoll poll, boolean confirm, @Nullable ForwardSource forward) {}
+public record ScheduledMessage(
+    String scheduledId,
+    String roomId,
+    String clientId,
+    String content,
+    Instant sendAt,
+    String state,
+    @Nullable String reason,
+    @Nullable String messageType,
+    @Nullable Long quoteSeq,
+    @Nullable Long threadSeq,
+    boolean inRoom,
+    boolean quiet,
+    @Nullable List<String> fileIds,
+    @Nullable List<Button> buttons,
+    @Nullable NewPoll poll,
+    boolean confirm,
+    @Nullable ForwardSource forward) {}

@@ -11,5 +11,6 @@ import java.util.List;
  */
 public record Sidebar(long rev, List<Section> sections, List<String> favorites) {
 
-/** A named list of rooms. */
-public record Section(String name, List<String> roomIds, boolean collapsed) {} }
+  /** A named list of rooms. */
+  public record Section(String name, List<String> roomIds, boolean collapsed) {}
+}

@@ -1,6 +1,5 @@
 package io.kodama.client.http;
 
-
 /**
  * A single-use code that signs another device in.
  *
@@ -9,9 +8,12 @@ package io.kodama.client.http;
  */
 public record SignInCode(String code, String url, long expiresIn) {
 
-/** The account that a code signs in to. */
-public record Account(String username, String displayName) {}
+  /** The account that a code signs in to. */
+  public record Account(String username, String displayName) {}
 
-/** Omits the code, which is a secret. */
-@Override
-public String toString() { return "SignInCode[expiresIn=" + expiresIn + "]"; } }
+  /** Omits the code, which is a secret. */
+  @Override
+  public String toString() {
+    return "SignInCode[expiresIn=" + expiresIn + "]";
+  }
+}

@@ -19,6 +19,7 @@ import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.Message;
+import io.kodama.client.frame.NewPoll;
 import io.kodama.client.frame.NewPost;
 import io.kodama.client.frame.PostPage;
 import io.kodama.client.frame.ServerFrame;
@@ -200,6 +201,12 @@ public final class WireJson {
       List<String> files = new ArrayList<>();
       send.get("file_ids").forEach(id -> files.add(id.textValue()));
       post = post.withFiles(files);
+    }
+    post = send.has("poll") ? post.withPoll(read(send.get("poll"), NewPoll.class)) : post;
+    post = send.path("confirm").asBoolean() ? post.requestingConfirmation() : post;
+    if (send.has("forward")) {
+      post =
+          post.forwarding(send.at("/forward/room_id").asText(), send.at("/forward/seq").asLong());
     }
     return send.path("quiet").asBoolean() ? post.quietly() : post;
   }

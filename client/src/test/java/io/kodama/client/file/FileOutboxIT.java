@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.client.OutboxStore.Pending;
+import io.kodama.client.frame.NewPoll;
 import io.kodama.client.frame.NewPost;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -56,6 +57,10 @@ class FileOutboxIT {
     List<NewPost> posts =
         List.of(
             NewPost.to("room", "こだま").quoting(12).inThread(3).alsoInRoom().quietly(),
+            NewPost.to("room", "When?")
+                .withPoll(new NewPoll(List.of("a,b + 100%", "🌸".repeat(100)), false, true))
+                .requestingConfirmation(),
+            NewPost.to("room", "").forwarding("other", 7),
             NewPost.to("room", "{}").withType("poll"));
     try (FileOutbox outbox = FileOutbox.open(file)) {
       posts.forEach(outbox::addPost);
@@ -63,7 +68,9 @@ class FileOutboxIT {
 
     try (FileOutbox outbox = FileOutbox.open(file)) {
       assertThat(outbox.loadPosts()).isEqualTo(posts);
-      assertThat(outbox.load()).extracting(Pending::content).containsExactly("こだま", "{}");
+      assertThat(outbox.load())
+          .extracting(Pending::content)
+          .containsExactly("こだま", "When?", "", "{}");
     }
   }
 

@@ -35,7 +35,9 @@ class WireExamplesTest {
           "user_id",
           "role",
           "archived",
-          "slow_mode_s");
+          "slow_mode_s",
+          "topic",
+          "posts_from");
 
   /** Message fields that release 1 frames do not expose. */
   private static final Set<String> POST_FIELDS =
@@ -55,6 +57,10 @@ class WireExamplesTest {
           "replies",
           "mentions",
           "group_mentions",
+          "poll",
+          "confirmations",
+          "forwarded",
+          "links",
           "files");
 
   /** Client frame fields that release 1 frames do not send. */
@@ -67,11 +73,14 @@ class WireExamplesTest {
           "thread_seq",
           "in_room",
           "quiet",
-          "file_ids");
+          "file_ids",
+          "poll",
+          "confirm",
+          "forward");
 
   /** Frame types that clients receive only if they opt in. */
   private static final Set<String> OPT_IN_TYPES =
-      Set.of("changes", "unread", "people", "state", "event");
+      Set.of("changes", "unread", "people", "state", "sidebar", "event");
 
   private final FrameCodec codec = new FrameCodec();
 
@@ -155,7 +164,7 @@ class WireExamplesTest {
     return WireExamples.of("server-frames.json")
         .filter(
             example ->
-                Set.of("message", "sync", "changes", "welcome", "room", "event")
+                Set.of("message", "sync", "changes", "welcome", "room", "sidebar", "event")
                     .contains(type(WireExamples.expected(example))));
   }
 
@@ -179,6 +188,11 @@ class WireExamplesTest {
           @Override
           public void onChanges(Changes changes) {
             read.add(WireJson.writeChanges(changes));
+          }
+
+          @Override
+          public void onSidebar(long rev) {
+            read.add(WireJson.typed("sidebar", Map.of("rev", rev)));
           }
 
           @Override

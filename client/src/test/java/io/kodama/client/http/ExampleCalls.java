@@ -75,6 +75,8 @@ final class ExampleCalls {
                   switch (b.fieldNames().next()) {
                     case "name" -> api.renameRoom("5", text(b, "name"));
                     case "events_from" -> api.allowEvents("5", EventsFrom.BACKEND);
+                    case "topic" -> api.roomSettings().setTopic("5", text(b, "topic"));
+                    case "posts_from" -> api.roomSettings().setPostsFrom("5", PostsFrom.ADMINS);
                     case "slow_mode_s" ->
                         api.moderation()
                             .setSlowMode("5", Duration.ofSeconds(b.get("slow_mode_s").asLong()));
@@ -133,7 +135,7 @@ final class ExampleCalls {
               "markUnread",
               (api, b) -> withoutResult(() -> api.markUnread("5", b.get("seq").longValue()))),
           entry("listMentions", (api, b) -> api.mentions(null, null)),
-          entry("listSaved", (api, b) -> api.saved(null, null)),
+          entry("listSaved", (api, b) -> saved(api.scheduled().saved(null))),
           entry(
               "searchMessages", (api, b) -> searchResults(api.posts().search(PostSearch.of("満開")))),
           entry("listThreads", (api, b) -> api.posts().threads(null, null)),
@@ -183,7 +185,9 @@ final class ExampleCalls {
                   b.has("blocked_words")
                       ? withoutResult(
                           () -> api.admin().setBlockedWords(texts(b.get("blocked_words"))))
-                      : api.admin().changeSettings(WireJson.read(b, SettingsChange.class))),
+                      : b.has("link_previews")
+                          ? withoutResult(() -> api.admin().setLinkPreviews(true))
+                          : api.admin().changeSettings(WireJson.read(b, SettingsChange.class))),
           entry("listGroups", (api, b) -> api.groups().list(null, null)),
           entry("listGroupMembers", (api, b) -> api.groups().members("8", null)),
           entry("listOwnGroups", (api, b) -> api.groups().mine()),
@@ -220,6 +224,43 @@ final class ExampleCalls {
                 AdminLdapApi ldap = api.admin().ldap();
                 return withoutResult(b.has("force") ? ldap::forceSync : ldap::dryRun);
               }),
+          entry("vote", (api, b) -> withoutResult(() -> api.posts().vote("5", 12, List.of(0, 1)))),
+          entry("listReaders", (api, b) -> api.posts().readers("5", 12, ReaderState.READ, null)),
+          entry("getSidebar", (api, b) -> api.account().sidebar()),
+          entry(
+              "replaceSidebar",
+              (api, b) -> api.account().setSidebar(WireJson.read(b, Sidebar.class))),
+          entry(
+              "scheduleMessage",
+              (api, b) ->
+                  api.scheduled()
+                      .create(
+                          WireJson.readPost(text(b, "room_id"), b),
+                          Instant.parse(text(b, "send_at")),
+                          buttons(b))),
+          entry("listScheduledMessages", (api, b) -> api.scheduled().list(null)),
+          entry(
+              "updateScheduledMessage",
+              (api, b) ->
+                  api.scheduled()
+                      .update("9", text(b, "content"), Instant.parse(text(b, "send_at")))),
+          entry(
+              "saveMessage",
+              (api, b) ->
+                  withoutResult(
+                      () -> api.scheduled().setReminder("9", Instant.parse(text(b, "remind_at"))))),
+          entry("sendTestNotification", (api, b) -> api.account().sendTestNotification()),
+          entry("getMessageDelivery", (api, b) -> api.account().delivery("5", 12)),
+          entry("listUserDeliveries", (api, b) -> api.admin().deliveries("1", null, null)),
+          entry("getEmailNotificationSettings", (api, b) -> api.account().emailNotifications()),
+          entry(
+              "updateEmailNotificationSettings",
+              (api, b) -> withoutResult(() -> api.account().changeEmailNotifications(true, "ja"))),
+          entry("createSignInCode", (api, b) -> api.signInCodes().create(text(b, "password"))),
+          entry("getSignInCodeAccount", (api, b) -> api.signInCodes().account(text(b, "code"))),
+          entry(
+              "signInByCode",
+              (api, b) -> api.signInCodes().signIn(text(b, "code"), text(b, "device_id"))),
           entry("listAudit", (api, b) -> api.admin().audit(null, null)),
           entry("getStats", (api, b) -> api.stats()),
           entry(
@@ -283,6 +324,15 @@ final class ExampleCalls {
         found.matches().forEach(match -> matches.addArray().add(match.from()).add(match.to()));
       }
     }
+    return response;
+  }
+
+  /** Converts to the wire format, in which the reminder is a field of the message. */
+  private static ObjectNode saved(SavedPage page) {
+    ObjectNode response = WireJson.write(page);
+    response
+        .get("messages")
+        .forEach(saved -> ((ObjectNode) saved).setAll((ObjectNode) saved.get("message")));
     return response;
   }
 
