@@ -16,6 +16,7 @@ import io.kodama.bench.scenario.ScenarioException;
 import io.kodama.bench.scenario.SearchScenario;
 import io.kodama.bench.scenario.SoakScenario;
 import io.kodama.bench.scenario.StormScenario;
+import io.kodama.bench.scenario.VotesScenario;
 import io.kodama.bench.scenario.WorkdayScenario;
 import io.kodama.local.LocalClusterException;
 import io.kodama.local.ParseOnlyMode;
@@ -135,6 +136,11 @@ public final class Main implements Runnable {
         "changes",
         "Measure the delivery of edits under message load.",
         new ChangesScenario());
+    addScenario(
+        line,
+        "votes",
+        "Compare the cost of votes, confirmations and reactions.",
+        new VotesScenario());
     addScenario(
         line,
         "files",

@@ -1,5 +1,6 @@
 package io.kodama.bench.change;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.bench.wire.KeepAliveHttpClient;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.NewRoom;
@@ -148,7 +149,8 @@ public final class EditLoad implements AutoCloseable {
         .edit("/api/v1/rooms/" + rooms.get(room) + "/messages/" + seq, due);
   }
 
-  private void onEditReceived(String content) {
+  private void onEditReceived(JsonNode message) {
+    String content = message.path("content").asText();
     if (content.startsWith("due ")) {
       received.incrementAndGet();
       long micros = (System.nanoTime() - Long.parseLong(content.substring(4))) / 1000;

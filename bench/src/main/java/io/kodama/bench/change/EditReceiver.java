@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * A connection that receives message changes and reports the new content of each. Reads on a
+ * A connection that receives message changes and reports the new state of each message. Reads on a
  * dedicated thread.
  */
 final class EditReceiver implements AutoCloseable {
@@ -23,13 +23,13 @@ final class EditReceiver implements AutoCloseable {
   private static final int MAX_FRAME_BYTES = 16 * 1024 * 1024;
 
   private final String token;
-  private final Consumer<String> onContent;
+  private final Consumer<JsonNode> onChange;
   private final WebSocket socket;
   private final CompletableFuture<Void> welcomed = new CompletableFuture<>();
 
-  EditReceiver(URI gateway, String token, Consumer<String> onContent) {
+  EditReceiver(URI gateway, String token, Consumer<JsonNode> onChange) {
     this.token = token;
-    this.onContent = onContent;
+    this.onChange = onChange;
     this.socket =
         new WebSocket(
             new Target(gateway, null, null, Duration.ofSeconds(10), MAX_FRAME_BYTES),
@@ -89,10 +89,7 @@ final class EditReceiver implements AutoCloseable {
         JsonNode frame = frames.next();
         switch (frame.path("type").asText()) {
           case "welcome" -> welcomed.complete(null);
-          case "changes" ->
-              frame
-                  .path("messages")
-                  .forEach(message -> onContent.accept(message.path("content").asText()));
+          case "changes" -> frame.path("messages").forEach(onChange);
           default -> {}
         }
       }

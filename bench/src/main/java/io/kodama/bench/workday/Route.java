@@ -16,6 +16,7 @@ public enum Route {
   SAVED("GET", "/saved", "messages"),
   SELF("GET", "/users/me", "user_id"),
   NOTIFICATION_SETTINGS("GET", "/users/me/notifications", ""),
+  SIDEBAR("GET", "/users/me/sidebar", "sections"),
   USER("GET", "/users/{id}", "user_id"),
   USERS("GET", "/users", "users"),
   USERS_BY_ID("GET", "/users?ids", "users"),

@@ -30,6 +30,9 @@ final class Simulation {
   /** The number of HTTP responses so far. */
   long responses;
 
+  /** Whether the server has accepted the {@code sidebar} feature. Older servers lack its route. */
+  boolean sidebarAccepted;
+
   /** Whether the server has accepted the {@code focus} feature. */
   boolean focusAccepted;
 

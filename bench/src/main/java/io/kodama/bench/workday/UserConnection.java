@@ -157,7 +157,7 @@ final class UserConnection implements FrameListener {
         "{\"type\":\"hello\",\"token\":\""
             + token
             + "\",\"device_id\":\"workday\",\"batch\":true,\"changes\":true,\"people\":true,"
-            + "\"features\":[\"state\",\"focus\"]}");
+            + "\"features\":[\"state\",\"focus\",\"sidebar\"]}");
   }
 
   @Override
@@ -182,6 +182,7 @@ final class UserConnection implements FrameListener {
       case WELCOME -> {
         hasFocus = contains(text, from, to, "\"focus\"");
         simulation.focusAccepted = hasFocus;
+        simulation.sidebarAccepted = contains(text, from, to, "\"sidebar\"");
         return false;
       }
       case MESSAGE, ACK, OTHER -> {

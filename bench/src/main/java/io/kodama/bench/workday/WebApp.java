@@ -434,6 +434,9 @@ final class WebApp implements UserConnection.Listener {
     listRooms(operation);
     api.send(operation, Route.SELF, "/users/me");
     api.send(operation, Route.NOTIFICATION_SETTINGS, "/users/me/notifications");
+    if (simulation.sidebarAccepted) {
+      api.send(operation, Route.SIDEBAR, "/users/me/sidebar");
+    }
     loadMembers(operation, shown);
     loadPins(operation, shown);
     loadEvents(operation, shown);
