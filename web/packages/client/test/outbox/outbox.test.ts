@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { OutboxFullError, RefusedError } from "../../src/index.js";
+import { MemoryOutboxStore, OutboxFullError, RefusedError } from "../../src/index.js";
 import { startServer, TestClient, until } from "../fake/harness.js";
 import type { FakeServer, Frame } from "../fake/server.js";
 
@@ -35,6 +35,31 @@ describe("sending", () => {
     expect(ann.client.outbox.get().map((entry) => entry.state)).toEqual(Array(3).fill("queued"));
     server.faults.refuseUpgrade = () => false;
     await until(() => expect(contents("r1")).toEqual(["a", "b", "c"]));
+  });
+
+  it("should keep a poll, a confirmation request and a forward across a restart", async () => {
+    const options = { outbox: new MemoryOutboxStore(), deviceId: "phone" };
+    const extras = { poll: { options: ["a", "b"], anonymous: true }, confirm: true };
+    server.faults.refuseUpgrade = () => true;
+    const { client } = new TestClient(server, "ann", options);
+    client.send("r1", "When?", extras);
+    client.send("r2", "", { forward: { roomId: "r1", seq: 7 } });
+    await client.kept();
+    client.close();
+
+    const frames: Frame[] = [];
+    server.faults.incoming = (frame) => {
+      frames.push(frame);
+      return "take";
+    };
+    server.faults.refuseUpgrade = () => false;
+    await new TestClient(server, "ann", options).online();
+    await until(() => {
+      expect(frames).toContainEqual(expect.objectContaining(extras));
+      expect(frames).toContainEqual(
+        expect.objectContaining({ forward: { room_id: "r1", seq: 7 } }),
+      );
+    });
   });
 
   it("should resend an unacknowledged message without duplicating it", async () => {

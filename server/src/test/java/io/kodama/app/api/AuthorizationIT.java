@@ -12,8 +12,10 @@ import io.kodama.core.rest.Api;
 import io.kodama.core.store.Right;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
+import io.kodama.model.Poll;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
+import io.kodama.model.SendOptions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -234,7 +236,7 @@ public class AuthorizationIT {
   }
 
   private static Operation withoutMessage(Operation operation) {
-    String path = operation.path().replace("{message_id}", "1");
+    String path = operation.path().replace("{message_id}", "1").replace("{scheduled_id}", "1");
     return new Operation(operation.method(), path, operation.pointer(), operation.form());
   }
 
@@ -383,12 +385,14 @@ public class AuthorizationIT {
             .replace("{seq}", "1")
             .replace("{reaction}", "x")
             .replace("{message_id}", message(operation, room))
+            .replace("{scheduled_id}", scheduled(operation, user, room))
             .replace("{invite}", invite(operation, user));
     String body = api.description().exampleBody(operation);
     if (body != null) {
       body =
           body.replace("18236051738700", room.toString())
               .replace("18236051738624", user.id())
+              .replace("2027-05-01T00:00:00.000Z", tomorrow())
               .replace("18236051738625", person(TestCaller.OTHER_MEMBER).id());
     } else if (operation.name().equals("POST " + Api.BASE + ROOM + "/files")) {
       body = "a file";
@@ -404,6 +408,28 @@ public class AuthorizationIT {
     }
     TestResponse created = user.post("/invites", Map.of());
     return created.text(operation.method().equals("DELETE") ? "invite_id" : "code");
+  }
+
+  /** Returns the ID of a new scheduled message of the user. */
+  private static String scheduled(Operation operation, ApiUser user, RoomId room) {
+    if (!operation.path().contains("{scheduled_id}")) {
+      return "";
+    }
+    Object body =
+        Map.of(
+            "room_id",
+            room.toString(),
+            "client_id",
+            UUID.randomUUID(),
+            "content",
+            "later",
+            "send_at",
+            tomorrow());
+    return user.post("/scheduled", body).text("scheduled_id");
+  }
+
+  private static String tomorrow() {
+    return ApiFixture.now().plus(Duration.ofDays(1)).toString();
   }
 
   /** Returns the ID of a new message in the user's room. */
@@ -537,7 +563,7 @@ public class AuthorizationIT {
     return caller.client().call(caller.token(), call.get(0), path, body(call)).status();
   }
 
-  /** Appends a message from the member. */
+  /** Appends a message from the member, with a poll and a confirmation request. */
   private Message appendMessage(RoomId room) {
     Draft draft =
         new Draft(
@@ -548,7 +574,8 @@ public class AuthorizationIT {
             MESSAGE_TEXT,
             ApiFixture.now(),
             null);
-    api.messages.append(List.of(draft));
+    Poll poll = Poll.of(List.of("yes", "no"), false, false);
+    api.messages.append(List.of(draft.asImported(new SendOptions(poll, true, null).toExtras())));
     return api.messages.readRange(room, 1, Long.MAX_VALUE, 1_000).getLast();
   }
 
@@ -561,6 +588,7 @@ public class AuthorizationIT {
       case "POST/mentions/read" -> Map.of("all", true);
       case "POST/messages/{seq}/report" -> Map.of("reason", "spam");
       case "PUT/bans/OTHER_MEMBER", "PUT/bans/OTHER_ADMIN", "PUT/bans/STRANGER" -> Map.of();
+      case "PUT/messages/{seq}/vote" -> Map.of("options", List.of(0));
       case "POST/webhooks" -> Map.of("name", "Builds");
       case "POST/commands" -> Map.of("name", "deploy", "text", "staging");
       case "POST/outgoing-webhooks", "POST/listeners" ->

@@ -33,6 +33,8 @@ final class AuthorizationTables {
       POST    /auth/assistants               | 201 201 201 403
       DELETE  /auth/assistants/{assistant_id} | 404 404 404 403
       POST    /auth/logout                   | 204 204 204 403
+      POST    /auth/qr-code                  | 201 403 403 403
+      DELETE  /auth/qr-code                  | 204 204 204 403
       GET     /users/me                      | 200 200 200 403
       PATCH   /users/me                      | 200 200 200 403
       PUT     /users/me/picture              | 422 422 422 403
@@ -40,6 +42,11 @@ final class AuthorizationTables {
       GET     /users/me/notifications        | 200 200 200 403
       PUT     /users/me/notifications        | 204 204 204 403
       GET     /users/me/files                | 200 200 200 403
+      GET     /users/me/sidebar              | 200 200 200 403
+      PUT     /users/me/sidebar              | 200 200 200 403
+      GET     /users/me/notifications/email  | 200 200 200 403
+      PATCH   /users/me/notifications/email  | 204 204 204 403
+      POST    /push/test                     | 200 200 200 403
       GET     /emoji                         | 200 200 200 403
       PUT     /emoji/{name}                  | 422 422 422 403
       DELETE  /emoji/{name}                  | 204 204 204 403
@@ -62,6 +69,10 @@ final class AuthorizationTables {
       GET     /mentions                      | 200 200 200 403
       GET     /threads                       | 200 200 200 403
       GET     /saved                         | 200 200 200 403
+      POST    /scheduled                     | 201 404 404 403
+      GET     /scheduled                     | 200 200 200 403
+      PATCH   /scheduled/{scheduled_id}      | 200 404 404 403
+      DELETE  /scheduled/{scheduled_id}      | 204 404 404 403
       PUT     /saved/{message_id}            | 204 404 404 403
       DELETE  /saved/{message_id}            | 204 404 404 403
       POST    /files/links                   | 200 200 200 403
@@ -101,6 +112,7 @@ final class AuthorizationTables {
       GET     /admin/settings                | 403 403 200 200
       PATCH   /admin/settings                | 403 403 200 200
       GET     /admin/audit                   | 403 403 200 200
+      GET     /admin/users/{user_id}/deliveries | 403 403 200 200
       GET     /users/me/archive              | 200 200 200 403
       GET     /admin/users/{user_id}/archive | 403 403 200 200
       GET     /admin/bots                    | 403 403 200 200
@@ -172,6 +184,13 @@ final class AuthorizationTables {
       DELETE  /messages/{seq}/follow     | 204 204 204 404 404 404
       POST    /messages/{seq}/thread/read | 204 204 204 404 404 404
       GET     /pins                      | 200 200 200 404 404 404
+      GET     /messages/{seq}/readers    | 200 200 200 404 404 404
+      GET     /messages/{seq}/delivery   | 200 200 200 404 404 404
+      PUT     /messages/{seq}/confirmation | 204 204 422 404 404 404
+      DELETE  /messages/{seq}/confirmation | 204 204 422 404 404 404
+      PUT     /messages/{seq}/vote       | 204 204 204 404 404 404
+      POST    /messages/{seq}/poll/close | 204 204 204 404 404 404
+      DELETE  /messages/{seq}/links      | 403 403 204 404 404 404
       GET     /changes?after_rev=0       | 200 200 200 404 404 404
       GET     /files                     | 200 200 200 404 404 404
       POST    /files                     | 201 201 201 404 404 404
@@ -255,6 +274,13 @@ final class AuthorizationTables {
       DELETE  /messages/{seq}/follow     | 404 404 204 404 404 404
       POST    /messages/{seq}/thread/read | 404 404 204 404 404 404
       GET     /pins                      | 404 404 200 404 404 404
+      GET     /messages/{seq}/readers    | 404 404 200 404 404 404
+      GET     /messages/{seq}/delivery   | 404 404 200 404 404 404
+      PUT     /messages/{seq}/confirmation | 404 404 422 404 404 404
+      DELETE  /messages/{seq}/confirmation | 404 404 422 404 404 404
+      PUT     /messages/{seq}/vote       | 404 404 204 404 404 404
+      POST    /messages/{seq}/poll/close | 404 404 204 404 404 404
+      DELETE  /messages/{seq}/links      | 404 404 204 404 404 404
       GET     /changes?after_rev=0       | 404 404 200 404 404 404
       GET     /files                     | 404 404 200 404 404 404
       POST    /files                     | 404 404 201 404 404 404
