@@ -10,6 +10,7 @@ import io.kodama.core.api.LiveEventRoutes;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.MessageRoutes;
 import io.kodama.core.api.ReadStateRoutes;
+import io.kodama.core.api.ResponseRoutes;
 import io.kodama.core.api.SettingsUpdate;
 import io.kodama.core.api.SyncRoutes;
 import io.kodama.core.api.ThreadRoutes;
@@ -37,6 +38,7 @@ import io.kodama.feature.moderation.BanRoutes;
 import io.kodama.feature.moderation.ReportRoutes;
 import io.kodama.feature.notifications.DeviceRoutes;
 import io.kodama.feature.notifications.NotificationSettingsRoutes;
+import io.kodama.feature.notifications.email.EmailNotificationRoutes;
 import io.kodama.feature.rooms.MemberRoutes;
 import io.kodama.feature.rooms.RoomManagementRoutes;
 import io.kodama.feature.rooms.RoomRoutes;
@@ -48,6 +50,7 @@ import io.kodama.feature.signin.PasskeyRoutes;
 import io.kodama.feature.signin.Reauthenticator;
 import io.kodama.feature.signin.RegistrationRoutes;
 import io.kodama.feature.signin.SessionRoutes;
+import io.kodama.feature.signin.SignInCodeRoutes;
 import io.kodama.feature.signin.SingleSignOnRoutes;
 import io.kodama.feature.signin.TwoFactorRoutes;
 import io.kodama.feature.users.UserRoutes;
@@ -147,6 +150,13 @@ class ApiWireExamplesTest {
           entry("banUser", BanRoutes.BanRequest.class),
           entry("reportMessage", ReportRoutes.ReportRequest.class),
           entry("updateReport", ReportRoutes.ReportUpdate.class),
+          entry("vote", ResponseRoutes.VoteRequest.class),
+          entry("createSignInCode", Reauthenticator.ProofFields.class),
+          entry("getSignInCodeAccount", SignInCodeRoutes.CodeRequest.class),
+          entry("signInByCode", SignInCodeRoutes.CodeRequest.class),
+          entry(
+              "updateEmailNotificationSettings",
+              EmailNotificationRoutes.EmailSettingsRequest.class),
           entry("addAssistant", McpRoutes.CreateMcpClientRequest.class),
           entry("askAsAssistant", JsonNode.class),
           entry("addBot", BotRoutes.CreateBotRequest.class),

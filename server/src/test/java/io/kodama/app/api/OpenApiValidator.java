@@ -181,7 +181,8 @@ public final class OpenApiValidator {
 
   private void checkBody(String context, String pointer, byte @Nullable [] body) {
     JsonNode described = requests.at(pointer + "/requestBody");
-    if (described.isMissingNode() || (body == null && !described.has("required"))) {
+    boolean absent = body == null || body.length == 0;
+    if (described.isMissingNode() || (absent && !described.path("required").asBoolean())) {
       return;
     }
     assertThat(body).as(context).isNotNull();
