@@ -23,6 +23,7 @@ const OnboardingPage = lazyComponent(() => import("../features/invitations/Onboa
 const ForYouPage = lazyComponent(() => import("../features/mentions/ForYouPage"));
 const ThreadList = lazyComponent(() => import("../features/threads/ThreadList"));
 const SavedPage = lazyComponent(() => import("../features/saved/SavedPage"));
+const ScheduledMessages = lazyComponent(() => import("../features/scheduled/ScheduledMessages"));
 const SharePage = lazyComponent(() => import("../features/rooms/SharePage"));
 const SettingsPage = lazyComponent(() => import("../features/settings/SettingsPage"));
 const NotificationSettings = lazyComponent(
@@ -63,7 +64,7 @@ export function MainPane({ route, width }: { readonly route: Route; readonly wid
     case "foryou":
       return <ForYouPage threadsSlot={<ThreadList />} />;
     case "later":
-      return <SavedPage />;
+      return <SavedPage scheduledSlot={<ScheduledMessages />} />;
     case "start":
       return <OnboardingPage />;
     case "settings":

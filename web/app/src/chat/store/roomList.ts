@@ -238,8 +238,11 @@ export class RoomList {
     await this.#put(this.#api.updateRoom(roomId, { archived }));
   }
 
-  async setSlowMode(roomId: string, slowModeS: number): Promise<void> {
-    await this.#put(this.#api.updateRoom(roomId, { slowModeS }));
+  async update(
+    roomId: string,
+    change: Pick<Room, "slowModeS" | "topic" | "postsFrom">,
+  ): Promise<void> {
+    await this.#put(this.#api.updateRoom(roomId, change));
   }
 
   async delete(roomId: string): Promise<void> {

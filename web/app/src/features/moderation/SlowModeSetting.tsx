@@ -16,7 +16,7 @@ export function SlowModeSetting({ room: { roomId, slowModeS = 0 } }: { readonly 
   const change = (seconds: number) => {
     setPending(seconds);
     requests.current = requests.current.then(async () => {
-      await chat.attempt(() => chat.rooms.setSlowMode(roomId, seconds));
+      await chat.attempt(() => chat.rooms.update(roomId, { slowModeS: seconds }));
       setPending((latest) => (latest === seconds ? undefined : latest));
     });
   };
