@@ -7,7 +7,7 @@ CREATE TABLE scheduled_messages (
   send_at      timestamptz NOT NULL,
   state        text        NOT NULL DEFAULT 'waiting' CHECK (state IN ('waiting', 'failed', 'sending', 'sent', 'cancelled')),
   version      bigint      NOT NULL DEFAULT 0, -- incremented by each edit
-  body         text,                           -- the message body of the HTTP API, as JSON
+  body         jsonb,                          -- the message body of the HTTP API, as JSON
   file_ids     bigint[]    NOT NULL,
   reason       text,                           -- the error code, while failed
   draft        text,                           -- the draft that the intake accepted, as JSON, while sending

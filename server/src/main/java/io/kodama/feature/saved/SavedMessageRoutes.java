@@ -3,6 +3,7 @@ package io.kodama.feature.saved;
 import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.WRITE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.MessageList;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.StateChange.Topic;
@@ -12,20 +13,34 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.store.ListedMessage;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.model.MessageId;
+import io.kodama.platform.db.Slice;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Manages the caller's saved messages. */
-record SavedMessageRoutes(
+public record SavedMessageRoutes(
     SavedMessageStore store,
     MessageChangeStore changes,
     ApiRateLimits limits,
-    RoomChangePublisher publisher)
+    RoomChangePublisher publisher,
+    InstantSource clock)
     implements Routes {
 
   private static final String ITEM_PATH = "/saved/:message_id";
+
+  public record SaveRequest(@Nullable String remindAt) {}
+
+  record ListResponse(
+      List<SavedMessage.View> messages,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
   @Override
   public List<Endpoint> endpoints() {
@@ -36,21 +51,40 @@ record SavedMessageRoutes(
   }
 
   private ApiResponse list(ApiRequest request) {
-    return ApiResponse.ok(
-        MessageList.of(
-            store.list(request.userId(), request.queryText("cursor"), request.limit(200, 50)),
-            request.userId(),
-            changes));
+    Slice<SavedMessage> saved =
+        store.list(request.userId(), request.queryText("cursor"), request.limit(200, 50));
+    List<ListedMessage> listed = saved.items().stream().map(SavedMessage::listed).toList();
+    MessageList page =
+        MessageList.of(new Slice<>(listed, saved.nextCursor()), request.userId(), changes);
+    List<SavedMessage.View> views =
+        IntStream.range(0, page.messages().size())
+            .mapToObj(i -> saved.items().get(i).view(page.messages().get(i)))
+            .toList();
+    return ApiResponse.ok(new ListResponse(views, page.nextCursor()));
   }
 
   private ApiResponse save(ApiRequest request) {
     MessageId message = messageInPath(request);
     limits.checkMessageChange(request.userId());
-    return switch (store.save(request.userId(), message)) {
+    String remindAt =
+        request.body().length() == 0 ? null : request.body(SaveRequest.class).remindAt();
+    SavedMessageStore.SaveResult result =
+        remindAt == null
+            ? store.save(request.userId(), message)
+            : store.save(request.userId(), message, parseRemindAt(remindAt));
+    return switch (result) {
       case DONE -> publishChange(request);
       case DELETED -> throw ApiException.of(Code.DELETED, "The message was deleted.");
       case NO_MESSAGE -> throw ApiException.notFound("message");
     };
+  }
+
+  private @Nullable Instant parseRemindAt(String text) {
+    Instant time = RequestFields.optionalTime(text, "remind_at");
+    if (time != null && !time.isAfter(clock.instant())) {
+      throw ApiException.invalid("remind_at must be in the future");
+    }
+    return time;
   }
 
   private ApiResponse remove(ApiRequest request) {

@@ -1,6 +1,5 @@
 package io.kodama.feature.saved;
 
-import io.kodama.core.store.ListedMessage;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.MessageRowKey;
@@ -13,7 +12,11 @@ import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +33,25 @@ public record SavedMessageStore(ChatDatabase database) {
   private static final Sql DELETE_SAVED_MESSAGE = Sql.of("delete_saved_message");
   private static final Sql LIST_SAVED_MESSAGES = Sql.of("list_saved_messages");
 
+  /** Saves a message. An existing reminder is kept. */
   public SaveResult save(UserId user, MessageId message) {
+    return save(user, message, false, null);
+  }
+
+  /** Saves a message and replaces its reminder. Null removes the reminder. */
+  SaveResult save(UserId user, MessageId message, @Nullable Instant remindAt) {
+    return save(user, message, true, remindAt);
+  }
+
+  private SaveResult save(
+      UserId user, MessageId message, boolean replacesReminder, @Nullable Instant remindAt) {
     Work<SaveResult> save =
         connection ->
             SAVE.on(connection)
                 .set("user_id", user)
                 .set("message_id", message)
+                .set("replaces_reminder", replacesReminder)
+                .set("remind_at", remindAt)
                 .one(row -> row.getBoolean(1) ? SaveResult.DELETED : SaveResult.DONE)
                 .orElse(SaveResult.NO_MESSAGE);
     Optional<MessagePosition> position = findRemotePosition(user, message);
@@ -82,7 +98,7 @@ public record SavedMessageStore(ChatDatabase database) {
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  public Slice<ListedMessage> list(UserId user, @Nullable String cursor, int limit) {
+  public Slice<SavedMessage> list(UserId user, @Nullable String cursor, int limit) {
     long before = KeysetPagination.upperBound(cursor);
     return KeysetPagination.slice(
         database
@@ -90,9 +106,16 @@ public record SavedMessageStore(ChatDatabase database) {
             .set("user_id", user)
             .set("before", before)
             .set("limit", limit + 1)
-            .all(Rows::listedMessage),
+            .all(SavedMessageStore::read),
         limit,
-        ListedMessage::position);
+        saved -> saved.listed().position());
+  }
+
+  private static SavedMessage read(ResultSet row) throws SQLException {
+    return new SavedMessage(
+        Rows.listedMessage(row),
+        SqlValues.instantOrNull(row, row.findColumn("remind_at")),
+        SqlValues.instantOrNull(row, row.findColumn("reminded_at")));
   }
 
   /** The result of saving a message. */

@@ -8,8 +8,8 @@ WITH wanted AS (
   JOIN room_members p ON p.room_id = m.room_id AND p.user_id = :user_id AND p.left_at IS NULL
   WHERE m.message_id = :message_id FOR KEY SHARE OF r
 ), saved AS (
-  INSERT INTO saved_messages (room_id, seq, user_id) SELECT room_id, seq, :user_id FROM wanted WHERE NOT deleted
-  ON CONFLICT DO NOTHING
+  INSERT INTO saved_messages (room_id, seq, user_id, remind_at) SELECT room_id, seq, :user_id, :remind_at FROM wanted WHERE NOT deleted
+  ON CONFLICT (room_id, seq, user_id) DO UPDATE SET remind_at = excluded.remind_at, reminded_at = NULL WHERE :replaces_reminder
 )
 SELECT deleted FROM wanted
 
@@ -27,7 +27,7 @@ SELECT seq FROM wanted
 -- name: list_saved_messages
 -- Most recently saved first. :before is the last number of the previous page, or the maximum value.
 SELECT m.room_id, s.number, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}
+       {details}, s.remind_at, s.reminded_at
 FROM saved_messages s
 JOIN room_members p ON p.room_id = s.room_id AND p.user_id = s.user_id AND p.left_at IS NULL
 CROSS JOIN LATERAL (

@@ -1,19 +1,39 @@
 package io.kodama.feature.saved;
 
+import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
-import io.kodama.core.store.ListedMessage;
+import io.kodama.feature.notifications.NotificationsFeature;
 import io.kodama.model.UserId;
+import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.runtime.StartupException;
+import java.time.Duration;
 import java.util.List;
 
-/** Messages that users save for later. */
+/** Messages that users save for later, and their reminders. */
+@DependsOn(NotificationsFeature.class)
 public record SavedMessagesFeature(CoreServices core) implements Feature {
 
   private static final int EXPORT_PAGE_SIZE = 200;
+  private static final Duration REMINDER_INTERVAL = Duration.ofSeconds(1);
+
+  @Override
+  public void start() throws StartupException {
+    if (core.hasRole(ServerRole.API)) {
+      RoomChangePublisher publisher =
+          new RoomChangePublisher(core.adapters().delivery(), core.stores().sendingRules());
+      Reminders reminders = new Reminders(core.database(), publisher, core.clock());
+      PeriodicTask task = new PeriodicTask("reminders", REMINDER_INTERVAL, reminders::runOnce);
+      core.lifecycle().onStop("reminders", task::close);
+      task.startDelayed();
+    }
+  }
 
   @Override
   public void registerRoutes(ApiContext api) {
@@ -22,7 +42,8 @@ public record SavedMessagesFeature(CoreServices core) implements Feature {
             new SavedMessageStore(core.database()),
             core.stores().changes(),
             api.limits(),
-            api.roomChanges()));
+            api.roomChanges(),
+            core.clock()));
   }
 
   @Override
@@ -36,9 +57,10 @@ public record SavedMessagesFeature(CoreServices core) implements Feature {
     export.addList(
         "saved.json",
         cursor -> {
-          Slice<ListedMessage> page = store.list(user, cursor, EXPORT_PAGE_SIZE);
+          Slice<SavedMessage> page = store.list(user, cursor, EXPORT_PAGE_SIZE);
           return new Slice<>(
-              page.items().stream().map(ListedMessage::message).toList(), page.nextCursor());
+              page.items().stream().map(saved -> saved.view(saved.message())).toList(),
+              page.nextCursor());
         });
   }
 }

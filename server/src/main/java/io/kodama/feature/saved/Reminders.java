@@ -1,0 +1,54 @@
+package io.kodama.feature.saved;
+
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.feature.notifications.store.DirectPushStore;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.InstantSource;
+import java.util.List;
+
+/**
+ * Sends the reminders that are due by the database's clock. One transaction removes a reminder and
+ * queues its push notification, so several processes may run this at once.
+ */
+record Reminders(Database database, RoomChangePublisher publisher, InstantSource clock) {
+
+  private static final Sql FIND_DUE = Sql.of("find_due_reminder");
+  private static final Sql TAKE_DUE = Sql.of("take_due_reminders");
+  private static final int BATCH_SIZE = 200;
+
+  private record Reminder(UserId user, RoomId room, long seq) {}
+
+  void runOnce() {
+    boolean more = database.query(FIND_DUE).exists();
+    while (more) {
+      List<Reminder> sent = database.transact("send reminders", this::sendBatch);
+      for (UserId user : sent.stream().map(Reminder::user).distinct().toList()) {
+        publisher.publishStateChange(user, StateChange.Topic.SAVED, null);
+        publisher.publishStateChange(user, StateChange.Topic.REMINDERS, null);
+      }
+      more = sent.size() == BATCH_SIZE;
+    }
+  }
+
+  private List<Reminder> sendBatch(Connection connection) throws SQLException {
+    List<Reminder> due =
+        TAKE_DUE
+            .on(connection)
+            .set("limit", BATCH_SIZE)
+            .all(
+                row ->
+                    new Reminder(
+                        new UserId(row.getLong(1)), new RoomId(row.getLong(2)), row.getLong(3)));
+    for (Reminder reminder : due) {
+      DirectPushStore.enqueueReminder(
+          connection, reminder.user(), reminder.room(), reminder.seq(), clock.instant());
+    }
+    return due;
+  }
+}

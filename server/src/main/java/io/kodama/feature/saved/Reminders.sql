@@ -1,0 +1,11 @@
+-- name: find_due_reminder
+SELECT 1 FROM saved_messages WHERE remind_at <= now() ORDER BY remind_at LIMIT 1
+
+-- name: take_due_reminders
+-- Removes due reminders and moves their messages to the top of the list.
+WITH due AS (
+  SELECT room_id, seq, user_id FROM saved_messages WHERE remind_at <= now() ORDER BY remind_at LIMIT :limit FOR UPDATE SKIP LOCKED
+)
+UPDATE saved_messages s SET reminded_at = remind_at, remind_at = NULL, number = DEFAULT
+FROM due WHERE (s.room_id, s.seq, s.user_id) = (due.room_id, due.seq, due.user_id)
+RETURNING s.user_id, s.room_id, s.seq

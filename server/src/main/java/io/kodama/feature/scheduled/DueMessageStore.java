@@ -1,0 +1,112 @@
+package io.kodama.feature.scheduled;
+
+import io.kodama.feature.scheduled.ScheduledMessage.State;
+import io.kodama.model.Draft;
+import io.kodama.model.MessageKey;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the scheduled messages that are due, and changes their state by compare-and-set. It uses
+ * the database's clock, so a server whose clock is ahead sends nothing early.
+ */
+record DueMessageStore(Database database) {
+
+  private static final Sql LIST_DUE = Sql.of("list_due_messages");
+  private static final Sql APPLY = Sql.of("apply_transitions");
+
+  /**
+   * A waiting message whose time has come, or a sending one that is not known to be stored.
+   *
+   * @param draft null while it is waiting
+   * @param appends how often the ingest log has confirmed the draft
+   * @param leftAt when the sender left the room; null for a member
+   * @param readOnlyBot whether the sender is a bot without the write permission
+   */
+  record DueMessage(
+      ScheduledMessage message,
+      @Nullable Draft draft,
+      int appends,
+      @Nullable Instant leftAt,
+      boolean deactivated,
+      boolean readOnlyBot) {
+
+    MessageKey key() {
+      return message.key();
+    }
+
+    Transition accepted(Draft accepted) {
+      return new Transition(message, State.SENDING, null, accepted, 0, Duration.ZERO);
+    }
+
+    Transition appended(Duration retryAfter) {
+      return new Transition(message, State.SENDING, null, null, appends + 1, retryAfter);
+    }
+
+    Transition sent() {
+      return new Transition(message, State.SENT, null, null, 0, Duration.ZERO);
+    }
+
+    Transition failed(String reason) {
+      return new Transition(message, State.FAILED, reason, null, 0, Duration.ZERO);
+    }
+  }
+
+  /** The next state of a message. */
+  record Transition(
+      ScheduledMessage from,
+      State state,
+      @Nullable String reason,
+      @Nullable Draft draft,
+      long appends,
+      Duration retryAfter) {}
+
+  /** Lists due messages in sending order: by time, and then in the order of scheduling. */
+  List<DueMessage> list(int limit) {
+    return database.query(LIST_DUE).set("limit", limit).all(DueMessageStore::read);
+  }
+
+  private static DueMessage read(ResultSet row) throws SQLException {
+    int offset = ScheduledMessage.COLUMN_COUNT;
+    String draft = row.getString(offset + 1);
+    return new DueMessage(
+        ScheduledMessage.read(row),
+        draft == null ? null : DraftJson.read(draft),
+        row.getInt(offset + 2),
+        SqlValues.instantOrNull(row, offset + 3),
+        row.getBoolean(offset + 4),
+        row.getBoolean(offset + 5));
+  }
+
+  /** Applies and returns the transitions whose messages have not changed since they were read. */
+  List<Transition> apply(List<Transition> transitions) {
+    if (transitions.isEmpty()) {
+      return List.of();
+    }
+    Set<Long> applied =
+        Set.copyOf(
+            database
+                .query(APPLY)
+                .setLongs("ids", transitions, t -> t.from().id())
+                .setLongs("versions", transitions, t -> t.from().version())
+                .setTexts("old_states", transitions, t -> SqlValues.toColumnValue(t.from().state()))
+                .setTexts("states", transitions, t -> SqlValues.toColumnValue(t.state()))
+                .setTexts("reasons", transitions, Transition::reason)
+                .setTexts(
+                    "drafts",
+                    transitions,
+                    t -> t.draft() == null ? null : DraftJson.write(t.draft()))
+                .setLongs("appends", transitions, Transition::appends)
+                .setLongs("delays", transitions, t -> t.retryAfter().toSeconds())
+                .all(row -> row.getLong(1)));
+    return transitions.stream().filter(t -> applied.contains(t.from().id())).toList();
+  }
+}

@@ -1,0 +1,182 @@
+package io.kodama.feature.scheduled;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.api.MessageRoutes.SendMessageRequest;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.intake.MessageSubmission;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Permission;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.feature.scheduled.ScheduledMessage.State;
+import io.kodama.feature.scheduled.ScheduledMessageStore.WriteResult;
+import io.kodama.model.MessageKey;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Slice;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Manages the caller's scheduled messages. */
+public record ScheduledMessageRoutes(
+    ScheduledMessageStore store,
+    IntakeCheck intake,
+    ProfileStore profiles,
+    ApiRateLimits limits,
+    InstantSource clock,
+    Consumer<UserId> onChange)
+    implements Routes {
+
+  private static final String ITEM_PATH = "/scheduled/:scheduled_id";
+
+  /** The fields that a request has in addition to those of a message. */
+  public record ScheduleRequest(@Nullable String roomId, @Nullable String sendAt) {}
+
+  public record EditRequest(@Nullable String content, @Nullable String sendAt) {}
+
+  record ListResponse(
+      List<ObjectNode> scheduled,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("GET", "/scheduled", Permission.READ, this::list),
+        Endpoint.of("POST", "/scheduled", Permission.WRITE, this::create),
+        Endpoint.of("PATCH", ITEM_PATH, Permission.WRITE, this::edit),
+        Endpoint.of("DELETE", ITEM_PATH, Permission.WRITE, this::cancel));
+  }
+
+  private ApiResponse list(ApiRequest request) {
+    Slice<ObjectNode> page =
+        ScheduledMessageJson.view(
+            store.list(request.userId(), request.queryText("cursor"), request.limit(200, 50)));
+    return ApiResponse.ok(new ListResponse(page.items(), page.nextCursor()));
+  }
+
+  private ApiResponse create(ApiRequest request) {
+    UserId user = request.userId();
+    ScheduleRequest schedule = request.body(ScheduleRequest.class);
+    SendMessageRequest body = request.body(SendMessageRequest.class);
+    RoomId room =
+        RequestFields.room(RequestFields.required(schedule.roomId(), "room_id"), "room_id");
+    MessageSubmission submission = body.toSubmission(room, user, profiles);
+    MessageKey key = new MessageKey(room, user, submission.clientId());
+    limits.checkMessageChange(user);
+    Optional<ScheduledMessage> existing = store.find(key);
+    if (existing.isPresent()) {
+      return repeated(existing.get(), body);
+    }
+
+    Instant sendAt = parseSendAt(schedule.sendAt());
+    Optional<ApiException> error = intake.dryRun(submission, user);
+    if (error.isPresent()) {
+      throw error.get();
+    }
+    String json = new String(ApiJson.write(body), StandardCharsets.UTF_8);
+    return switch (store.add(key, sendAt, json, submission.fileIds())) {
+      case WriteResult.Written(ScheduledMessage added) -> {
+        onChange.accept(user);
+        yield ApiResponse.created(ScheduledMessageJson.view(added));
+      }
+      case WriteResult.Conflict() ->
+          repeated(store.find(key).orElseThrow(RoomAccess::notFound), body);
+      case WriteResult.TooMany() -> throw tooMany();
+    };
+  }
+
+  /** The body of a sent or cancelled message is not kept, so the response echoes the request. */
+  private static ApiResponse repeated(ScheduledMessage message, SendMessageRequest body) {
+    ObjectNode view = ScheduledMessageJson.view(message).put("client_id", body.clientId());
+    if (!message.isEditable()) {
+      view.put("content", Objects.requireNonNullElse(body.content(), ""));
+    }
+    return ApiResponse.ok(view);
+  }
+
+  private ApiResponse edit(ApiRequest request) {
+    limits.checkMessageChange(request.userId());
+    ScheduledMessage message = messageInPath(request);
+    if (!message.isEditable()) {
+      throw notEditable(message);
+    }
+    EditRequest edit = request.body(EditRequest.class);
+    Instant sendAt = edit.sendAt() == null ? null : parseSendAt(edit.sendAt());
+    if (edit.content() != null) {
+      checkContent(message, edit.content());
+    }
+    return switch (store.edit(message, edit.content(), sendAt)) {
+      case WriteResult.Written(ScheduledMessage edited) -> {
+        onChange.accept(request.userId());
+        yield ApiResponse.ok(ScheduledMessageJson.view(edited));
+      }
+      case WriteResult.Conflict() -> throw notEditable(messageInPath(request));
+      case WriteResult.TooMany() -> throw tooMany();
+    };
+  }
+
+  /** Missing rights do not prevent an edit, because the user may regain them in time. */
+  private void checkContent(ScheduledMessage message, String content) {
+    Optional<ApiException> error =
+        intake
+            .dryRun(
+                ScheduledMessageJson.toSubmission(message, content, profiles),
+                message.key().userId())
+            .filter(e -> e.code() != Code.NOT_FOUND && e.code() != Code.NOT_ALLOWED);
+    if (error.isPresent()) {
+      throw error.get();
+    }
+  }
+
+  private ApiResponse cancel(ApiRequest request) {
+    limits.checkMessageChange(request.userId());
+    if (!store.cancel(messageInPath(request))) {
+      throw notEditable(messageInPath(request));
+    }
+    onChange.accept(request.userId());
+    return ApiResponse.noContent();
+  }
+
+  private ScheduledMessage messageInPath(ApiRequest request) {
+    return store
+        .find(request.userId(), request.idInPath("scheduled_id"))
+        .orElseThrow(() -> ApiException.notFound("scheduled message"));
+  }
+
+  private Instant parseSendAt(@Nullable String text) {
+    Instant time = RequestFields.required(RequestFields.optionalTime(text, "send_at"), "send_at");
+    Instant now = clock.instant();
+    if (!time.isAfter(now) || time.isAfter(now.atOffset(ZoneOffset.UTC).plusYears(1).toInstant())) {
+      throw ApiException.invalid("send_at must be in the future and within a year");
+    }
+    return time;
+  }
+
+  private static ApiException notEditable(ScheduledMessage message) {
+    return message.state() == State.CANCELLED
+        ? ApiException.notFound("scheduled message")
+        : ApiException.of(
+            Code.SENT, "The message has already been sent. Edit or delete it in its room.");
+  }
+
+  private static ApiException tooMany() {
+    return ApiException.invalid(
+        "You can have at most %d scheduled messages. Cancel one and try again."
+            .formatted(ScheduledMessageStore.MAX_WAITING));
+  }
+}

@@ -1,0 +1,135 @@
+package io.kodama.feature.scheduled;
+
+import io.kodama.model.FileId;
+import io.kodama.model.MessageKey;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Slice;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlParameters;
+import io.kodama.platform.db.UnknownCursorException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Each user's scheduled messages. {@link DueMessageStore} has the statements for sending them. */
+record ScheduledMessageStore(Database database) {
+
+  static final int MAX_WAITING = 500;
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
+  private static final Sql LOCK_USER = Sql.of("lock_user_schedule");
+  private static final Sql COUNT_OTHER_WAITING = Sql.of("count_other_waiting");
+  private static final Sql INSERT = Sql.of("insert_scheduled");
+  private static final Sql FIND = Sql.of("find_scheduled");
+  private static final Sql FIND_BY_KEY = Sql.of("find_scheduled_by_key");
+  private static final Sql LIST = Sql.of("list_scheduled");
+  private static final Sql EDIT = Sql.of("edit_scheduled");
+  private static final Sql CANCEL = Sql.of("cancel_scheduled");
+
+  /** The last row's time in epoch milliseconds, and its id. */
+  private static final Pattern CURSOR = Pattern.compile("(\\d{1,14})-(\\d{1,18})");
+
+  sealed interface WriteResult {
+    record Written(ScheduledMessage message) implements WriteResult {}
+
+    /** The user already has {@link #MAX_WAITING} waiting messages. */
+    record TooMany() implements WriteResult {}
+
+    /** The message was concurrently created, sent or cancelled, or its room was deleted. */
+    record Conflict() implements WriteResult {}
+  }
+
+  WriteResult add(MessageKey key, Instant sendAt, String body, List<FileId> files) {
+    return writeWithinLimit(
+        key,
+        connection ->
+            bind(INSERT.on(connection), key)
+                .set("send_at", sendAt)
+                .set("body", body)
+                .setLongs("file_ids", files, FileId::value)
+                .one(ScheduledMessage::read));
+  }
+
+  /** Changes the values that are not null, and makes a failed message wait again. */
+  WriteResult edit(ScheduledMessage message, @Nullable String content, @Nullable Instant sendAt) {
+    return writeWithinLimit(
+        message.key(),
+        connection ->
+            EDIT.on(connection)
+                .set("scheduled_id", message.id())
+                .set("content", content)
+                .set("send_at", sendAt)
+                .one(ScheduledMessage::read));
+  }
+
+  private WriteResult writeWithinLimit(
+      MessageKey key, Database.Work<Optional<ScheduledMessage>> write) {
+    return database.transact(
+        "schedule a message",
+        connection -> {
+          LOCK_USER.on(connection).set("user_id", key.userId()).run();
+          long waiting =
+              bind(COUNT_OTHER_WAITING.on(connection), key).single(row -> row.getLong(1));
+          if (waiting >= MAX_WAITING) {
+            return new WriteResult.TooMany();
+          }
+          return write
+              .run(connection)
+              .<WriteResult>map(WriteResult.Written::new)
+              .orElseGet(WriteResult.Conflict::new);
+        });
+  }
+
+  /** Returns true if the message is now cancelled, and false if it has been sent. */
+  boolean cancel(ScheduledMessage message) {
+    return database.query(CANCEL).set("scheduled_id", message.id()).updateAny();
+  }
+
+  Optional<ScheduledMessage> find(UserId user, long id) {
+    return database
+        .query(FIND)
+        .set("user_id", user)
+        .set("scheduled_id", id)
+        .one(ScheduledMessage::read);
+  }
+
+  Optional<ScheduledMessage> find(MessageKey key) {
+    return bind(database.query(FIND_BY_KEY), key).one(ScheduledMessage::read);
+  }
+
+  /**
+   * Lists a user's waiting and failed messages, soonest first.
+   *
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
+   */
+  Slice<ScheduledMessage> list(UserId user, @Nullable String cursor, int limit) {
+    Matcher after = CURSOR.matcher(cursor == null ? "0-0" : cursor);
+    if (!after.matches()) {
+      throw new UnknownCursorException();
+    }
+    List<ScheduledMessage> rows =
+        database
+            .query(LIST)
+            .set("user_id", user)
+            .set("after_time", Instant.ofEpochMilli(Long.parseLong(after.group(1))))
+            .set("after_id", Long.parseLong(after.group(2)))
+            .set("limit", limit + 1)
+            .all(ScheduledMessage::read);
+    if (rows.size() <= limit) {
+      return new Slice<>(rows, null);
+    }
+    ScheduledMessage last = rows.get(limit - 1);
+    return new Slice<>(rows.subList(0, limit), last.sendAt().toEpochMilli() + "-" + last.id());
+  }
+
+  private static <Q extends SqlParameters<Q>> Q bind(Q query, MessageKey key) {
+    return query
+        .set("room_id", key.roomId())
+        .set("user_id", key.userId())
+        .set("client_id", key.clientId().toString());
+  }
+}

@@ -1,0 +1,40 @@
+-- name: lock_user_schedule
+SELECT pg_advisory_xact_lock(hashtext('scheduled_messages'), hashint8(:user_id))
+
+-- name: count_other_waiting
+SELECT count(*) FROM scheduled_messages
+WHERE user_id = :user_id AND body IS NOT NULL AND state = 'waiting' AND (room_id, client_id) <> (:room_id, :client_id::uuid)
+
+-- name: insert_scheduled
+INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, due_at, body, file_ids)
+SELECT room_id, :user_id, :client_id::uuid, :send_at, :send_at, jsonb_strip_nulls(:body::jsonb), :file_ids::bigint[]
+FROM rooms WHERE room_id = :room_id FOR KEY SHARE
+ON CONFLICT DO NOTHING
+RETURNING scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason
+
+-- name: find_scheduled
+SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason FROM scheduled_messages
+WHERE scheduled_id = :scheduled_id AND user_id = :user_id
+
+-- name: find_scheduled_by_key
+SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason FROM scheduled_messages
+WHERE room_id = :room_id AND user_id = :user_id AND client_id = :client_id::uuid
+
+-- name: list_scheduled
+SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason FROM scheduled_messages
+WHERE user_id = :user_id AND body IS NOT NULL AND state <> 'sending' AND (send_at, scheduled_id) > (:after_time, :after_id)
+ORDER BY send_at, scheduled_id LIMIT :limit
+
+-- name: edit_scheduled
+UPDATE scheduled_messages
+SET body = body || jsonb_strip_nulls(jsonb_build_object('content', :content::text)), send_at = coalesce(:send_at, send_at),
+  due_at = coalesce(:send_at, send_at), state = 'waiting', reason = NULL, version = version + 1
+WHERE scheduled_id = :scheduled_id AND state IN ('waiting', 'failed')
+RETURNING scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason
+
+-- name: cancel_scheduled
+UPDATE scheduled_messages SET state = 'cancelled', body = NULL, file_ids = '{}', reason = NULL, due_at = NULL
+WHERE scheduled_id = :scheduled_id AND state IN ('waiting', 'failed', 'cancelled')
+
+-- name: erase_user
+DELETE FROM scheduled_messages WHERE user_id = :user_id

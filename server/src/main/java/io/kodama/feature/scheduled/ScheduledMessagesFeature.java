@@ -1,0 +1,76 @@
+package io.kodama.feature.scheduled;
+
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
+import io.kodama.core.feature.UserDataExport;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.runtime.StartupException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Messages that users schedule for later. Every process with the API role sends those that are due.
+ */
+public record ScheduledMessagesFeature(CoreServices core) implements Feature {
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final int EXPORT_PAGE_SIZE = 200;
+
+  @Override
+  public void start() throws StartupException {
+    if (core.hasRole(ServerRole.API)) {
+      ScheduledMessageSender sender =
+          new ScheduledMessageSender(
+              new DueMessageStore(core.database()),
+              core.stores(),
+              intake(),
+              core.adapters().ingest(),
+              changeNotifier());
+      PeriodicTask task = new PeriodicTask("scheduled-messages", POLL_INTERVAL, sender::runOnce);
+      core.lifecycle().onStop("scheduled messages", task::close);
+      task.startDelayed();
+    }
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) throws StartupException {
+    api.add(
+        new ScheduledMessageRoutes(
+            new ScheduledMessageStore(core.database()),
+            intake(),
+            core.stores().profiles(),
+            api.limits(),
+            core.clock(),
+            changeNotifier()));
+  }
+
+  @Override
+  public void exportUserData(UserId user, UserDataExport export) {
+    ScheduledMessageStore store = new ScheduledMessageStore(core.database());
+    export.addList(
+        "scheduled.json",
+        cursor -> ScheduledMessageJson.view(store.list(user, cursor, EXPORT_PAGE_SIZE)));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(ScheduledMessageStore.ERASE_USER);
+  }
+
+  private IntakeCheck intake() {
+    return new IntakeCheck(core.stores(), core.clock(), core.metrics().traces());
+  }
+
+  private Consumer<UserId> changeNotifier() throws StartupException {
+    RoomChangePublisher publisher =
+        new RoomChangePublisher(core.adapters().delivery(), core.stores().sendingRules());
+    return user -> publisher.publishStateChange(user, StateChange.Topic.SCHEDULED, null);
+  }
+}

@@ -1,0 +1,162 @@
+package io.kodama.feature.scheduled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kodama.app.api.ApiUser;
+import io.kodama.core.ingest.Receipt;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the sending of scheduled messages with races, crashes and lost rights. */
+class ScheduledMessageSenderIT {
+
+  private final ScheduledFixture fixture = new ScheduledFixture();
+  private final ApiUser ann = fixture.ann;
+  private final String path = fixture.schedule("first");
+
+  /** Runs an action after the sender has read the message and before it saves the draft. */
+  private void sendInterruptedBy(Runnable action) {
+    AtomicBoolean done = new AtomicBoolean();
+    fixture.makeDue();
+    fixture.runSender(
+        () -> {
+          if (!done.getAndSet(true)) {
+            action.run();
+          }
+          return Instant.now();
+        });
+  }
+
+  private void setRoom(String field, Object value) {
+    assertThat(fixture.owner.patch("/rooms/" + fixture.room, Map.of(field, value)).status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void shouldNotSendEarlyWhenTheProcessClockIsAhead() {
+    fixture.runSender(InstantSource.offset(InstantSource.system(), Duration.ofDays(1)));
+    assertThat(fixture.history()).isEmpty();
+  }
+
+  @Test
+  void shouldNotSendAMessageCancelledDuringItsChecks() {
+    sendInterruptedBy(() -> assertThat(ann.delete(path).status()).isEqualTo(204));
+    assertThat(fixture.history()).isEmpty();
+  }
+
+  @Test
+  void shouldSendTheTextOfAnEditDuringItsChecks() {
+    sendInterruptedBy(() -> ann.patch(path, Map.of("content", "edited")));
+    fixture.sendAll();
+    assertThat(fixture.history()).containsExactly("edited");
+  }
+
+  @Test
+  void shouldSendOnceWhenAnotherProcessOvertakes() {
+    sendInterruptedBy(fixture::sendAll);
+    assertThat(fixture.history()).containsExactly("first");
+    assertThat(fixture.notified).containsExactly(ann.userId());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldSendOnceAfterACrashEvenIfRightsChanged(boolean appended) {
+    fixture.log =
+        draft -> {
+          if (appended) {
+            fixture.store(draft);
+          }
+          throw new IllegalStateException("crash");
+        };
+    assertThatThrownBy(fixture::sendAll).hasMessage("crash");
+    assertThat(ann.delete(path).code()).isEqualTo("sent");
+    setRoom("posts_from", "admins");
+
+    fixture.log = fixture::store;
+    fixture.sendAll();
+
+    assertThat(fixture.history()).containsExactly("first");
+    assertThat(fixture.listed("state")).isEmpty();
+  }
+
+  @Test
+  void shouldKeepOrderWhenTheLogIsBusy() {
+    fixture.schedule("second");
+    fixture.log =
+        _ -> {
+          fixture.log = fixture::store;
+          return new Receipt.Busy(Duration.ZERO);
+        };
+    fixture.sendAll();
+    fixture.sendAll();
+    assertThat(fixture.history()).containsExactly("first", "second");
+  }
+
+  @Test
+  void shouldStayEditableWhileTheLogIsDown() {
+    fixture.ready = false;
+    fixture.sendAll();
+    assertThat(fixture.listed("state")).containsExactly("waiting");
+  }
+
+  @Test
+  void shouldFailWithoutTheRightToPostAndRetryAfterAnEdit() {
+    setRoom("posts_from", "admins");
+    fixture.sendAll();
+    assertThat(fixture.listed("reason")).containsExactly("not_allowed");
+
+    assertThat(ann.patch(path, Map.of("content", "again")).text("state")).isEqualTo("waiting");
+    setRoom("posts_from", "members");
+    fixture.sendAll();
+    assertThat(fixture.history()).containsExactly("again");
+  }
+
+  @Test
+  void shouldApplySlowModeOnlyWhenSending() {
+    setRoom("slow_mode_s", 3_600);
+    fixture.schedule("second");
+    fixture.schedule("third");
+    fixture.sendAll();
+    assertThat(fixture.history()).containsExactly("first");
+    assertThat(fixture.listed("reason")).containsExactly("rate_limited", "rate_limited");
+  }
+
+  @Test
+  void shouldFailForADeactivatedSender() {
+    fixture.api.updateUser(ann, "deactivated", true);
+    fixture.sendAll();
+    assertThat(new ScheduledMessageStore(fixture.api.database).list(ann.userId(), null, 1).items())
+        .extracting(ScheduledMessage::reason)
+        .containsExactly("deactivated");
+  }
+
+  @Test
+  void shouldFailWhenTheWorkerRejectsAConfirmedDraft() {
+    fixture.log =
+        draft -> {
+          fixture.execute(
+              "UPDATE room_members SET left_at = now() - interval '1 hour' WHERE room_id = :room_id");
+          return fixture.store(draft);
+        };
+    fixture.sendAll();
+    fixture.sendAll();
+    assertThat(fixture.history()).isEmpty();
+    assertThat(fixture.listed("reason")).containsExactly("not_found");
+  }
+
+  @Test
+  void shouldFailWhenAConfirmedDraftIsNeverStored() {
+    fixture.log = _ -> new Receipt.Durable();
+    for (int i = 0; i <= ScheduledMessageSender.MAX_APPENDS; i++) {
+      fixture.sendAll();
+    }
+    assertThat(fixture.listed("reason")).containsExactly("invalid");
+  }
+}
