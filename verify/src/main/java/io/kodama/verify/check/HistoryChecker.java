@@ -45,7 +45,8 @@ public final class HistoryChecker {
             new FileAccessCheck(files, memberships),
             new LiveEventOrderCheck(values),
             new RetainedValueCheck(facts, memberships, values),
-            new LiveEventAccessCheck(facts, memberships, values));
+            new LiveEventAccessCheck(facts, memberships, values),
+            new ScheduledMessageCheck());
     events.accept(
         (event, line) -> {
           facts.accept(event, line);

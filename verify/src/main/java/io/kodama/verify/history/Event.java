@@ -45,6 +45,9 @@ import java.util.Map;
   @JsonSubTypes.Type(value = Event.Watch.class, name = "watch"),
   @JsonSubTypes.Type(value = Event.Publish.class, name = "publish"),
   @JsonSubTypes.Type(value = Event.LiveEventReceived.class, name = "heard"),
+  @JsonSubTypes.Type(value = Event.Schedule.class, name = "schedule"),
+  @JsonSubTypes.Type(value = Event.ScheduleResult.class, name = "schedule_result"),
+  @JsonSubTypes.Type(value = Event.ScheduledSeen.class, name = "scheduled_seen"),
   @JsonSubTypes.Type(value = Event.Fault.class, name = "fault"),
   @JsonSubTypes.Type(value = Event.End.class, name = "end")
 })
@@ -252,6 +255,19 @@ public sealed interface Event {
    */
   record LiveEventReceived(long at, int conn, int room, long n, String name, int owner, long missed)
       implements Event {}
+
+  /**
+   * A user schedules a message. Scheduled messages are numbered separately.
+   *
+   * @param due the earliest time at which it may appear, on the clock of {@code at}
+   */
+  record Schedule(long at, long n, long due) implements Event {}
+
+  /** The response to scheduling (POST), editing (PATCH) or cancelling (DELETE) a message. */
+  record ScheduleResult(long at, long n, String method, int status, int tries) implements Event {}
+
+  /** A scheduled message appeared in the history at a new {@code seq}. */
+  record ScheduledSeen(long at, long n, boolean edited) implements Event {}
 
   /** A fault starts or ends. */
   record Fault(long at, String fault, String target, boolean begins) implements Event {}

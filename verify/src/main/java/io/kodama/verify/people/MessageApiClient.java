@@ -101,8 +101,14 @@ final class MessageApiClient implements AutoCloseable {
   private Response call(
       SimulatedUser user, String method, String room, String path, Map<String, Object> body)
       throws IOException {
+    return call(user, method, "/rooms/" + room + "/messages" + path, body);
+  }
+
+  /** Sends a request to a path below {@code /api/v1}. */
+  Response call(SimulatedUser user, String method, String path, Map<String, Object> body)
+      throws IOException {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(server.resolve("/api/v1/rooms/" + room + "/messages" + path))
+        HttpRequest.newBuilder(server.resolve("/api/v1" + path))
             .timeout(REQUEST_TIMEOUT)
             .header("Authorization", "Bearer " + user.token());
     if (body.isEmpty()) {

@@ -20,6 +20,7 @@ import io.kodama.verify.people.MessageNumbers;
 import io.kodama.verify.people.MessageWorkload;
 import io.kodama.verify.people.Population;
 import io.kodama.verify.people.RunContext;
+import io.kodama.verify.people.ScheduledMessageWorkload;
 import io.kodama.verify.people.ServerEndpoint;
 import io.kodama.verify.people.SimulatedDevice;
 import java.io.IOException;
@@ -57,6 +58,7 @@ final class RunHarness implements AutoCloseable {
   private final GuestWorkload guests;
   private final MessageChangeWorkload changes;
   private final FileWorkload files;
+  private final ScheduledMessageWorkload scheduled;
   private final KodamaApi api;
   private final List<String> problems = new ArrayList<>();
   private long began;
@@ -92,6 +94,8 @@ final class RunHarness implements AutoCloseable {
         new MessageChangeWorkload(
             world, api.as(apiKey).admin(), server, name, entries, random.split());
     this.files = new FileWorkload(world, api.as(apiKey), name, plan.seed(), random.split());
+    this.scheduled =
+        new ScheduledMessageWorkload(world, api.as(apiKey).admin(), server, name, random.split());
   }
 
   Canaries canaries() {
@@ -124,6 +128,7 @@ final class RunHarness implements AutoCloseable {
     guests.start();
     changes.start();
     files.start();
+    scheduled.start();
   }
 
   /**
@@ -155,6 +160,9 @@ final class RunHarness implements AutoCloseable {
         changes.finish(SETTLE_TIMEOUT),
         "some changes received no response or did not reach all devices");
     checkFiles(storage);
+    expect(
+        scheduled.finish(SETTLE_TIMEOUT),
+        "some scheduled messages received no response or did not appear");
     scanStores(storage.store(), cassandraScanners);
     journal.write(Event.End::new);
     long lines = journal.written();
@@ -206,6 +214,7 @@ final class RunHarness implements AutoCloseable {
     devices.forEach(SimulatedDevice::stop);
     changes.close();
     files.close();
+    scheduled.close();
     world.close();
     journal.close();
   }

@@ -89,6 +89,10 @@ final class HistoryScenario {
     story.events.addAll(MessageChangeScenario.generate(story.random.split(), story.tick()));
     story.events.addAll(FileScenario.generate(story.random.split(), story.tick()));
     story.events.addAll(LiveEventScenario.generate(story.random.split(), story.tick()));
+    long due = story.tick();
+    story.events.add(new Event.Schedule(due, 0, due));
+    story.events.add(new Event.ScheduleResult(due, 0, "POST", 201, 1));
+    story.events.add(new Event.ScheduledSeen(due, 0, false));
     story.pause(1);
     return story;
   }

@@ -39,6 +39,9 @@ class JournalTest {
         new Event.Watch(at, 3, List.of(2)),
         new Event.Publish(at, 3, 2, 9, "price", "last"),
         new Event.LiveEventReceived(at, 3, 2, 9, "price", Event.HTTP, 0),
+        new Event.Schedule(at, 9, 20),
+        new Event.ScheduleResult(at, 9, "POST", 201, 1),
+        new Event.ScheduledSeen(at, 9, true),
         new Event.Fault(at, "kill", "worker-1", true),
         new Event.Closed(at, 3, 1006, "gone"),
         new Event.End(at));
