@@ -7,6 +7,9 @@ import io.kodama.app.api.ApiUser;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -39,8 +42,18 @@ class ForwardedFilesIT {
     }
   }
 
+  private byte[] download(String file) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(api.client.base().resolve("/api/v1/files/" + file))
+            .header("Authorization", "Bearer " + ann.token())
+            .build();
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      return http.send(request, HttpResponse.BodyHandlers.ofByteArray()).body();
+    }
+  }
+
   @Test
-  void shouldKeepTheBlobUntilItsLastCopyIsDeleted() throws IOException {
+  void shouldKeepTheBlobUntilItsLastCopyIsDeleted() throws Exception {
     String id = ann.post("/rooms/" + room + "/files?name=a.bin", new byte[] {1, 2}).text("file_id");
     FileId original = new FileId(Long.parseLong(id));
     send("file_ids", List.of(id));
@@ -49,7 +62,7 @@ class ForwardedFilesIT {
     String copy = ann.get(messages + "/3").json().at("/forwarded/files/0/file_id").asText();
 
     for (int seq = 1; seq <= 3; seq++) {
-      assertThat(ann.get("/files/" + copy).body()).isEqualTo("\1\2");
+      assertThat(download(copy)).isEqualTo(new byte[] {1, 2});
       assertThat(store.listAll(original.value() - 1, 100))
           .extracting(file -> file.file().fileId().toString())
           .containsOnlyOnce(id)

@@ -57,7 +57,10 @@ class RemindersIT {
   @Test
   void shouldQueueOnePushAndKeepTheMessageSaved() {
     assertThat(
-            ann.put("/devices/phone/push", Map.of("kind", "fcm", "token", "r" + ann.id())).status())
+            ann.put(
+                    "/devices/phone/push",
+                    Map.of("kind", "fcm", "subscription", Map.of("token", "r" + ann.id())))
+                .status())
         .isEqualTo(204);
     String path = save(1, Map.of("remind_at", later));
     save(2, Map.of("remind_at", later));

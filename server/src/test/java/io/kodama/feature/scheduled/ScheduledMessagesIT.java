@@ -162,7 +162,8 @@ class ScheduledMessagesIT {
         .deleteUnattached(Instant.now().minus(Duration.ofDays(2)), 500);
     fixture.sendAll();
 
-    assertThat(fixture.owner.get("/files/" + kept).status()).isEqualTo(200);
+    assertThat(ann.get(roomPath + "/messages/1").fieldValues("files", "file_id"))
+        .containsExactly(kept);
     assertThat(ann.get("/files/" + released).status()).isEqualTo(404);
   }
 }
