@@ -152,7 +152,7 @@ test("keeps three tabs of one user in sync", async () => {
   // Signing out in one tab signs out all.
   await signOut(second);
   for (const tab of [first, second, third]) {
-    await tab.getByRole("button", { name: "Sign in" }).waitFor();
+    await tab.getByRole("button", { name: "Sign in", exact: true }).waitFor();
   }
   await visitor.page.context().close();
 });

@@ -177,7 +177,7 @@ test("supports all everyday tasks without a mouse", async () => {
   // Sign out.
   await tabTo(page, page.getByRole("button", { name: "Sign out" }));
   await keyboard.press("Enter");
-  await page.getByRole("button", { name: "Sign in" }).waitFor();
+  await page.getByRole("button", { name: "Sign in", exact: true }).waitFor();
   await page.context().close();
 });
 

@@ -56,7 +56,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   };
 
   await page.goto("/");
-  await page.getByRole("button", { name: "Sign in" }).click();
+  await page.getByRole("button", { name: "Sign in", exact: true }).click();
   await page.getByText("This field is required.").first().waitFor();
   yield "sign in";
   await page.goto("/register");
@@ -275,9 +275,9 @@ test("uses Japanese if the browser does", { tags: "journey" }, async () => {
   await page.getByRole("button", { name: "ログイン" }).waitFor();
   expect(await page.locator("html").getAttribute("lang")).toBe("ja");
   await page.getByRole("button", { name: "English" }).click();
-  await page.getByRole("button", { name: "Sign in" }).waitFor();
+  await page.getByRole("button", { name: "Sign in", exact: true }).waitFor();
   expect(await page.locator("html").getAttribute("lang")).toBe("en");
   await page.reload();
-  await page.getByRole("button", { name: "Sign in" }).waitFor();
+  await page.getByRole("button", { name: "Sign in", exact: true }).waitFor();
   await page.context().close();
 });
