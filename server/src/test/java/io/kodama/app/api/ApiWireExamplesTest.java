@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.api.LiveEventRoutes;
 import io.kodama.core.api.MessageChangeRoutes;
@@ -43,6 +44,10 @@ import io.kodama.feature.rooms.MemberRoutes;
 import io.kodama.feature.rooms.RoomManagementRoutes;
 import io.kodama.feature.rooms.RoomRoutes;
 import io.kodama.feature.rooms.RoomSettingsRoutes;
+import io.kodama.feature.saved.SavedMessageRoutes;
+import io.kodama.feature.scheduled.ScheduledMessageRoutes;
+import io.kodama.feature.sidebar.Sidebar;
+import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.feature.signin.AdminExternalIdentityRoutes;
 import io.kodama.feature.signin.AuthRoutes;
 import io.kodama.feature.signin.PasskeyRegistrationRoutes;
@@ -157,6 +162,10 @@ class ApiWireExamplesTest {
           entry(
               "updateEmailNotificationSettings",
               EmailNotificationRoutes.EmailSettingsRequest.class),
+          entry("scheduleMessage", ScheduledMessageRoutes.ScheduleRequest.class),
+          entry("updateScheduledMessage", ScheduledMessageRoutes.EditRequest.class),
+          entry("saveMessage", SavedMessageRoutes.SaveRequest.class),
+          entry("replaceSidebar", Sidebar.class),
           entry("addAssistant", McpRoutes.CreateMcpClientRequest.class),
           entry("askAsAssistant", JsonNode.class),
           entry("addBot", BotRoutes.CreateBotRequest.class),
@@ -165,6 +174,16 @@ class ApiWireExamplesTest {
           entry("makeWebhook", IncomingWebhookRoutes.CreateWebhookRequest.class),
           entry("writeByWebhook", JsonNode.class),
           entry("addListener", OutgoingWebhookRoutes.CreateOutgoingWebhookRequest.class));
+
+  /** The other types of the routes that parse one body in several parts. */
+  private static final Map<String, List<Class<?>>> ADDITIONAL_TYPES =
+      Map.of(
+          "changeSettings",
+          List.of(
+              ServerSettingsRoutes.BlockedWordsUpdate.class,
+              ServerSettingsRoutes.LinkPreviewsUpdate.class),
+          "scheduleMessage",
+          List.of(MessageRoutes.SendMessageRequest.class));
 
   private static List<Operation> withoutReplacements(OpenApiValidator validator) {
     List<Operation> operations = new ArrayList<>(validator.operations());
@@ -197,15 +216,23 @@ class ApiWireExamplesTest {
   @MethodSource("requests")
   void shouldParseEachExampleRequest(JsonNode example) throws IOException {
     JsonNode request = example.get("request");
-    // The settings route parses the blocked words separately.
-    Class<?> type =
-        request.has("blocked_words")
-            ? ServerSettingsRoutes.BlockedWordsUpdate.class
-            : Objects.requireNonNull(REQUEST_TYPES.get(example.get("operation").textValue()));
+    String operation = example.get("operation").textValue();
 
-    Object read = ApiJson.read(request.toString().getBytes(StandardCharsets.UTF_8), type);
+    ObjectNode parsed = roundTrip(request, Objects.requireNonNull(REQUEST_TYPES.get(operation)));
+    for (Class<?> type : ADDITIONAL_TYPES.getOrDefault(operation, List.of())) {
+      parsed.setAll(roundTrip(request, type));
+    }
 
-    assertThat(withoutNulls(JSON.readTree(ApiJson.write(read)))).isEqualTo(withoutNulls(request));
+    assertThat(withoutNulls(parsed)).isEqualTo(withoutNulls(request));
+  }
+
+  private static ObjectNode roundTrip(JsonNode request, Class<?> type) throws IOException {
+    byte[] body = request.toString().getBytes(StandardCharsets.UTF_8);
+    Object read =
+        type == Sidebar.class
+            ? new SidebarStore.Versioned(request.get("rev").longValue(), Sidebar.parse(body))
+            : ApiJson.read(body, type);
+    return (ObjectNode) JSON.readTree(ApiJson.write(read));
   }
 
   /** An optional field may be absent or null. */
