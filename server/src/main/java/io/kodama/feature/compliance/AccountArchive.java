@@ -3,12 +3,16 @@ package io.kodama.feature.compliance;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.compliance.DataExportStore.MembershipPeriod;
 import io.kodama.feature.users.OwnUserView;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.Confirmations;
+import io.kodama.model.Poll;
 import io.kodama.model.Revision;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
@@ -23,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Exports a user's personal data: account, profile, sessions and sign-in methods, rooms, messages,
- * files, reactions and saved messages. The archive contains no credentials.
+ * files, reactions, votes, confirmations and saved messages. The archive contains no credentials.
  */
 final class AccountArchive {
 
@@ -67,6 +71,18 @@ final class AccountArchive {
   }
 
   record Reaction(RoomId roomId, long seq, String reaction) {}
+
+  /**
+   * @param options the indexes that a vote chose; empty for a confirmation
+   */
+  record ResponseView(RoomId roomId, long seq, String type, List<Integer> options) {
+
+    static ResponseView of(RoomId room, OwnReaction response) {
+      return response.reaction().equals(OwnReaction.VOTE)
+          ? new ResponseView(room, response.seq(), "vote", response.options())
+          : new ResponseView(room, response.seq(), "confirmation", List.of());
+    }
+  }
 
   /** Returns the user, or empty if the account does not exist or was deleted. */
   Optional<UserProfile> findUser(UserId user) {
@@ -112,6 +128,15 @@ final class AccountArchive {
                   one -> new Reaction(room, one.seq(), one.reaction()));
             }
           });
+      file.addList(
+          "responses.json",
+          () -> {
+            for (MembershipPeriod stay : stays) {
+              file.writeItems(
+                  from -> store.listResponses(stay.room(), user, from),
+                  one -> ResponseView.of(stay.room().roomId(), one));
+            }
+          });
       FeatureData data = new FeatureData();
       features.forEach(feature -> feature.exportUserData(user, data));
       data.writeTo(file);
@@ -119,10 +144,25 @@ final class AccountArchive {
     }
   }
 
-  /** A former member must not see the reactions, replies and pins that a message has now. */
+  /**
+   * A former member must not see the reactions, replies, pins, votes and confirmations that a
+   * message has now.
+   */
   private static Message visibleVersion(Message message, MembershipPeriod stay) {
-    return stay.leftAt() == null
-        ? message
-        : message.with(new Revision(0, message.revision().editedAt(), null, List.of(), null));
+    if (stay.leftAt() == null) {
+      return message;
+    }
+    MessageExtras extras = message.extras();
+    Poll poll = extras.poll();
+    if (poll != null) {
+      List<String> options = poll.options().stream().map(Poll.Option::text).toList();
+      extras = extras.withPoll(Poll.of(options, poll.multiple(), poll.anonymous()));
+    }
+    if (extras.confirmations() != null) {
+      extras = extras.withConfirmations(Confirmations.REQUESTED);
+    }
+    return message
+        .with(extras)
+        .with(new Revision(0, message.revision().editedAt(), null, List.of(), null));
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.feature.compliance;
 
+import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.postgres.AttachmentColumns;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -40,6 +41,7 @@ public record DataExportStore(ChatDatabase database) {
   private static final Sql LIST_USER_MEMBERSHIPS = Sql.of("list_user_memberships");
   private static final Sql LIST_MESSAGES_FOR_EXPORT = Sql.of("list_messages_for_export");
   private static final Sql LIST_USER_REACTIONS = Sql.of("list_user_reactions");
+  private static final Sql LIST_USER_RESPONSES = Sql.of("list_user_responses");
   private static final Sql LIST_ROOM_AUTHORS = Sql.of("list_room_authors");
   private static final Sql FIND_HELD_USER = Sql.of("find_held_user");
   private static final Sql LIST_HELD_VERSIONS = Sql.of("list_held_versions");
@@ -154,6 +156,23 @@ public record DataExportStore(ChatDatabase database) {
                 all.forEach(reaction -> found.add(new UserReaction(position.seq(), reaction))));
     found.sort(Comparator.comparingLong(UserReaction::seq).thenComparing(UserReaction::reaction));
     return new Chunk<>(found, chunk.next());
+  }
+
+  /**
+   * Returns a user's confirmations and votes in a room. Anonymous votes are excluded, because an
+   * administrator can download the archive.
+   */
+  public Chunk<OwnReaction> listResponses(Room room, UserId user, long from) {
+    long upTo = from + SCAN_WINDOW;
+    List<OwnReaction> found =
+        database
+            .query(LIST_USER_RESPONSES)
+            .set("room_id", room.roomId())
+            .set("after", from)
+            .set("up_to", upTo)
+            .set("user_id", user)
+            .all(row -> new OwnReaction(row.getLong(1), row.getString(2), user, row.getInt(3)));
+    return new Chunk<>(found, upTo < room.lastSeq() ? upTo : null);
   }
 
   /** Returns the authors of the messages under a hold, with the names that they had. */

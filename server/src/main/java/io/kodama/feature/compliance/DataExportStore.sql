@@ -25,6 +25,14 @@ ORDER BY m.seq
 SELECT seq, reaction FROM reactions
 WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND user_id = :user_id AND is_on ORDER BY seq, reaction
 
+-- name: list_user_responses
+-- Excludes anonymous votes. The details of a poll stay in this database when its message moves to the external store.
+SELECT r.seq, r.kind, r.choices FROM message_responses r
+CROSS JOIN LATERAL (SELECT extras FROM message_changes WHERE room_id = r.room_id AND seq = r.seq LIMIT 1) c
+WHERE r.room_id = :room_id AND r.seq > :after AND r.seq <= :up_to AND r.user_id = :user_id AND r.choices <> 0
+  AND (r.kind <> '/vote' OR c.extras -> 'poll' ->> 'anonymous' = 'false')
+ORDER BY r.seq, r.kind
+
 -- name: list_room_authors
 -- Current and former members, with the names that they had.
 SELECT m.user_id, coalesce(h.username, u.username), coalesce(h.display_name, u.display_name), coalesce(h.email, u.email)

@@ -91,7 +91,7 @@ final class ZipArchiveWriter implements AutoCloseable {
 
   /** Records the attachments of a message for {@link #addFiles}. */
   Message recordAttachments(Message message) {
-    files.addAll(message.files());
+    files.addAll(message.allFiles());
     return message;
   }
 

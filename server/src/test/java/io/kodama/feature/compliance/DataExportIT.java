@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.model.Draft;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,33 @@ class DataExportIT {
         .containsExactly("mine", HOSTILE);
     assertThat(fieldValues(archive.json("reactions.json"), "reaction")).containsExactly("👍");
     assertThat(fieldValues(archive.json("saved.json"), "content")).containsExactly("not mine");
+  }
+
+  @Test
+  void shouldHideAnonymousVotesAndResultsInFormerRooms() {
+    for (boolean anonymous : List.of(false, true)) {
+      Poll poll = Poll.of(List.of("Yes", "No"), false, anonymous);
+      Draft draft =
+          new Draft(room, ben.userId(), UUID.randomUUID(), "text", "Go?", ApiFixture.now(), null);
+      api.messages.append(List.of(draft.asImported(MessageExtras.NONE.withPoll(poll))));
+    }
+    for (int seq = 1; seq <= 2; seq++) {
+      String path = "/rooms/" + room + "/messages/" + seq + "/vote";
+      assertThat(ann.put(path, Map.of("options", List.of(1))).status()).isEqualTo(204);
+    }
+
+    JsonNode votes =
+        DownloadedArchive.download(api.admin(), "/admin/users/" + ann.id() + "/archive")
+            .json("responses.json");
+    assertThat(fieldValues(votes, "seq")).containsExactly("1");
+    JsonNode asMember = DownloadedArchive.download(ben, "/users/me/archive").json("messages.json");
+    assertThat(fieldValues(asMember, "count")).containsExactly("0", "1", "0", "1");
+
+    ann.delete("/rooms/" + room + "/members/" + ben.id());
+
+    JsonNode asFormer = DownloadedArchive.download(ben, "/users/me/archive").json("messages.json");
+    assertThat(fieldValues(asFormer, "count")).containsExactly("0", "0", "0", "0");
+    assertThat(asFormer.toString()).doesNotContain(ann.id());
   }
 
   @Test

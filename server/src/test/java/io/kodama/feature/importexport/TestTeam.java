@@ -20,6 +20,7 @@ import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.attachments.BlobStores;
 import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.attachments.FileStore;
+import io.kodama.feature.attachments.SharedBlobStore;
 import io.kodama.feature.attachments.StorageQuotas;
 import io.kodama.feature.attachments.StorageUsageStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
@@ -35,7 +36,10 @@ import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.Placement;
+import io.kodama.model.Poll;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -87,7 +91,10 @@ final class TestTeam implements AutoCloseable {
     config = TestServers.config(folder, Map.of());
     stores =
         DatabaseStartup.open(TestPostgres.emptyDatabase(), Duration.ofSeconds(30), TestTeam::id);
-    blobStore = BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files();
+    blobStore =
+        new SharedBlobStore(
+            BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files(),
+            new FileStore(stores.database()));
     ThumbnailGenerator previews =
         new ThumbnailGenerator(config.get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
@@ -335,9 +342,51 @@ final class TestTeam implements AutoCloseable {
             .map(one -> line(one.from(), one.to(), name(one.userId())))
             .toList(),
         message.files().stream().map(this::describe).toList(),
+        describeExtras(message),
         message.revision().reactions().stream()
             .map(one -> line(one.reaction(), one.count(), reactors(message, one.reaction())))
             .toList());
+  }
+
+  private String describeExtras(Message message) {
+    MessageExtras extras = message.extras();
+    Poll poll = extras.poll();
+    Forwarded forwarded = extras.forwarded();
+    return line(
+        poll == null ? null : describePoll(poll),
+        extras.confirmations(),
+        stores.changes().listPublicResponses(message.roomId(), List.of(message)).stream()
+            .map(one -> line(one.reaction(), name(one.userId()), one.choices()))
+            .sorted()
+            .toList(),
+        forwarded == null ? null : describeForward(forwarded),
+        extras.links().stream()
+            .map(one -> line(one.url(), one.title(), one.description(), one.site()))
+            .toList(),
+        extras.linksRemoved());
+  }
+
+  private String describePoll(Poll poll) {
+    return line(
+        poll.multiple(),
+        poll.anonymous(),
+        poll.closed(),
+        poll.options().stream()
+            .map(
+                one ->
+                    line(one.text(), one.count(), one.userIds().stream().map(this::name).toList()))
+            .toList());
+  }
+
+  private String describeForward(Forwarded forwarded) {
+    RoomId room = forwarded.roomId();
+    return line(
+        forwarded.timestamp(),
+        forwarded.content(),
+        name(forwarded.userId()),
+        room == null ? null : stores.rooms().find(room).orElseThrow().name(),
+        forwarded.seq(),
+        forwarded.files().stream().map(this::describe).toList());
   }
 
   private List<String> reactors(Message message, String reaction) {

@@ -40,5 +40,8 @@ interface ExportWriter extends AutoCloseable {
    * @param replies the thread's replies in a nested format; read lazily from the store
    */
   record ExportedMessage(
-      Message message, Map<String, List<UserId>> reactions, Iterable<ExportedMessage> replies) {}
+      Message message,
+      Map<String, List<UserId>> reactions,
+      ExportedResponses responses,
+      Iterable<ExportedMessage> replies) {}
 }

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +123,9 @@ public final class Exporter {
   private final Consumer<Progress> progress;
   private Progress current = new Progress(0, 0, 0);
 
+  /** The members of the current room in a member's export; otherwise null. */
+  private @Nullable Set<UserId> visibleMembers;
+
   public Exporter(Ports ports, Consumer<Progress> progress) {
     this.ports = ports;
     this.progress = progress;
@@ -155,7 +159,7 @@ public final class Exporter {
       for (RoomId id : rooms) {
         Optional<Room> room = ports.rooms().find(id);
         if (room.isPresent()) {
-          write(writer, room.get(), exportedUsers);
+          write(writer, room.get(), exportedUsers, scope);
           current = new Progress(current.rooms() + 1, current.totalRooms(), current.messages());
           progress.accept(current);
         }
@@ -171,10 +175,12 @@ public final class Exporter {
     }
   }
 
-  private void write(ExportWriter writer, Room room, ExportedUsers exportedUsers)
+  private void write(ExportWriter writer, Room room, ExportedUsers exportedUsers, Scope scope)
       throws IOException {
     List<Member> members = allMembers(room.roomId());
-    exportedUsers.load(members.stream().map(Member::userId).toList());
+    List<UserId> memberIds = members.stream().map(Member::userId).toList();
+    exportedUsers.load(memberIds);
+    visibleMembers = scope == Scope.MEMBER ? Set.copyOf(memberIds) : null;
     writer.startRoom(room, members);
     for (Message message : messagesOf(room.roomId(), null)) {
       boolean isReplyOrDeleted = message.placement().threadSeq() != null || message.isDeleted();
@@ -205,7 +211,10 @@ public final class Exporter {
       progress.accept(current);
     }
     return new ExportWriter.ExportedMessage(
-        message, reactions(message), withReplies ? replies(message) : List.of());
+        message,
+        reactions(message),
+        responses(message),
+        withReplies ? replies(message) : List.of());
   }
 
   private Iterable<ExportWriter.ExportedMessage> replies(Message message) {
@@ -219,6 +228,15 @@ public final class Exporter {
             .filter(reply -> reply.seq() != message.seq() && !reply.isDeleted())
             .map(reply -> toExported(reply, false))
             .iterator();
+  }
+
+  private ExportedResponses responses(Message message) {
+    ExportedResponses all =
+        ExportedResponses.of(
+            ports.changes().listPublicResponses(message.roomId(), List.of(message)));
+    return visibleMembers == null
+        ? all
+        : all.visibleToMember(message.extras().poll(), visibleMembers);
   }
 
   private Map<String, List<UserId>> reactions(Message message) {

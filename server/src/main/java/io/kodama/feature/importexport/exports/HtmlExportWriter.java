@@ -45,6 +45,7 @@ final class HtmlExportWriter implements ExportWriter {
       h1 { font-size: 1.4rem } h2 { font-size: 1rem; margin: 0 } time { font-weight: normal; opacity: .65; font-size: .85rem }
       p { margin: .2rem 0 } img, video { max-width: 100%%; max-height: 24rem; display: block }
       pre { white-space: pre-wrap; overflow-wrap: anywhere; padding: .6rem; border: 1px solid #8886 } nav a { margin-right: 1rem }
+      blockquote { margin: .4rem 0; padding-left: .8rem; border-left: 3px solid #8886 }
       </style>
       <h1>%s</h1>
       """;
@@ -103,6 +104,7 @@ final class HtmlExportWriter implements ExportWriter {
 
   private void appendArticle(ExportedMessage exported) throws IOException {
     Message message = exported.message();
+    String logName = "message " + message.seq() + " in room " + message.roomId();
     page.append("<article id=\"m").append(message.seq()).append("\">\n<h2><bdi>");
     page.append(escaped(exportedUsers.get(message.userId()).displayName())).append("</bdi> ");
     page.append(timeElement(message.timestamp())).append("</h2>\n");
@@ -110,11 +112,13 @@ final class HtmlExportWriter implements ExportWriter {
         switch (message.messageType()) {
           case Message.FILE_TYPE -> "";
           case MessageText.DEFAULT_TYPE ->
-              markdown.render(
-                  message.content(), "message " + message.seq() + " in room " + message.roomId());
+              markdown.render(message.extras().ownText(message.content()), logName);
           default -> SafeMarkdown.preformatted(message.content());
         });
-    for (Attachment file : message.files()) {
+    for (ExtrasBlock block : ExtrasBlock.of(exported, exportedUsers)) {
+      page.append(block.toHtml(markdown, logName));
+    }
+    for (Attachment file : message.allFiles()) {
       page.append(attachmentHtml(file));
     }
     exported

@@ -3,7 +3,6 @@ package io.kodama.feature.importexport.exports;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
-import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.Mention;
@@ -146,11 +145,7 @@ final class KodamaExportWriter implements ExportWriter {
                         "users",
                         users.stream().map(Object::toString).toList())));
     line.put("reactions", reactions);
-    List<Map<String, Object>> files = new ArrayList<>();
-    for (Attachment file : message.files()) {
-      files.add(Map.of("name", file.name(), "path", archive.scheduleAttachment(file).orElse("")));
-    }
-    line.put("files", files);
+    new KodamaExtrasWriter(archive, exportedUsers).addTo(line, exported);
     lines.write("message", line);
   }
 

@@ -125,14 +125,14 @@ final class MattermostExportWriter implements ExportWriter {
     Message message = exported.message();
     Map<String, Object> post = new LinkedHashMap<>();
     post.put("user", username(message.userId()));
-    post.put("message", message.messageType().equals(Message.FILE_TYPE) ? "" : text(message));
+    post.put("message", text(exported));
     post.put("create_at", message.timestamp().toEpochMilli());
     post.put("edit_at", KodamaExportWriter.epochMillis(message.revision().editedAt()));
     post.put("is_pinned", message.revision().pinnedAt() != null);
     post.put("reactions", reactions(exported));
     List<Map<String, Object>> files = new ArrayList<>();
     try {
-      for (Attachment file : message.files()) {
+      for (Attachment file : message.allFiles()) {
         archive
             .scheduleAttachment(file)
             .ifPresent(path -> files.add(Map.of("path", relative(path))));
@@ -148,9 +148,16 @@ final class MattermostExportWriter implements ExportWriter {
     return path.substring(DATA_DIRECTORY.length());
   }
 
-  /** Returns the text with each mention spelled as the user's name in Mattermost. */
-  private String text(Message message) {
-    String content = message.content();
+  /**
+   * Returns the text with each mention spelled as the user's name in Mattermost, followed by the
+   * extras.
+   */
+  private String text(ExportedMessage exported) {
+    Message message = exported.message();
+    String content =
+        message.messageType().equals(Message.FILE_TYPE)
+            ? ""
+            : message.extras().ownText(message.content());
     int[] points = content.codePoints().toArray();
     StringBuilder text = new StringBuilder();
     int from = 0;
@@ -162,7 +169,11 @@ final class MattermostExportWriter implements ExportWriter {
         from = mention.to();
       }
     }
-    String whole = text.append(new String(points, from, points.length - from)).toString();
+    text.append(new String(points, from, points.length - from));
+    for (ExtrasBlock block : ExtrasBlock.of(exported, exportedUsers)) {
+      text.append(text.isEmpty() ? "" : "\n\n").append(block.toMarkdown());
+    }
+    String whole = text.toString();
     String truncated = CodePoints.truncate(whole, MAX_POST_LENGTH);
     if (truncated.length() < whole.length()) {
       omissions.add(Reason.TRUNCATED, "message " + message.seq() + " in room " + message.roomId());

@@ -70,11 +70,14 @@ final class AttachmentImporter {
   }
 
   private static List<PendingFile> filesOf(Item item) {
-    List<SourceFile> files = item.message().files();
+    return filesOf(item, "/file/", item.message().files());
+  }
+
+  private static List<PendingFile> filesOf(Item item, String idPrefix, List<SourceFile> files) {
     return IntStream.range(0, files.size())
         .mapToObj(
             number -> {
-              String name = item.id() + "/file/" + number;
+              String name = item.id() + idPrefix + number;
               UUID id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
               return new PendingFile(id, files.get(number));
             })
@@ -83,7 +86,10 @@ final class AttachmentImporter {
 
   /** Counts the attachments of new messages. */
   void count(List<Item> newItems) {
-    newItems.forEach(item -> item.message().files().forEach(this::count));
+    for (Item item : newItems) {
+      item.message().files().forEach(this::count);
+      SourceExtras.of(item.message()).forwardedFiles().forEach(this::count);
+    }
   }
 
   /** Counts a file as imported and returns true, or reports why it is skipped. */
@@ -102,7 +108,19 @@ final class AttachmentImporter {
 
   /** Stores the available attachments of a new message. */
   List<FileId> store(RoomId roomId, UserId author, Item item) {
-    return filesOf(item).stream()
+    return storeAvailable(roomId, author, filesOf(item)).stream().map(Attachment::fileId).toList();
+  }
+
+  /**
+   * Stores forwarded files as unattached uploads. The message gets copies, and the uploads expire.
+   */
+  List<Attachment> storeForwarded(RoomId roomId, UserId author, Item item) {
+    List<SourceFile> files = SourceExtras.of(item.message()).forwardedFiles();
+    return storeAvailable(roomId, author, filesOf(item, "/forwarded/", files));
+  }
+
+  private List<Attachment> storeAvailable(RoomId roomId, UserId author, List<PendingFile> files) {
+    return files.stream()
         .filter(pendingFile -> ports.files().isAvailable(pendingFile.file()))
         .flatMap(pendingFile -> store(roomId, author, pendingFile).stream())
         .toList();
@@ -188,7 +206,7 @@ final class AttachmentImporter {
           .ifPresent(
               file -> {
                 stored.add(pendingFile);
-                files.add(file);
+                files.add(file.fileId());
               });
     }
     if (!files.isEmpty()
@@ -202,7 +220,7 @@ final class AttachmentImporter {
         pendingFile -> report.failed(Kind.FILES, nameOf(pendingFile.file()), reason));
   }
 
-  private Optional<FileId> store(RoomId roomId, UserId author, PendingFile pendingFile) {
+  private Optional<Attachment> store(RoomId roomId, UserId author, PendingFile pendingFile) {
     SourceFile file = pendingFile.file();
     FileReceiver receiver = ports.receiver();
     if (receiver == null) {
@@ -215,7 +233,7 @@ final class AttachmentImporter {
               new IncomingFile(roomId, author, file.name(), -1, bytes, null), maxFileSize);
       if (outcome instanceof Outcome.Stored(Attachment stored)) {
         ports.imports().saveImportedFile(pendingFile.id(), stored.fileId());
-        return Optional.of(stored.fileId());
+        return Optional.of(stored);
       }
       fail(
           List.of(pendingFile),

@@ -11,6 +11,7 @@ import io.kodama.model.Draft;
 import io.kodama.model.FileId;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
@@ -136,6 +137,13 @@ final class ImportMessageWriter {
   }
 
   private UUID id(String message, int number) {
+    return messageId(source, sourceRoomId, message, number);
+  }
+
+  /**
+   * @param number distinguishes messages with the same source id, from 1
+   */
+  static UUID messageId(ImportSource source, String sourceRoomId, String message, int number) {
     return UUID.nameUUIDFromBytes(
         "%s\n%s\n%s\n%d"
             .formatted(source.name(), sourceRoomId, message, number)
@@ -297,6 +305,8 @@ final class ImportMessageWriter {
     if (files.isEmpty() && MessageText.isBlank(type, text)) {
       text = MISSING_FILE_TEXT;
     }
+    List<Attachment> forwardedFiles = this.files.storeForwarded(target, author(message), item);
+    MessageExtras extras = SourceExtras.of(message).initialState(accounts, forwardedFiles);
     List<Draft> drafts = new ArrayList<>();
     int from = 0;
     int attached = 0;
@@ -306,16 +316,17 @@ final class ImportMessageWriter {
       String part = text.substring(from, to);
       drafts.add(
           new Draft(
-              target,
-              author(message),
-              item.part(drafts.size()),
-              part.isEmpty() ? Message.FILE_TYPE : type,
-              part,
-              Instant.ofEpochMilli(message.atMillis()),
-              null,
-              placement,
-              files.subList(attached, next),
-              own == null || !drafts.isEmpty() ? List.of() : own.buttons()));
+                  target,
+                  author(message),
+                  item.part(drafts.size()),
+                  part.isEmpty() ? Message.FILE_TYPE : type,
+                  part,
+                  Instant.ofEpochMilli(message.atMillis()),
+                  null,
+                  placement,
+                  files.subList(attached, next),
+                  own == null || !drafts.isEmpty() ? List.of() : own.buttons())
+              .asImported(drafts.isEmpty() ? extras : MessageExtras.NONE));
       from = to;
       attached = next;
     }

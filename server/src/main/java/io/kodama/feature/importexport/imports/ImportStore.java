@@ -58,6 +58,7 @@ public record ImportStore(ChatDatabase database) {
   private static final Sql INSERT_NEW_MEMBERS = Sql.of("insert_new_members");
   private static final Sql HAS_OTHERS = Sql.of("has_messages_outside");
   private static final Sql SET_REFERENCES = Sql.of("set_references");
+  private static final Sql LINK_FORWARD = Sql.of("link_forward");
   private static final Sql ADVANCE_READ_MARKERS = Sql.of("advance_read_markers");
   private static final Sql MARK_IMPORTED_MENTIONS_READ = Sql.of("mark_imported_mentions_read");
   private static final Sql MARK_EDITED = Sql.of("mark_edited");
@@ -382,6 +383,22 @@ public record ImportStore(ChatDatabase database) {
               .on(connection)
               .set("room_id", room)
               .setLongs("seqs", references, References::seq)
+              .update();
+        });
+  }
+
+  /** Sets the position of a forward's original message, unless it already has one. */
+  void linkForward(RoomId room, long seq, RoomId originalRoom, long originalSeq) {
+    database.transact(
+        "link an imported forward",
+        connection -> {
+          ensureLocal(connection, room, List.of(seq));
+          return LINK_FORWARD
+              .on(connection)
+              .set("room_id", room)
+              .set("seq", seq)
+              .set("original_room", originalRoom)
+              .set("original_seq", originalSeq)
               .update();
         });
   }

@@ -119,6 +119,17 @@ SELECT :room_id, d.seq, r.last_rev - cardinality(:seqs::bigint[]) + d.n, d.menti
 FROM room r, unnest(:seqs::bigint[], :mentions::text[], :quotes::bigint[]) WITH ORDINALITY AS d (seq, mentions, quote_seq, n)
 ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, mentions = excluded.mentions, quote_seq = excluded.quote_seq
 
+-- name: link_forward
+-- The field names are those of MessageExtrasJson.
+WITH room AS (
+  UPDATE rooms SET last_rev = last_rev + 1 WHERE room_id = :room_id AND EXISTS (
+    SELECT FROM message_changes WHERE room_id = :room_id AND seq = :seq
+      AND extras -> 'forwarded' IS NOT NULL AND extras -> 'forwarded' ->> 'room' IS NULL)
+  RETURNING last_rev)
+UPDATE message_changes c SET rev = r.last_rev, extras = jsonb_set(c.extras, ARRAY['forwarded'],
+  (c.extras -> 'forwarded') || jsonb_build_object('room', :original_room::bigint, 'seq', :original_seq::bigint))
+FROM room r WHERE c.room_id = :room_id AND c.seq = :seq
+
 -- name: mark_imported_mentions_read
 UPDATE mentions SET position = 0 WHERE room_id = :room_id AND seq = ANY (:seqs)
 

@@ -93,7 +93,8 @@ public final class Importer {
    * @throws ImportLimitException if the export exceeds a limit; nothing is stored
    */
   public ImportReport run(@Nullable Path mappingFile) throws IOException {
-    try (MessageSpool spool = new MessageSpool()) {
+    try (MessageSpool spool = new MessageSpool();
+        MessageSpool forwards = new MessageSpool()) {
       ProgressThrottle throttle = new ProgressThrottle();
       ImportContents contents =
           new ImportContents(
@@ -125,14 +126,19 @@ public final class Importer {
       contents
           .customEmoji()
           .forEach(new CustomEmojiImporter(ports, source, report, accounts)::importEmoji);
-      write(spool, contents.rooms(), known, accounts, settings.maxFileSize());
+      write(spool, forwards, contents.rooms(), known, accounts, settings.maxFileSize());
+      forwards.sorted().forEachRemaining(new ForwardLinker(ports, source)::link);
       settings.apply();
     }
     return report;
   }
 
+  /**
+   * @param forwards receives the messages for {@link ForwardLinker}
+   */
   private void write(
       MessageSpool spool,
+      MessageSpool forwards,
       Map<String, SourceRoom> rooms,
       Map<String, Long> known,
       ImportAccountMatcher accounts,
@@ -154,6 +160,9 @@ public final class Importer {
           new ImportMessageWriter(ports, source, accounts, report, room, target, files);
       while (next != null && next.room().equals(id)) {
         writer.add(next);
+        if (!ports.isDryRun() && SourceExtras.of(next).forward() != null) {
+          forwards.add(next);
+        }
         tracker.step();
         next = messages.hasNext() ? messages.next() : null;
       }

@@ -4,10 +4,13 @@ import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.core.store.MessageChangeStore.RejectionReason;
 import io.kodama.feature.importexport.imports.ImportMessageWriter.Item;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.SourceExtras.SourcePoll;
+import io.kodama.feature.importexport.imports.SourceExtras.SourceVote;
 import io.kodama.feature.importexport.imports.SourceMessage.KodamaFields;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
 import io.kodama.model.ReactionText;
@@ -23,7 +26,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/** Counts and applies the edits, deletions, pins and reactions of one room. Not thread-safe. */
+/**
+ * Counts and applies the edits, deletions, pins, reactions, votes and confirmations of one room.
+ * Not thread-safe.
+ */
 final class MessageChangeImporter {
 
   private static final int BATCH_SIZE = 1_000;
@@ -93,6 +99,37 @@ final class MessageChangeImporter {
         changes.add(new PlannedChange(item, reaction.user(), react, message.atMillis()));
       }
     }
+    for (PlannedChange response : responses(item)) {
+      if (accounts.sourceUser(response.user()) == null) {
+        report.skipped(
+            Kind.OTHER, SkipReason.UNKNOWN_USER, "a vote or confirmation of " + nameOf(message));
+      } else {
+        report.add(Kind.OTHER, result);
+        changes.add(response);
+      }
+    }
+    return changes;
+  }
+
+  /** Returns the votes, then the closing of the poll, then the confirmations. */
+  private static List<PlannedChange> responses(Item item) {
+    SourceExtras extras = SourceExtras.of(item.message());
+    long at = item.message().atMillis();
+    List<PlannedChange> changes = new ArrayList<>();
+    SourcePoll poll = extras.poll();
+    if (poll != null) {
+      for (SourceVote vote : poll.votes()) {
+        changes.add(new PlannedChange(item, vote.user(), new Change.Vote(vote.options()), at));
+      }
+      if (poll.closed()) {
+        changes.add(new PlannedChange(item, item.message().author(), new Change.ClosePoll(), at));
+      }
+    }
+    if (extras.confirmations() != null) {
+      for (String user : extras.confirmations().users()) {
+        changes.add(new PlannedChange(item, user, new Change.Confirm(true), at));
+      }
+    }
     return changes;
   }
 
@@ -122,15 +159,22 @@ final class MessageChangeImporter {
       List<Outcome> outcomes =
           ports.changes().apply(batch.stream().map(one -> toRequest(room, one, seqs)).toList());
       for (int i = 0; i < batch.size(); i++) {
-        if (outcomes.get(i) instanceof Outcome.Rejected(var refusal)) {
-          PlannedChange rejected = batch.get(i);
-          boolean isPin = rejected.change() instanceof Change.Pin;
-          report.failed(
-              isPin ? Kind.PINNED : Kind.REACTIONS,
-              nameOf(rejected.item().message()),
-              "its %s was refused (%s)".formatted(isPin ? "pin" : "reaction", refusal));
+        // A poll is already closed if an interrupted import has applied its votes.
+        if (outcomes.get(i) instanceof Outcome.Rejected(var refusal)
+            && refusal != RejectionReason.POLL_CLOSED) {
+          reportRejected(batch.get(i), refusal);
         }
       }
+    }
+  }
+
+  private void reportRejected(PlannedChange rejected, RejectionReason reason) {
+    String name = nameOf(rejected.item().message());
+    String refused = " was refused (" + reason + ")";
+    switch (rejected.change()) {
+      case Change.Pin _ -> report.failed(Kind.PINNED, name, "its pin" + refused);
+      case Change.React _ -> report.failed(Kind.REACTIONS, name, "its reaction" + refused);
+      default -> report.failed(Kind.OTHER, name, "a vote, confirmation or other change" + refused);
     }
   }
 

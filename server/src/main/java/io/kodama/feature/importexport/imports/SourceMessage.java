@@ -91,7 +91,8 @@ public record SourceMessage(
       boolean quiet,
       long pinnedMillis,
       @Nullable List<SourceMention> mentions,
-      List<Button> buttons) {
+      List<Button> buttons,
+      SourceExtras extras) {
 
     boolean isDeleted() {
       return type.equals(Message.DELETED_TYPE);

@@ -6,6 +6,7 @@ import io.kodama.feature.importexport.imports.ImportLimitException;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportSource;
 import io.kodama.feature.importexport.imports.MentionPlaceholders;
+import io.kodama.feature.importexport.imports.SourceExtras;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceMessage.KodamaFields;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
@@ -172,7 +173,20 @@ public final class KodamaSource implements ImportSource {
             message.path("quiet").asBoolean(),
             message.path("pinned_at").asLong(),
             message.has("mentions") ? mentions(message.path("mentions")) : null,
-            buttons(message.path("buttons"), place, sink)));
+            buttons(message.path("buttons"), place, sink),
+            extras(message, place, sink)));
+  }
+
+  private SourceExtras extras(JsonNode message, String place, Sink sink) {
+    try {
+      return KodamaExtrasParser.read(message, this::file);
+    } catch (IllegalArgumentException e) {
+      sink.skipped(
+          ImportReport.Kind.OTHER,
+          SkipReason.BROKEN,
+          "the poll, confirmation, forward or link in %s (%s)".formatted(place, e.getMessage()));
+      return SourceExtras.NONE;
+    }
   }
 
   private static List<SourceMention> mentions(JsonNode list) {

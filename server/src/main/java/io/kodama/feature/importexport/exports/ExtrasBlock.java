@@ -1,0 +1,107 @@
+package io.kodama.feature.importexport.exports;
+
+import io.kodama.feature.importexport.exports.ExportWriter.ExportedMessage;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.Forwarded;
+import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.Poll;
+import io.kodama.model.UserId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A forward, poll, confirmation request or link preview as readable text, for the formats that have
+ * no fields for them.
+ *
+ * @param title plain text
+ * @param body Markdown; may be empty
+ * @param items plain text
+ */
+record ExtrasBlock(String title, String body, List<String> items) {
+
+  private static final Pattern MARKUP = Pattern.compile("[\\\\`*_~\\[\\]<>#|]");
+
+  static List<ExtrasBlock> of(ExportedMessage exported, ExportedUsers users) {
+    MessageExtras extras = exported.message().extras();
+    List<ExtrasBlock> blocks = new ArrayList<>();
+    Forwarded forwarded = extras.forwarded();
+    if (forwarded != null) {
+      UserId author = forwarded.userId();
+      String from = author == null ? "" : " from " + users.get(author).displayName();
+      String title = "Forwarded%s (%s)".formatted(from, forwarded.timestamp());
+      blocks.add(new ExtrasBlock(title, forwarded.content(), List.of()));
+    }
+    if (extras.poll() != null) {
+      blocks.add(poll(extras.poll(), exported.responses(), users));
+    }
+    if (extras.confirmations() != null) {
+      String total =
+          total(
+              "Confirmed",
+              extras.confirmations().count(),
+              exported.responses().confirmedBy(),
+              users);
+      blocks.add(new ExtrasBlock("Confirmation requested", "", List.of(total)));
+    }
+    for (Link link : extras.links()) {
+      String description = link.description();
+      blocks.add(
+          new ExtrasBlock(
+              Objects.requireNonNullElse(link.title(), "Link"),
+              "<" + link.url() + ">",
+              description == null ? List.of() : List.of(description)));
+    }
+    return blocks;
+  }
+
+  private static ExtrasBlock poll(Poll poll, ExportedResponses responses, ExportedUsers users) {
+    List<String> totals = new ArrayList<>();
+    for (int i = 0; i < poll.options().size(); i++) {
+      Poll.Option option = poll.options().get(i);
+      totals.add(total(option.text(), option.count(), responses.voters(i), users));
+    }
+    String title =
+        (poll.anonymous() ? "Anonymous poll" : "Poll")
+            + (poll.multiple() ? ", multiple choice" : "")
+            + (poll.closed() ? ", closed" : "");
+    return new ExtrasBlock(title, "", totals);
+  }
+
+  private static String total(String label, long count, List<UserId> named, ExportedUsers users) {
+    String names =
+        named.stream()
+            .map(user -> users.get(user).displayName())
+            .collect(Collectors.joining(", ", " (", named.size() < count ? ", …)" : ")"));
+    return label + ": " + count + (named.isEmpty() ? "" : names);
+  }
+
+  /** Returns a block quote. */
+  String toMarkdown() {
+    List<String> lines = new ArrayList<>();
+    lines.add(escapeMarkdown(title));
+    lines.add("");
+    lines.addAll(body.lines().toList());
+    items.forEach(item -> lines.add("- " + escapeMarkdown(item)));
+    return "> " + String.join("\n> ", lines);
+  }
+
+  private static String escapeMarkdown(String text) {
+    return MARKUP.matcher(text).replaceAll("\\\\$0").replace('\n', ' ').replace('\r', ' ');
+  }
+
+  /**
+   * @param name identifies the message in the log
+   */
+  String toHtml(SafeMarkdown markdown, String name) {
+    String list =
+        items.stream()
+            .map(item -> "<li>" + SafeMarkdown.escaped(item) + "</li>")
+            .collect(Collectors.joining("", "<ul>", "</ul>"));
+    return "<blockquote><p><b>%s</b></p>%s%s</blockquote>\n"
+        .formatted(
+            SafeMarkdown.escaped(title), markdown.render(body, name), items.isEmpty() ? "" : list);
+  }
+}

@@ -1,0 +1,98 @@
+package io.kodama.feature.importexport.exports;
+
+import io.kodama.feature.importexport.exports.ExportWriter.ExportedMessage;
+import io.kodama.model.Attachment;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.Forwarded;
+import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.Poll;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes a message's files, poll, confirmations, forward and link previews in the Kodama format.
+ */
+record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
+
+  void addTo(Map<String, Object> line, ExportedMessage exported) throws IOException {
+    line.put("files", files(exported.message().files()));
+    MessageExtras extras = exported.message().extras();
+    if (extras.poll() != null) {
+      line.put("poll", poll(extras.poll(), exported.responses()));
+    }
+    if (extras.confirmations() != null) {
+      List<String> confirmedBy = exported.responses().confirmedBy().stream().map(this::id).toList();
+      line.put(
+          "confirmations", Map.of("count", extras.confirmations().count(), "users", confirmedBy));
+    }
+    if (extras.forwarded() != null) {
+      line.put("forwarded", forwarded(extras.forwarded()));
+    }
+    if (!extras.links().isEmpty()) {
+      line.put("links", extras.links().stream().map(KodamaExtrasWriter::link).toList());
+    }
+    if (extras.linksRemoved()) {
+      line.put("links_removed", true);
+    }
+  }
+
+  /** Also adds the user to the export. */
+  private String id(UserId user) {
+    return users.get(user).userId().toString();
+  }
+
+  private List<Map<String, Object>> files(List<Attachment> attachments) throws IOException {
+    List<Map<String, Object>> files = new ArrayList<>();
+    for (Attachment file : attachments) {
+      files.add(Map.of("name", file.name(), "path", archive.scheduleAttachment(file).orElse("")));
+    }
+    return files;
+  }
+
+  private Map<String, Object> poll(Poll poll, ExportedResponses responses) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put(
+        "options",
+        poll.options().stream()
+            .map(one -> Map.of("text", one.text(), "count", one.count()))
+            .toList());
+    fields.put("multiple", poll.multiple());
+    fields.put("anonymous", poll.anonymous());
+    fields.put("closed", poll.closed());
+    fields.put(
+        "votes",
+        responses.votes().stream()
+            .map(vote -> Map.of("user", id(vote.user()), "options", vote.options()))
+            .toList());
+    return fields;
+  }
+
+  private Map<String, Object> forwarded(Forwarded forwarded) throws IOException {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("time", forwarded.timestamp().toEpochMilli());
+    fields.put("text", forwarded.content());
+    fields.put("files", files(forwarded.files()));
+    if (forwarded.userId() != null) {
+      fields.put("author", id(forwarded.userId()));
+    }
+    if (forwarded.roomId() != null) {
+      fields.put("room", forwarded.roomId().toString());
+      fields.put("seq", forwarded.seq());
+    }
+    return fields;
+  }
+
+  /** Omits the image, whose URL is valid only on this server. */
+  private static Map<String, Object> link(Link link) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("url", link.url());
+    fields.put("title", link.title());
+    fields.put("description", link.description());
+    fields.put("site", link.site());
+    return fields;
+  }
+}

@@ -1,0 +1,127 @@
+package io.kodama.feature.importexport.imports.own;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.feature.importexport.imports.MentionPlaceholders;
+import io.kodama.feature.importexport.imports.SourceExtras;
+import io.kodama.feature.importexport.imports.SourceExtras.SourceConfirmations;
+import io.kodama.feature.importexport.imports.SourceExtras.SourceForward;
+import io.kodama.feature.importexport.imports.SourceExtras.SourceOption;
+import io.kodama.feature.importexport.imports.SourceExtras.SourcePoll;
+import io.kodama.feature.importexport.imports.SourceExtras.SourceVote;
+import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
+import io.kodama.model.Attachment;
+import io.kodama.model.CodePoints;
+import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.MessageText;
+import io.kodama.model.Poll;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the poll, confirmations, forward and link previews of an exported message. */
+final class KodamaExtrasParser {
+
+  private static final int MAX_LINKS = 3;
+  private static final int MAX_LINK_TEXT_LENGTH = 300;
+  private static final Pattern WEB_URL =
+      Pattern.compile("(?i)https?://[^\\s\\p{Cc}\\p{Cs}]{1,4000}");
+  private static final long MAX_TIME_MILLIS = Instant.parse("9999-12-31T00:00:00Z").toEpochMilli();
+
+  private KodamaExtrasParser() {}
+
+  /**
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  static SourceExtras read(JsonNode message, Function<JsonNode, SourceFile> files) {
+    require(message.path("links").size() <= MAX_LINKS, "too many links");
+    return new SourceExtras(
+        message.hasNonNull("poll") ? poll(message.path("poll")) : null,
+        message.hasNonNull("confirmations") ? confirmations(message.path("confirmations")) : null,
+        message.hasNonNull("forwarded") ? forward(message.path("forwarded"), files) : null,
+        message.path("links").valueStream().map(KodamaExtrasParser::link).toList(),
+        message.path("links_removed").asBoolean());
+  }
+
+  private static SourcePoll poll(JsonNode poll) {
+    boolean multiple = poll.path("multiple").asBoolean();
+    boolean anonymous = poll.path("anonymous").asBoolean();
+    List<SourceOption> options =
+        poll.path("options")
+            .valueStream()
+            .map(option -> new SourceOption(option.path("text").asText(""), count(option)))
+            .toList();
+    List<String> texts = options.stream().map(SourceOption::text).toList();
+    require(Poll.of(texts, multiple, anonymous).isValid(), "invalid poll options");
+    List<SourceVote> votes = new ArrayList<>();
+    for (JsonNode vote : poll.path("votes")) {
+      Set<Integer> chosen =
+          vote.path("options")
+              .valueStream()
+              .map(index -> index.asInt(-1))
+              .collect(Collectors.toSet());
+      require(multiple || chosen.size() == 1, "a vote must have one option");
+      require(chosen.stream().allMatch(i -> i >= 0 && i < options.size()), "unknown poll option");
+      votes.add(new SourceVote(KodamaSource.id(vote.path("user")), chosen));
+    }
+    return new SourcePoll(options, multiple, anonymous, poll.path("closed").asBoolean(), votes);
+  }
+
+  private static SourceConfirmations confirmations(JsonNode value) {
+    return new SourceConfirmations(
+        count(value), value.path("users").valueStream().map(KodamaSource::id).distinct().toList());
+  }
+
+  private static long count(JsonNode parent) {
+    return KodamaExportFields.number(parent.path("count"), 0, Integer.MAX_VALUE).orElse(0L);
+  }
+
+  private static SourceForward forward(JsonNode value, Function<JsonNode, SourceFile> files) {
+    String text = value.path("text").asText("");
+    long time = value.path("time").asLong();
+    require(MessageText.check(null, text) == MessageText.Check.OK, "invalid forwarded text");
+    require(time > 0 && time < MAX_TIME_MILLIS, "invalid time");
+    require(value.path("files").size() <= Attachment.MAX_PER_MESSAGE, "too many files");
+    return new SourceForward(
+        time,
+        text,
+        value.path("files").valueStream().map(files).toList(),
+        optionalId(value.path("author")),
+        optionalId(value.path("room")),
+        KodamaExportFields.text(value.path("seq")));
+  }
+
+  private static @Nullable String optionalId(JsonNode value) {
+    return KodamaExportFields.text(value) == null
+        ? null
+        : MentionPlaceholders.storable(KodamaSource.id(value));
+  }
+
+  private static Link link(JsonNode link) {
+    String url = link.path("url").asText("");
+    require(WEB_URL.matcher(url).matches(), "a link must be an HTTP or HTTPS URL");
+    return new Link(
+        url,
+        linkText(link.path("title")),
+        linkText(link.path("description")),
+        linkText(link.path("site")),
+        null);
+  }
+
+  private static @Nullable String linkText(JsonNode value) {
+    String text = KodamaExportFields.text(value);
+    return text == null
+        ? null
+        : CodePoints.truncate(MentionPlaceholders.storable(text), MAX_LINK_TEXT_LENGTH);
+  }
+
+  private static void require(boolean condition, String problem) {
+    if (!condition) {
+      throw new IllegalArgumentException(problem);
+    }
+  }
+}

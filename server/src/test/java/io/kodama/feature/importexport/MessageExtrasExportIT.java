@@ -1,0 +1,170 @@
+package io.kodama.feature.importexport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.feature.importexport.exports.ExportStore;
+import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
+import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.TestZips;
+import io.kodama.model.Draft;
+import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.Confirmations;
+import io.kodama.model.MessageExtras.Forwarded;
+import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.Poll;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the export and import of polls, confirmations, forwards and link previews. */
+@Tag("system")
+class MessageExtrasExportIT {
+
+  private static final String URL = "https://docs.example/plan";
+
+  @TempDir private Path folder;
+  private TestTeam team;
+  private UserId ann;
+  private RoomId room;
+
+  @BeforeEach
+  void createTeam() throws Exception {
+    team = new TestTeam(folder);
+    ann = team.user("ann", "", false);
+    UserId ben = team.user("ben", "", false);
+    room = team.room(RoomType.GROUP, "plans", List.of(ann, ben));
+
+    Message lunch = sendPoll(Poll.of(List.of("<b>Soba", "Udon"), true, false));
+    team.change(lunch, ben, new Change.Vote(Set.of(0, 1)));
+    team.change(lunch, ann, new Change.Vote(Set.of(1)));
+    team.change(lunch, ann, new Change.ClosePoll());
+    // This user is in no room, so only the vote could put the name into an export of rooms.
+    team.change(
+        sendPoll(Poll.of(List.of("Yes", "No"), false, true)),
+        team.user("unnamed", "", false),
+        new Change.Vote(Set.of(0)));
+    team.change(
+        send("Read this", MessageExtras.NONE.withConfirmations(Confirmations.REQUESTED)),
+        ben,
+        new Change.Confirm(true));
+
+    // The original's room is imported after the forward's room.
+    RoomId news = team.room(RoomType.CHANNEL, "news", List.of(ben, ann));
+    Message original =
+        team.send(news, ben, "text", "@ann minutes", team.file(news, ben, "a.txt", "file content"));
+    send(original.content(), MessageExtras.NONE.withForwarded(Forwarded.of(original, true)));
+    send("A comment", MessageExtras.NONE.withForwarded(Forwarded.of(original, false)));
+
+    Link link = new Link(URL, "The plan", "All steps", "Docs", "/preview-image");
+    team.change(team.send(room, ann, "text", URL), ann, new Change.SetLinks(URL, List.of(link)));
+    team.change(team.send(room, ann, "text", URL), ann, new Change.RemoveLinks());
+  }
+
+  @AfterEach
+  void closeTeam() {
+    team.close();
+  }
+
+  private Message sendPoll(Poll poll) {
+    return send("Which?", MessageExtras.NONE.withPoll(poll));
+  }
+
+  private Message send(String text, MessageExtras extras) {
+    return team.send(
+        new Draft(room, ann, UUID.randomUUID(), "text", text, team.now(), null).asImported(extras));
+  }
+
+  @Test
+  void shouldRoundTripWithoutFetchingLinks() throws Exception {
+    Path zip = team.export(OutputFormat.KODAMA, Scope.SERVER);
+    try (TestTeam to = new TestTeam(folder)) {
+      to.stores.settings().setLinkPreviews(true, Actor.OPERATOR, to.now());
+      ImportReport dryRun = to.importFrom(zip, null, true);
+      ImportReport report = to.importFrom(zip);
+
+      assertThat(to.snapshot()).containsExactlyElementsOf(team.snapshot());
+      assertThat(report.details()).as("nothing is skipped").isEqualTo(report.notes());
+      assertThat(report.toJson()).isEqualTo(dryRun.toJson());
+      assertThat(hasLinkJobs(to)).isFalse();
+      to.importFrom(zip);
+      assertThat(to.snapshot()).containsExactlyElementsOf(team.snapshot());
+    }
+  }
+
+  private static boolean hasLinkJobs(TestTeam target) {
+    return target
+        .stores
+        .database()
+        .autocommit(
+            "find link preview jobs",
+            connection -> {
+              try (var statement = connection.createStatement();
+                  var rows = statement.executeQuery("SELECT 1 FROM link_preview_jobs")) {
+                return rows.next();
+              }
+            });
+  }
+
+  @Test
+  void shouldWriteReadableText() throws Exception {
+    for (OutputFormat format : List.of(OutputFormat.HTML, OutputFormat.MATTERMOST)) {
+      Map<String, String> entries = TestZips.read(team.export(format, Scope.ROOMS));
+      assertThat(entries.toString())
+          .contains("Poll, multiple choice, closed", "Udon: 2 (名 b, 名 a)", "Yes: 1")
+          .contains("Confirmed: 1 (名 b)", "Forwarded from 名 b", "The plan", "All steps")
+          .doesNotContain("<b>Soba");
+      assertThat(entries.values().stream().filter("file content"::equals).count()).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void shouldOmitAnonymousVotersAndLinkImages() throws Exception {
+    for (OutputFormat format : OutputFormat.values()) {
+      assertThat(TestZips.read(team.export(format, Scope.ROOMS)).toString())
+          .doesNotContain("unnamed", "名 u", "preview-image");
+    }
+  }
+
+  @Test
+  void shouldShowAMemberOnlyTheLastThreeVoters() throws Exception {
+    Message poll = sendPoll(Poll.of(List.of("Tea", "Coffee"), false, false));
+    for (String name : List.of("cat", "dan", "eve", "fay")) {
+      team.change(poll, team.user(name, "", false), new Change.Vote(Set.of(0)));
+    }
+
+    assertThat(TestZips.read(team.exportAs(OutputFormat.HTML, ann)).toString())
+        .contains("Tea: 4 (名 d, 名 e, 名 f, …)");
+  }
+
+  @Test
+  void shouldImportTextOfOlderAndInvalidRecords() throws Exception {
+    String lines =
+        """
+        {"type":"kodama","kodama":{"version":1}}
+        {"type":"message","message":{"room":"old","seq":1,"author":"1","time":1000,"text":"a"}}
+        {"type":"message","message":{"room":"old","seq":2,"author":"1","time":2000,"text":"b","poll":{"options":[]}}}
+        {"type":"message","message":{"room":"old","seq":3,"author":"1","time":3000,"text":"c","links":[{"url":"javascript:x"}]}}
+        """;
+
+    ImportReport report = team.importFrom(Files.writeString(folder.resolve("kodama.jsonl"), lines));
+
+    assertThat(report.count(ImportReport.Kind.OTHER, ImportReport.Result.LEFT_OUT)).isEqualTo(2);
+    RoomId old = new ExportStore(team.stores.database()).findRoomsByNameOrId("old").getFirst();
+    assertThat(team.messages(old)).hasSize(3).allMatch(message -> message.extras().isEmpty());
+  }
+}
