@@ -9,6 +9,7 @@ import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The state of a connection: {@link AwaitingHello} → {@link Joining} → {@link Open} → {@link
@@ -57,17 +58,24 @@ sealed interface ConnectionState {
    * @param expiresAt the token's expiry
    * @param canWrite whether the token had the write right, which a bot may lack
    * @param guestAtHandshake may be outdated; {@link GuestFilter} has the current value
+   * @param receiptDevice the token's device, which all tabs of a browser share, or else the hello's
    */
   record Identity(
       Session session,
       Credential credential,
       Instant expiresAt,
       boolean canWrite,
-      boolean guestAtHandshake) {
+      boolean guestAtHandshake,
+      DeviceId receiptDevice) {
 
     static Identity of(Session session, Verified.Valid token, boolean guest) {
       return new Identity(
-          session, token.credential(), token.expiresAt(), token.hasRight(Right.WRITE), guest);
+          session,
+          token.credential(),
+          token.expiresAt(),
+          token.hasRight(Right.WRITE),
+          guest,
+          Objects.requireNonNullElse(token.deviceId(), session.deviceId()));
     }
 
     UserId userId() {

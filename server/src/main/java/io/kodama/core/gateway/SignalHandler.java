@@ -108,7 +108,7 @@ final class SignalHandler {
           delivered, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
       return;
     }
-    receipts.delivered(room, identity.userId(), delivered.seq());
+    receipts.delivered(room, identity.userId(), identity.receiptDevice(), delivered.seq());
   }
 
   private void scheduleStore() {
