@@ -1,4 +1,4 @@
-import { ApiError, type SidebarLayout, type SidebarSection } from "@kodama/client";
+import { ProblemError, type SidebarLayout, type SidebarSection } from "@kodama/client";
 import type { Chat } from "../../chat/chat";
 import { perChat } from "../../chat/perChat";
 import { layoutOf } from "./sidebarLayout";
@@ -26,7 +26,7 @@ async function save(chat: Chat, change: LayoutChange): Promise<void> {
       layout.setState((current) => (current.rev > saved.rev ? current : saved));
       return;
     } catch (error) {
-      if (attempt === MAX_ATTEMPTS || !(error instanceof ApiError && error.code === "changed")) {
+      if (attempt === MAX_ATTEMPTS || !(error instanceof ProblemError && error.code === "changed")) {
         throw error;
       }
       layout.setState(await api.sidebar());

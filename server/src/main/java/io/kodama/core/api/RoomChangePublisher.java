@@ -74,7 +74,7 @@ public record RoomChangePublisher(Delivery delivery, SendingRules rules) {
   }
 
   /** Publishes an ephemeral signal without waiting. */
-  void publishSignal(RoomSignal signal) {
+  public void publishSignal(RoomSignal signal) {
     logIfLost(delivery.publishSignal(signal));
   }
 
