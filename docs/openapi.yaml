@@ -1670,8 +1670,10 @@ paths:
       description: |
         Returns a ZIP archive that contains:
 
-        - `account.json`, `sign-ins.json` and, if the caller has an avatar, `picture.jpg`.
-        - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json` and `saved.json`, each with one item per line.
+        - `account.json`, `sign-ins.json` (which includes `email_notifications`) and, if the caller has an avatar, `picture.jpg`.
+        - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json`, `responses.json` (confirmations, and votes that are
+          not anonymous), `saved.json` and `scheduled.json`, each with one item per line.
+        - `sidebar.json` and, if the caller has such data, `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
         - `files/`, with the files that the caller uploaded.
 
         The archive is streamed, so its size is not known in advance. The server streams only a few archives at a time and returns 503
@@ -4261,6 +4263,7 @@ paths:
       x-permission: admin_read
       tags: [notifications]
       summary: List a user's delivery reports
+      security: [{access_token: []}, {api_key: []}]
       description: |
         Returns the reports of the 20 newest messages that others sent to the user's rooms in the last three days, newest first. With
         `room_id` and `seq`, returns the report of that message. Reports never contain message content.
@@ -8172,6 +8175,7 @@ components:
         room_type: {const: channel}
         name: {$ref: "#/components/schemas/RoomName"}
         members_count: {type: integer, minimum: 0}
+        topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the channel has no topic.}
         joined: {type: boolean, description: Whether the caller is a member.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         archived: {const: true, description: Present if the room is archived (read-only).}

@@ -94,6 +94,9 @@ class ApiWireExamplesTest {
   /** Fields that only replies have. A thread root is never a reply. */
   private static final Set<String> REPLY_FIELDS = Set.of("thread_seq", "in_room");
 
+  /** Bots and deleted users are never listed as readers. */
+  private static final Set<String> NON_READER_FIELDS = Set.of("bot", "former");
+
   /** The type that each request body is parsed into, by {@code operationId}. */
   private static final Map<String, Class<?>> REQUEST_TYPES =
       Map.ofEntries(
@@ -300,6 +303,8 @@ class ApiWireExamplesTest {
       Set<String> described = new TreeSet<>(DESCRIPTION.fields(schema));
       if (id(operation).equals("listThreads")) {
         described.removeAll(REPLY_FIELDS);
+      } else if (id(operation).equals("listReaders")) {
+        described.removeAll(NON_READER_FIELDS);
       }
       assertThat(shown).as(schema.toString()).containsAll(described);
     }
