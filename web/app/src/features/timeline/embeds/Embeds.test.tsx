@@ -45,7 +45,7 @@ function poll(chosen: readonly number[], fields: Partial<Poll> = {}) {
 const pressed = () =>
   screen
     .queryAllByRole("button", { pressed: true })
-    .map((button) => button.getAttribute("aria-label"));
+    .map((button) => button.querySelector(".sr-only")?.textContent);
 const press = (name: string) => act(async () => click(name));
 
 test("a vote replaces the previous one, and a second click withdraws it", async () => {

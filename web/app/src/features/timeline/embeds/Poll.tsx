@@ -83,7 +83,6 @@ function Option({
   return (
     <button
       type="button"
-      aria-label={t("poll.option", { text, count })}
       aria-pressed={mine}
       aria-disabled={!onToggle}
       title={poll.anonymous ? undefined : names}
@@ -103,9 +102,14 @@ function Option({
         aria-hidden="true"
         className={cx("shrink-0", !mine && (onToggle ? "text-ink-faint" : "invisible"))}
       />
-      <bdi className="min-w-0 flex-1 wrap-anywhere">{text}</bdi>
+      <span className="sr-only select-none">{t("poll.option", { text, count })}</span>
+      <bdi aria-hidden="true" className="min-w-0 flex-1 wrap-anywhere">
+        {text}
+      </bdi>
       <AvatarStack users={users} />
-      <span className="tabular text-fine text-ink-soft">{count}</span>
+      <span aria-hidden="true" className="tabular text-fine text-ink-soft">
+        {count}
+      </span>
     </button>
   );
 }
