@@ -7,7 +7,7 @@ const SHARED =
 
 /** Icons that every conversation loads. Each would otherwise be a chunk of its own. */
 const ICONS =
-  /icons.(bookmark-x|circle-slash|ellipsis|face-[a-z-]+|pin|pin-off|trash|triangle-[a-z-]+)[.]m?js$/;
+  /icons.(bookmark-x|circle-slash|ellipsis|eye|face-[a-z-]+|pin|pin-off|trash|triangle-[a-z-]+)[.]m?js$/;
 
 /**
  * Defines the startup chunks. `src/early.ts` and its imports form one chunk that runs as soon as it

@@ -2,12 +2,21 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 
-/** The startup chunks. `signin` is the sign-in page. */
-const INITIAL_CHUNKS = ["index", "early", "shared", "chat", "signin"];
+/** The chunks that load without the lazy texts. `signin` is the sign-in page. */
+const INITIAL_CHUNKS = [
+  "index",
+  "early",
+  "shared",
+  "chat",
+  "signin",
+  "tools",
+  "recovery",
+  "richText",
+];
 
 /**
- * Fails the build if a startup chunk uses a lazily loaded translation from `enLazy.ts`, or if the
- * chat chunk imports the sign-in chunk.
+ * Fails the build if a startup chunk uses a lazily loaded translation from `enLazy.ts`, or
+ * imports the sign-in chunk.
  */
 export function checkInitialTexts(): Plugin {
   let root = "";
@@ -28,16 +37,28 @@ export function checkInitialTexts(): Plugin {
       for (const { name, code, imports } of chunks.filter((chunk) =>
         INITIAL_CHUNKS.includes(chunk.name),
       )) {
-        const used = lazyKeys.filter((key) => new RegExp(`["'\`]${key}["'\`]`).test(code));
+        // Error keys are computed from the response, so they do not appear in the code.
+        const used = lazyKeys.filter(
+          (key) => key.startsWith("error.") || new RegExp(`["'\`]${key}["'\`]`).test(code),
+        );
         if (used.length > 0) {
-          this.error(`${name} begins the page, and these texts come later: ${used.join(", ")}`);
+          this.error(
+            `The startup chunk ${name} uses lazy texts. Move them to en.ts and ja.ts: ${used.join(", ")}`,
+          );
         }
-        if (name === "chat" && imports.some((file) => file.includes("/signin-"))) {
-          this.error("the chat loads the way in: `early.ts` has what both use");
+        if (imports.some((file) => file.includes("/signin-"))) {
+          this.error(
+            `${name} imports the sign-in chunk. Add the common module to SHARED in build/early.ts.`,
+          );
         }
       }
-      if (lazyKeys.length === 0 || chunks.length < INITIAL_CHUNKS.length) {
-        this.error("there is nothing to compare");
+      if (
+        lazyKeys.length === 0 ||
+        !INITIAL_CHUNKS.every((name) => chunks.some((chunk) => chunk.name === name))
+      ) {
+        this.error(
+          "The lazy texts or a startup chunk were not found. Update build/initial-texts.ts.",
+        );
       }
     },
   };

@@ -6,6 +6,7 @@ import {
   delivery,
   launch,
   message,
+  messageToolsReady,
   sendMessage,
   sidebar,
   Visitor,
@@ -34,41 +35,46 @@ async function conversation(options = {}) {
   return { visitor, page: visitor.page, path };
 }
 
-test("loads at most 180 KB of scripts until a conversation is usable", async () => {
-  // Load everything over the network, without the HTTP cache or the service worker.
-  const { visitor, path } = await conversation({ serviceWorkers: "block" });
-  const page = await visitor.page.context().newPage();
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send("Network.enable");
-  await devtools.send("Network.setCacheDisabled", { cacheDisabled: true });
-  const scripts: Request[] = [];
-  const calls: string[] = [];
-  page.on("requestfinished", (request) => {
-    if (request.resourceType() === "script") {
-      scripts.push(request);
-    } else if (request.url().includes(`/rooms${path.slice(2)}`)) {
-      calls.push(request.url());
-    }
-  });
+test.each(["en", "ja"])(
+  "loads at most 180 KB of scripts until a conversation is usable (%s)",
+  async (language) => {
+    // Load everything over the network, without the HTTP cache or the service worker.
+    const { visitor, path } = await conversation({ serviceWorkers: "block" });
+    const page = await visitor.page.context().newPage();
+    await page.addInitScript((value) => localStorage.setItem("kodama.language", value), language);
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send("Network.enable");
+    await devtools.send("Network.setCacheDisabled", { cacheDisabled: true });
+    const scripts: Request[] = [];
+    const calls: string[] = [];
+    page.on("requestfinished", (request) => {
+      if (request.resourceType() === "script") {
+        scripts.push(request);
+      } else if (request.url().includes(`/rooms${path.slice(2)}`)) {
+        calls.push(request.url());
+      }
+    });
 
-  await page.goto(path);
-  await message(page, "Here we are").waitFor();
-  await composer(page).waitFor();
+    await page.goto(path);
+    await message(page, "Here we are").waitFor();
+    await page.locator(`html[lang=${language}] [data-composer] textarea`).waitFor();
+    await messageToolsReady(page);
 
-  const sizes = await Promise.all(scripts.map((script) => script.sizes()));
-  const bytes = sizes.reduce((sum, size) => sum + size.responseBodySize, 0);
-  const lengths = await Promise.all(
-    scripts.map(async (script) => (await (await script.response())?.body())?.length ?? 0),
-  );
-  const unpacked = lengths.reduce((sum, length) => sum + length, 0);
-  expect(scripts.length).toBeGreaterThan(0);
-  // The two sizes would be equal if the scripts were uncompressed or not measured on the wire.
-  expect(unpacked).toBeGreaterThan(2 * bytes);
-  expect(bytes).toBeLessThanOrEqual(MAX_SCRIPT_BYTES);
-  // Prefetched requests are not repeated.
-  expect(calls.filter((url) => url.includes("/messages?"))).toHaveLength(1);
-  await page.context().close();
-});
+    const sizes = await Promise.all(scripts.map((script) => script.sizes()));
+    const bytes = sizes.reduce((sum, size) => sum + size.responseBodySize, 0);
+    const lengths = await Promise.all(
+      scripts.map(async (script) => (await (await script.response())?.body())?.length ?? 0),
+    );
+    const unpacked = lengths.reduce((sum, length) => sum + length, 0);
+    expect(scripts.length).toBeGreaterThan(0);
+    // The two sizes would be equal if the scripts were uncompressed or not measured on the wire.
+    expect(unpacked).toBeGreaterThan(2 * bytes);
+    expect(bytes).toBeLessThanOrEqual(MAX_SCRIPT_BYTES);
+    // Prefetched requests are not repeated.
+    expect(calls.filter((url) => url.includes("/messages?"))).toHaveLength(1);
+    await page.context().close();
+  },
+);
 
 test("repeats no request before it is connected", async () => {
   // The scripts are cached, so they all run before the session is restored.

@@ -99,13 +99,11 @@ test("sends a poll that asks for confirmation", async () => {
   await page.getByLabel("Option 1").fill("Soba");
   await page.getByLabel("Option 2").fill("Udon");
   await closeDialog(page, "Send");
-  await expect
-    .poll(stored)
-    .toMatchObject([
-      {
-        content: "Lunch?",
-        confirmations: { count: 0 },
-        poll: { options: [{ text: "Soba" }, { text: "Udon" }] },
-      },
-    ]);
+  await expect.poll(stored).toMatchObject([
+    {
+      content: "Lunch?",
+      confirmations: { count: 0 },
+      poll: { options: [{ text: "Soba" }, { text: "Udon" }] },
+    },
+  ]);
 });

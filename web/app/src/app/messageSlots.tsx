@@ -13,9 +13,13 @@ const QuoteLine = lazyComponent(() => import("../features/messages/Quote"));
 const ThreadLabel = lazyComponent(() => import("../features/threads/ThreadLabel"));
 const ThreadSummary = lazyComponent(() => import("../features/threads/ThreadSummary"));
 const MessageButtons = lazyComponent(() => import("../features/integrations/bots/MessageButtons"));
-const MessageTools = lazyComponent(() =>
-  // Preloads the editor, so that it works after the user goes offline.
-  import("../features/messages/MessageTools").finally(() => void loadRecovery().catch(() => null)),
+const MessageTools = lazyComponent(
+  () =>
+    // Preloads the editor, so that it works after the user goes offline.
+    import("../features/messages/MessageTools").finally(
+      () => void loadRecovery().catch(() => null),
+    ),
+  { lazyTexts: false },
 );
 const EmojiPicker = lazyComponent(() => import("../features/emoji/EmojiPicker"));
 

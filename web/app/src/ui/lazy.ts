@@ -19,12 +19,15 @@ const RETRY_DELAY_MS = 3_000;
  * A component that is loaded when it is first rendered. If that fails, it stays suspended and
  * appears once the server is reachable. Until then the loading fallback explains the failure, and a
  * component with an `onClose` property is replaced by a dialog that does so.
+ *
+ * A component that every conversation loads uses only startup texts and sets `lazyTexts` to false.
  */
 // biome-ignore lint/suspicious/noExplicitAny: React's own bound; the properties stay those of the part
 export function lazyComponent<T extends ComponentType<any>>(
   load: () => Promise<{ readonly default: T }>,
+  { lazyTexts = true } = {},
 ) {
-  const loadAll = withTexts(load);
+  const loadAll = lazyTexts ? withTexts(load) : load;
   return lazy(() =>
     loadAll().catch(() => {
       const retried = retry(loadAll);

@@ -1,7 +1,7 @@
 import { type ComponentProps, Suspense } from "react";
 import { lazyComponent } from "../../ui/lazy";
 
-const PinBar = lazyComponent(() => import("./PinBar"));
+const PinBar = lazyComponent(() => import("./PinBar"), { lazyTexts: false });
 
 /** A room's pinned messages. They are requested after connecting, so their code loads lazily too. */
 export function Pins(props: ComponentProps<typeof PinBar>) {

@@ -23,7 +23,9 @@ import {
 import { TypingIndicator } from "./TypingIndicator";
 import { useTimeline } from "./useTimeline";
 
-const DeliveryWarnings = lazyComponent(() => import("../composer/DeliveryWarnings"));
+const DeliveryWarnings = lazyComponent(() => import("../composer/DeliveryWarnings"), {
+  lazyTexts: false,
+});
 const JoinChannelPrompt = lazyComponent(() => import("./JoinChannelPrompt"));
 
 /** Components and callbacks supplied by other features. */

@@ -57,4 +57,10 @@ export const texts = {
   "connection.replaced": "This tab is disconnected because Kodama was opened again on this device.",
   "app.saveCsv": "Export CSV",
   "error.blocked_word": "The message contains a blocked word. Edit it and try again.",
+  "error.bot_failed": "The bot did not respond. Try again later.",
+  "error.banned":
+    "This account is banned from the conversation. Its owner or an admin can lift the ban.",
+  "error.managed": "Your organization’s directory manages this. Change it there.",
+  "error.sync_running": "A sync is already running. Wait until it finishes.",
+  "error.not_configured": "This feature is not set up in the server configuration.",
 } as const;

@@ -1,14 +1,16 @@
 import type { Message } from "@kodama/client";
 import { lazy, type ReactNode, Suspense, useSyncExternalStore } from "react";
 import { useChat } from "../../../chat/context";
-import { lazyComponent, withTexts } from "../../../ui/lazy";
+import { lazyComponent } from "../../../ui/lazy";
 import { editDraftKey, useEditing } from "../../drafts/editing";
 import { draftsOf } from "../../drafts/plugin";
 
 /** Loads the editor and the components that recover unsent text. They are one script. */
-export const loadRecovery = withTexts(() => import("./recovery"));
+export const loadRecovery = () => import("./recovery");
 
-const MessageEdit = lazyComponent(async () => ({ default: (await loadRecovery()).MessageEdit }));
+const MessageEdit = lazyComponent(async () => ({ default: (await loadRecovery()).MessageEdit }), {
+  lazyTexts: false,
+});
 // The user did not ask for the banner, so a failure to load it must not reload the page.
 const UnsentBanner = lazy(async () => ({
   default: (await loadRecovery().catch(() => undefined))?.UnsentBanner ?? (() => null),

@@ -32,4 +32,33 @@ export const texts: Translated<typeof english> = {
   "composer.poll": "投票を作成",
   "composer.confirm": "確認を依頼",
   "composer.later": "送信予約",
+  "composer.file.tooLarge": "サイズの上限を超えています",
+  "composer.file.full.person": "容量が足りません（あなたの残り{left}）",
+  "composer.file.full.server": "容量が足りません（サーバーの残り{left}）",
+  "composer.file.refused": "アップロードできません",
+  "edit.unsaved": "編集内容は保存されていません。",
+  "edit.continue": "編集を続ける",
+  "edit.empty": "メッセージが空です。テキストを入力するか、メッセージを削除してください。",
+  "edit.noFiles":
+    "送信済みのメッセージにはファイルを追加できません。新しいメッセージで送信してください。",
+  "unsent.title": "未送信のテキスト",
+  "unsent.count": { other: "未送信のメッセージや編集が{count}件あります。" },
+  "unsent.show": "表示",
+  "unsent.hide": "隠す",
+  "unsent.move": "入力欄に移す",
+  "warning.deactivated": "{name}さんは利用停止中のため、メッセージは届きません。",
+  "warning.removed": "このユーザーは削除されたため、メッセージは届きません。",
+  "warning.allDeactivated": "ほかのメンバーは全員利用停止中のため、メッセージは届きません。",
+  "warning.mention.deactivated": "{name}さんは利用停止中のため、通知されませんでした。",
+  "warning.mention.absent": "{name}さんはこの会話に参加していないため、通知されませんでした。",
+  "warning.mention.askAdmin":
+    "{name}さんはこの会話に参加していないため、通知されませんでした。オーナーか管理者に追加を依頼してください。",
+  "warning.mention.direct":
+    "{name}さんはこの会話に参加していないため、通知されませんでした。一緒に話すにはグループを作成してください。",
+  "warning.mention.added":
+    "{name}さんがメンバーになりました。先ほどのメッセージは通知されていないため、もう一度メンションしてください。",
+  "warning.add": "会話に追加",
+  "warning.dismiss": "警告を閉じる",
+  "composer.guests": "この会話にはゲストが参加しています。",
+  "warning.mention.guest": "{name}さんはこの会話に参加していないため、通知されませんでした。",
 };

@@ -1,16 +1,13 @@
 export const texts = {
-  "block.user": "Block user",
   "block.title": "Block {name}?",
   "block.hint":
     "You cannot send each other direct messages. Elsewhere, their messages are collapsed and do not notify you. They are not notified of the block.",
   "block.submit": "Block",
   "block.direct": "You blocked this user. Neither of you can send messages here.",
-  "unblock.user": "Unblock user",
   "unblock.submit": "Unblock",
   "blocks.title": "Blocked users",
   "blocks.hint": "To block a user, open the menu of one of their messages.",
   "blocks.none": "No blocked users",
-  "report.open": "Report message",
   "report.hint":
     "Server administrators will see this message, your name and your reason. The author is not notified.",
   "report.reason": "Reason",

@@ -2,18 +2,15 @@ import type { Translated } from "../../../i18n/dictionary";
 import type { texts as english } from "./enLazy";
 
 export const texts: Translated<typeof english> = {
-  "block.user": "ユーザーをブロック",
   "block.title": "{name}さんをブロックしますか？",
   "block.hint":
     "お互いにダイレクトメッセージを送れなくなります。ほかの会話では相手のメッセージが折りたたまれ、通知も届きません。ブロックしたことは相手に通知されません。",
   "block.submit": "ブロック",
   "block.direct": "ブロック中のため、お互いにメッセージを送れません。",
-  "unblock.user": "ブロックを解除",
   "unblock.submit": "ブロック解除",
   "blocks.title": "ブロック中のユーザー",
   "blocks.hint": "ブロックするには、相手のメッセージのメニューを開きます。",
   "blocks.none": "ブロック中のユーザーはいません",
-  "report.open": "メッセージを報告",
   "report.hint":
     "このメッセージ、あなたの名前、理由がサーバーの管理者に届きます。投稿者には通知されません。",
   "report.reason": "理由",

@@ -28,7 +28,6 @@ export const texts = {
   "notify.test": "Check your devices",
   "notify.test.send": "Send test notification",
   "notify.test.none": "Notifications are off on all your devices.",
-  "diagnostics.title": "Why was I not notified?",
   "diagnostics.refresh": "Refresh",
   "diagnostics.settings": "Notification settings",
   "diagnostics.stored.read": "Stored on {when} · Read",

@@ -6,4 +6,5 @@ export const texts: Translated<typeof english> = {
   "notify.offer.phone": "このスマートフォンで通知を受け取る",
   "notify.later": "今はしない",
   "notify.turnOn": "オンにする",
+  "diagnostics.title": "通知されなかった理由",
 };

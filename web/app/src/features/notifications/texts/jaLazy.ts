@@ -34,7 +34,6 @@ export const texts: Translated<typeof english> = {
   "notify.test": "通知の動作確認",
   "notify.test.send": "テスト通知を送る",
   "notify.test.none": "通知がオンになっている端末がありません。",
-  "diagnostics.title": "通知されなかった理由",
   "diagnostics.refresh": "更新",
   "diagnostics.settings": "通知の設定",
   "diagnostics.stored.read": "{when} に保存 · 既読",
