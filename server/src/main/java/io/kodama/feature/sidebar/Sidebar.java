@@ -17,7 +17,7 @@ public record Sidebar(List<Section> sections, List<RoomId> favorites) {
   public static final Sidebar EMPTY = new Sidebar(List.of(), List.of());
 
   private static final int MAX_SECTIONS = 50;
-  private static final int MAX_ROOMS = 2_000;
+  public static final int MAX_ROOMS = 2_000;
 
   public record Section(
       String name,

@@ -1,12 +1,14 @@
 package io.kodama.feature.sidebar;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.kodama.core.rest.ApiJson;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
-import java.nio.charset.StandardCharsets;
+import io.kodama.platform.runtime.Json;
+import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,15 +26,16 @@ public record SidebarStore(Database database) {
   /** A sidebar with its revision, which is 0 until the first write. */
   public record Versioned(long rev, @JsonUnwrapped Sidebar sidebar) {}
 
+  /** The JSON in the {@code layout} column. Renaming a component needs a migration. */
+  private record Layout(List<StoredSection> sections, List<Long> favorites) {}
+
+  private record StoredSection(String name, List<Long> rooms, boolean collapsed) {}
+
   public Versioned find(UserId user) {
     return database
         .query(FIND)
         .set("user_id", user)
-        .one(
-            row ->
-                new Versioned(
-                    row.getLong(1),
-                    Sidebar.parse(row.getString(2).getBytes(StandardCharsets.UTF_8))))
+        .one(row -> new Versioned(row.getLong(1), decode(row.getString(2))))
         .map(found -> new Versioned(found.rev(), retainJoined(user, found.sidebar())))
         .orElse(new Versioned(0, Sidebar.EMPTY));
   }
@@ -48,9 +51,38 @@ public record SidebarStore(Database database) {
             .write(rev == 0 ? INSERT : UPDATE)
             .set("user_id", user)
             .set("rev", rev)
-            .set("layout", new String(ApiJson.write(sidebar), StandardCharsets.UTF_8))
+            .set("layout", encode(sidebar))
             .updateAny();
     return stored ? Optional.of(new Versioned(rev + 1, sidebar)) : Optional.empty();
+  }
+
+  private static String encode(Sidebar sidebar) {
+    List<StoredSection> sections =
+        sidebar.sections().stream()
+            .map(one -> new StoredSection(one.name(), toNumbers(one.roomIds()), one.collapsed()))
+            .toList();
+    return Json.JSON.valueToTree(new Layout(sections, toNumbers(sidebar.favorites()))).toString();
+  }
+
+  private static Sidebar decode(String json) {
+    try {
+      Layout layout = Json.JSON.readValue(json, Layout.class);
+      return new Sidebar(
+          layout.sections().stream()
+              .map(one -> new Sidebar.Section(one.name(), toRooms(one.rooms()), one.collapsed()))
+              .toList(),
+          toRooms(layout.favorites()));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static List<Long> toNumbers(List<RoomId> rooms) {
+    return rooms.stream().map(RoomId::value).toList();
+  }
+
+  private static List<RoomId> toRooms(List<Long> numbers) {
+    return numbers.stream().map(RoomId::new).toList();
   }
 
   private Sidebar retainJoined(UserId user, Sidebar sidebar) {
