@@ -54,4 +54,51 @@ test("a member sees a new topic, and cannot post in an announcement room", async
   await page.getByRole("switch", { name: "Only admins can post" }).click();
   await composer(member).waitFor({ state: "hidden" });
   await checkScreen(member, "announcement-room");
+  await checkScreen(page, "announcement-settings");
+});
+
+test("the focus stays in the sidebar when a section is moved, renamed and deleted", async () => {
+  const ann = await account(url, "Ann");
+  const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Launch", memberIds: [] });
+  const long = "お客様とのプロジェクト".repeat(4);
+  const sections = [
+    { name: "Projects", roomIds: [roomId] },
+    { name: long, roomIds: [] },
+  ];
+  await ann.api.setSidebar({ rev: 0, favorites: [], sections });
+  const page = await open(ann, `/r/${roomId}`);
+  await composer(page).waitFor();
+  const focused = sidebar(page).locator(":focus");
+  const choose = async (section: string, name: string) => {
+    await button(page, `Actions for ${section}`).press("Enter");
+    await page.getByRole("menuitem", { name }).press("Enter");
+  };
+
+  await choose("Projects", "Move down");
+  await sidebar(page).locator(`section[aria-label="${long}"] + section :focus`).waitFor();
+  await choose("Projects", "Rename section");
+  await page.getByRole("textbox", { name: "Name", exact: true }).fill("Work");
+  await page.keyboard.press("Enter");
+  await sidebar(page).getByRole("region", { name: "Work" }).locator(":focus").waitFor();
+  await checkScreen(await open(ann, "/", { viewport: { width: 390, height: 800 } }), "sidebar");
+  await choose("Work", "Delete section");
+  await button(page, "Actions for Work").waitFor({ state: "detached" });
+  expect(await focused.count()).toBe(1);
+  await sidebar(page).getByRole("link", { name: "Launch" }).waitFor();
+});
+
+test("the channel browser shows topics", async () => {
+  const ann = await account(url, "Ann");
+  const name = `news-${ann.userId}`;
+  const topic = "Company news. 全社へのお知らせ。".repeat(8);
+  const { roomId } = await ann.api.createRoom({ roomType: "channel", name });
+  await ann.api.updateRoom(roomId, { topic });
+  const page = await open(ann, `/r/${roomId}`);
+  await composer(page).waitFor();
+  await checkScreen(page, "long-topic");
+  await button(page, "New conversation").click();
+  await page.getByRole("menuitem", { name: "Browse channels" }).click();
+  await page.getByRole("dialog").getByRole("searchbox").fill(name);
+  await page.getByRole("dialog").getByText(topic).waitFor();
+  await checkScreen(page, "channel-topics");
 });

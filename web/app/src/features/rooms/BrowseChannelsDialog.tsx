@@ -82,6 +82,15 @@ export default function BrowseChannelsDialog({
                       <span translate="no" className="block truncate font-medium">
                         {channel.name}
                       </span>
+                      {channel.topic && (
+                        <span
+                          dir="auto"
+                          title={channel.topic}
+                          className="line-clamp-2 text-fine wrap-anywhere text-ink-soft"
+                        >
+                          {channel.topic}
+                        </span>
+                      )}
                       <span className="block text-xs text-ink-faint">
                         {t("room.members", { count: channel.membersCount })}
                       </span>

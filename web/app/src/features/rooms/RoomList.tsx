@@ -120,7 +120,7 @@ function Section({
   readonly onAdd?: (() => void) | undefined;
   readonly children?: ReactNode;
 }) {
-  if (rooms.length === 0 && !children && !custom) {
+  if (rooms.length === 0 && !children && (!custom || rail)) {
     return null;
   }
   return (

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { room } from "../../../test/values";
 import {
+  applyLayout,
   EMPTY_ORDER,
   type OrderContext,
   orderRooms,
@@ -113,4 +114,33 @@ test("placement is idempotent", () => {
   const once = orderRooms(EMPTY_ORDER, rooms, context);
 
   expect(orderRooms(once, rooms, context)).toEqual(once);
+});
+
+test("lists a room once: as unread, else as a favorite, else in its first section", () => {
+  const rooms = (...ids: string[]) => ids.map((roomId) => room({ roomId }));
+  const sections = [
+    { name: "One", roomIds: ["e", "left", "a", "b", "c"] },
+    { name: "Two", roomIds: ["c"] },
+  ];
+  expect(
+    applyLayout(
+      { unread: rooms("a"), channels: rooms("b", "c", "d"), directs: rooms("e", "f") },
+      { rev: 1, favorites: ["a", "b"], sections },
+      undefined,
+    ),
+  ).toMatchObject({
+    unread: rooms("a"),
+    favorites: rooms("b"),
+    custom: [{ rooms: rooms("e", "c") }, { rooms: [] }],
+    channels: rooms("d"),
+    directs: rooms("f"),
+  });
+});
+
+test("a collapsed section shows only the open room", () => {
+  const channels = [room({ roomId: "a" }), room({ roomId: "b" })];
+  const sections = [{ name: "One", roomIds: ["a", "b"], collapsed: true }];
+  expect(
+    applyLayout({ unread: [], channels, directs: [] }, { rev: 1, favorites: [], sections }, "b"),
+  ).toMatchObject({ custom: [{ rooms: [{ roomId: "b" }] }], channels: [] });
 });

@@ -26,7 +26,10 @@ async function save(chat: Chat, change: LayoutChange): Promise<void> {
       layout.setState((current) => (current.rev > saved.rev ? current : saved));
       return;
     } catch (error) {
-      if (attempt === MAX_ATTEMPTS || !(error instanceof ProblemError && error.code === "changed")) {
+      if (
+        attempt === MAX_ATTEMPTS ||
+        !(error instanceof ProblemError && error.code === "changed")
+      ) {
         throw error;
       }
       layout.setState(await api.sidebar());

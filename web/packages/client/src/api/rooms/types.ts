@@ -61,6 +61,7 @@ export interface Channel {
   readonly roomId: string;
   readonly roomType: "channel";
   readonly name: string;
+  readonly topic?: string;
   readonly membersCount: number;
   /** Whether the caller is a member. */
   readonly joined: boolean;
