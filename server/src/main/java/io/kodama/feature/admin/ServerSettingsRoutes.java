@@ -107,10 +107,11 @@ public record ServerSettingsRoutes(
     }
     List<String> words = request.body(BlockedWordsUpdate.class).validated();
     Boolean linkPreviews = request.body(LinkPreviewsUpdate.class).linkPreviews();
-    teamSettings.update(choices, request.actor());
     if (linkPreviews != null) {
       store.setLinkPreviews(linkPreviews, request.actor(), clock.instant());
     }
+    // Notifies the change listeners, which must see the new link_previews.
+    teamSettings.update(choices, request.actor());
     if (words != null) {
       rules.store().setBlockedWords(words, request.actor(), clock.instant());
       rules.refresh();

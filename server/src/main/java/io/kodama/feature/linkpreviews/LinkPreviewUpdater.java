@@ -20,11 +20,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Makes the previews of a message match its current text. Idempotent and thread-safe; blocks. */
+/**
+ * Makes the previews of a message match its current text. Idempotent and thread-safe; blocks.
+ *
+ * @param publicUrl this server's URL; links to it get no preview, because its pages need a sign-in
+ */
 record LinkPreviewUpdater(
     CoreStores stores,
     LinkPreviewStore store,
     PreviewLoader loader,
+    Optional<URI> publicUrl,
     Consumer<RoomSignal> publisher,
     InstantSource clock) {
   private static final String IMAGE_URL = Api.BASE + LinkPreviewRoutes.IMAGES_PATH;
@@ -53,13 +58,21 @@ record LinkPreviewUpdater(
     for (String url : WebUrls.in(message.content())) {
       Optional<Link> link =
           message.extras().links().stream().filter(known -> known.url().equals(url)).findFirst();
-      Optional<URI> target = WebUrls.parse(url);
+      Optional<URI> target = WebUrls.parse(url).filter(this::isExternal);
       if (link.isEmpty() && job.mayFetch() && target.isPresent()) {
         link = loader.load(target.get()).map(preview -> toLink(job, url, preview));
       }
       link.ifPresent(links::add);
     }
+    if (Thread.interrupted()) {
+      // A shutdown aborts downloads. Their failures must not complete the job.
+      throw new InterruptedException();
+    }
     return links;
+  }
+
+  private boolean isExternal(URI url) {
+    return publicUrl.filter(base -> WebUrls.isWithin(url, base)).isEmpty();
   }
 
   private Link toLink(Job job, String url, PreviewLoader.Preview preview) {

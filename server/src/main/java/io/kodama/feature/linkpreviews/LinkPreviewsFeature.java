@@ -13,6 +13,7 @@ import java.time.Duration;
 /** Link previews. Processes with the API role fetch them after a message is committed. */
 public record LinkPreviewsFeature(CoreServices core) implements Feature {
   private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL_WHILE_OFF = Duration.ofSeconds(30);
 
   @Override
   public void start() throws StartupException {
@@ -28,8 +29,11 @@ public record LinkPreviewsFeature(CoreServices core) implements Feature {
                 core.stores(),
                 new LinkPreviewStore(core.database()),
                 new PreviewLoader(new WebFetcher(egress, DOWNLOAD_TIMEOUT)),
+                core.config().http().publicUrl().flatMap(WebUrls::parse),
                 publisher::publishSignal,
-                core.clock()));
+                core.clock()),
+            POLL_INTERVAL_WHILE_OFF);
+    core.teamSettings().addChangeListener(dispatcher::onSettingsChanged);
     core.lifecycle().onStop("link previews", dispatcher::close);
     dispatcher.start();
   }

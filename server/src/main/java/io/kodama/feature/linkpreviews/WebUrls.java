@@ -3,7 +3,6 @@ package io.kodama.feature.linkpreviews;
 import io.kodama.model.TextSpans;
 import java.net.IDN;
 import java.net.URI;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -65,6 +64,21 @@ final class WebUrls {
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns whether a parsed URL is at or below another, over either HTTP or HTTPS. */
+  static boolean isWithin(URI url, URI base) {
+    return toPrefix(url).startsWith(toPrefix(base));
+  }
+
+  private static String toPrefix(URI url) {
+    int port = url.getPort() == 80 || url.getPort() == 443 ? -1 : url.getPort();
+    String path = url.getRawPath();
+    return url.getHost().toLowerCase(Locale.ROOT)
+        + ":"
+        + port
+        + path
+        + (path.endsWith("/") ? "" : "/");
   }
 
   /** Resolves a redirect target or an image URL, which may be relative. */

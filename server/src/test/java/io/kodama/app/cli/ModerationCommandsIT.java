@@ -62,6 +62,12 @@ class ModerationCommandsIT {
                   assertThatThrownBy(() -> ann.send(room, UUID.randomUUID(), "plonk"))
                       .hasMessageContaining("blocked word"));
       assertThat(kodama(0, "team", "set", "blocked-words=")).endsWith("blocked-words=\n");
+
+      assertThat(kodama(0, "team", "show")).contains("link-previews=false");
+      assertThat(kodama(0, "team", "set", "link-previews=true")).contains("link-previews=true");
+      assertThat(kodama(1, "team", "set", "link-previews=no")).contains("must be true or false");
+      kodama(1, "team", "set", "link-previews=false", "unknown=1");
+      assertThat(kodama(0, "team", "show")).contains("link-previews=true");
     }
   }
 }

@@ -21,6 +21,21 @@ class WebUrlsTest {
 
   @ParameterizedTest
   @CsvSource({
+    "https://chat.example/r/1/2, https://chat.example, true",
+    "http://CHAT.example, https://chat.example:443, true",
+    "https://example.com/chat?a, https://example.com/chat, true",
+    "https://example.com/chatter, https://example.com/chat, false",
+    "https://chat.example.org, https://chat.example, false",
+    "https://chat.example:8443, https://chat.example, false"
+  })
+  void shouldRecognizeUrlWithinBase(String url, String base, boolean expected) {
+    assertThat(
+            WebUrls.isWithin(WebUrls.parse(url).orElseThrow(), WebUrls.parse(base).orElseThrow()))
+        .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "HTTPS://example.com, https://example.com/",
     "https://例え.example/森?q=a|b#top, https://xn--r8jz45g.example/%E6%A3%AE?q=a%7Cb",
     "http://[2001:db8::1]:81/%41/5%, http://[2001:db8::1]:81/%41/5%25"
