@@ -205,9 +205,15 @@ public final class FakePushServer implements AutoCloseable {
     willRespond(CLOSE, "");
   }
 
-  /** Sends GOAWAY on all connections and waits until they are closed, as on an idle server. */
+  /** Sends GOAWAY on every connection, and waits until the client has read it. */
   public void goAway() {
-    connections.forEach(connection -> connection.goAway(0));
+    for (HttpConnection connection : connections) {
+      // The client keeps the connection until its idle timeout, so a ping serves as the marker.
+      connection
+          .goAway(0)
+          .ping(Buffer.buffer(new byte[8]))
+          .onSuccess(_ -> connections.remove(connection));
+    }
     await().until(connections::isEmpty);
   }
 
