@@ -9,7 +9,7 @@ import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.feature.search.index.SearchIndex.Criteria;
 import io.kodama.feature.search.index.SearchIndex.Hit;
 import io.kodama.feature.search.index.SearchQuery;
-import io.kodama.model.Attachment;
+import io.kodama.feature.search.index.SecondaryTexts;
 import io.kodama.model.FoldedText.Span;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
@@ -131,25 +131,25 @@ public record SearchService(SearchStore store, Supplier<ActiveIndex> indexes) {
       return Optional.empty();
     }
     SearchableText content = new SearchableText(message.content());
-    List<SearchableText> files =
-        message.files().stream().map(Attachment::name).map(SearchableText::new).toList();
+    List<SearchableText> secondary =
+        SecondaryTexts.of(message).stream().map(SearchableText::new).toList();
     return interpretations.stream()
         .filter(interpretation -> interpretation.selection().matchesFilters(message))
-        .flatMap(interpretation -> matches(content, files, interpretation.query()).stream())
+        .flatMap(interpretation -> matches(content, secondary, interpretation.query()).stream())
         .findFirst();
   }
 
   private static Optional<List<Span>> matches(
-      SearchableText content, List<SearchableText> files, SearchQuery query) {
+      SearchableText content, List<SearchableText> secondary, SearchQuery query) {
     for (Phrase phrase : query.without()) {
-      if (!phrase.findIn(content).isEmpty() || occursIn(phrase, files)) {
+      if (!phrase.findIn(content).isEmpty() || occursIn(phrase, secondary)) {
         return Optional.empty();
       }
     }
     List<Span> spans = new ArrayList<>();
     for (Phrase phrase : query.phrases()) {
       List<Span> occurrences = phrase.findIn(content);
-      if (occurrences.isEmpty() && !occursIn(phrase, files)) {
+      if (occurrences.isEmpty() && !occursIn(phrase, secondary)) {
         return Optional.empty();
       }
       spans.addAll(occurrences);
@@ -157,8 +157,8 @@ public record SearchService(SearchStore store, Supplier<ActiveIndex> indexes) {
     return Optional.of(mergeSpans(spans));
   }
 
-  private static boolean occursIn(Phrase phrase, List<SearchableText> files) {
-    return files.stream().anyMatch(name -> !phrase.findIn(name).isEmpty());
+  private static boolean occursIn(Phrase phrase, List<SearchableText> secondary) {
+    return secondary.stream().anyMatch(text -> !phrase.findIn(text).isEmpty());
   }
 
   /** Sorts spans and merges overlapping ones. */

@@ -203,4 +203,37 @@ class SearchIT {
     assertThat(found(ann, words.replace("w", "-x") + " -last")).isEmpty();
     assertThat(found(ann, words + " last", "&sort=best")).hasSize(1);
   }
+
+  @Test
+  void shouldFindPollOptionsAndForwardedTextAndFiles() {
+    RoomId source = api.createGroup(ann);
+    String file =
+        ann.post("/rooms/" + source + "/files?name=menu.bin", new byte[] {1}).text("file_id");
+    ann.post(
+        "/rooms/" + source + "/messages",
+        Map.of(
+            "client_id",
+            UUID.randomUUID(),
+            "content",
+            "canteen https://example.com/",
+            "file_ids",
+            List.of(file)));
+    ann.post(
+        "/rooms/" + room + "/messages",
+        Map.of(
+            "client_id",
+            UUID.randomUUID(),
+            "content",
+            "Lunch?",
+            "poll",
+            Map.of("options", List.of("soba", "うどん")),
+            "forward",
+            Map.of("room_id", source.toString(), "seq", 1)));
+
+    for (String query : List.of("soba", "どん", "canteen", "menu", "lunch has:file has:link")) {
+      awaitFound(bob, query, "Lunch?");
+    }
+    assertThat(found(bob, "lunch -soba")).isEmpty();
+    assertThat(search(bob, "canteen").json().findValue("matches")).isNull();
+  }
 }

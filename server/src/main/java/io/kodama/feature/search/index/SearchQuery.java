@@ -74,13 +74,14 @@ public record SearchQuery(
     /** Returns the kinds of content in a message. */
     public static Set<Kind> of(Message message) {
       Set<Kind> kinds = EnumSet.noneOf(Kind.class);
-      if (!message.files().isEmpty()) {
+      if (!message.allFiles().isEmpty()) {
         kinds.add(FILE);
       }
-      if (message.files().stream().anyMatch(file -> file.contentType().startsWith("image/"))) {
+      if (message.allFiles().stream().anyMatch(file -> file.contentType().startsWith("image/"))) {
         kinds.add(IMAGE);
       }
-      if (URL.matcher(message.content()).find()) {
+      if (URL.matcher(message.content()).find()
+          || SecondaryTexts.of(message).stream().anyMatch(URL.asPredicate())) {
         kinds.add(LINK);
       }
       return kinds;

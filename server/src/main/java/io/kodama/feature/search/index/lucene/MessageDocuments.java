@@ -1,9 +1,9 @@
 package io.kodama.feature.search.index.lucene;
 
 import io.kodama.feature.search.index.SearchQuery.Kind;
+import io.kodama.feature.search.index.SecondaryTexts;
 import io.kodama.feature.search.index.TextSegmenter;
 import io.kodama.feature.search.index.TextSegmenter.Segment;
-import io.kodama.model.Attachment;
 import io.kodama.model.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,11 +63,10 @@ final class MessageDocuments {
 
   private static List<Segment> segments(Message message) {
     List<Segment> segments = new ArrayList<>(TextSegmenter.split(message.content()));
-    if (!message
-        .messageType()
-        .equals(Message.FILE_TYPE)) { // in a file message, the content already is the file names
-      for (Attachment file : message.files()) {
-        segments.addAll(TextSegmenter.split(file.name()));
+    // The content of a file message already consists of the file names.
+    if (!message.messageType().equals(Message.FILE_TYPE)) {
+      for (String text : SecondaryTexts.of(message)) {
+        segments.addAll(TextSegmenter.split(text));
       }
     }
     return segments;
