@@ -12,16 +12,12 @@ import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.core.store.ReactionsJson;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
-import io.kodama.model.Reaction;
 import io.kodama.model.RoomId;
 import io.kodama.model.ThreadSummary;
-import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,7 +25,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -50,16 +45,11 @@ public final class ChangeBatch {
   private static final Sql READ =
       Sql.combine(
           READ_MESSAGES,
-          Sql.of("find_active_reactions"),
+          ReactionBatch.READ,
           Sql.of("count_pins"),
           MentionResolver.RESOLVE_MENTIONS);
   private static final Sql WRITE =
-      Sql.combine(
-          WRITE_MESSAGES,
-          Sql.of("update_contents"),
-          Sql.of("upsert_reactions"),
-          Sql.of("delete_reactions"),
-          COMMIT);
+      Sql.combine(WRITE_MESSAGES, Sql.of("update_contents"), ReactionBatch.WRITE, COMMIT);
 
   // A batch runs the statements for votes and confirmations, those for other changes, or both.
   private static final Sql READ_RESPONSES = Sql.combine(READ_MESSAGES, ResponseBatch.READ);
@@ -68,20 +58,6 @@ public final class ChangeBatch {
   private static final Sql READ_BOTH = Sql.combine(READ, ResponseBatch.READ);
   private static final Sql WRITE_BOTH = Sql.combine(ResponseBatch.WRITE, WRITE);
 
-  private static final Sql LIST_NEWEST_REPLIES = Sql.of("list_newest_replies");
-
-  /** The number of newest replies that are scanned for recent authors. */
-  private static final int MAX_SCANNED_REPLIES = 200;
-
-  private record Reply(long seq, UserId user, Instant at) {}
-
-  private static final Sql LIST_NEWEST_REACTORS = Sql.of("list_newest_reactors");
-
-  private record ReactionKey(MessageRowKey position, UserId user, String reaction) {}
-
-  /** A reaction that was added or removed. */
-  private record ReactionToggle(long rev, boolean on) {}
-
   private final Connection connection;
   private final @Nullable RemoteTier remote;
   private final Map<RoomId, Long> revs = new HashMap<>();
@@ -89,16 +65,13 @@ public final class ChangeBatch {
   private final Map<RoomId, Integer> pins = new HashMap<>();
   private final MentionResolver mentionResolver;
   private final ResponseBatch responses = new ResponseBatch();
+  private final ReactionBatch reactions = new ReactionBatch();
+  private final DeletedReplies deletedReplies = new DeletedReplies();
   private boolean onlyResponses;
-  private final Set<ReactionKey> activeReactions = new HashSet<>();
 
   private final Set<RoomId> changedRooms = new HashSet<>();
   private final Map<MessageRowKey, Message> changed = new LinkedHashMap<>();
   private final Set<MessageRowKey> rewritten = new HashSet<>();
-  private final Map<ReactionKey, ReactionToggle> toggles = new LinkedHashMap<>();
-
-  /** The deleted replies of each thread. */
-  private final Map<MessageRowKey, Set<Long>> deletedReplies = new HashMap<>();
 
   /**
    * Creates a batch without edits.
@@ -130,8 +103,7 @@ public final class ChangeBatch {
       outcomes.add(apply(request));
     }
     if (!changed.isEmpty()) {
-      refillReactorLists();
-      refreshThreadSummaries();
+      refreshSummaries();
       write();
     }
     return outcomes.stream().map(this::asStored).toList();
@@ -157,8 +129,7 @@ public final class ChangeBatch {
     if (message == null) {
       return new Outcome.Rejected(RejectionReason.NO_MESSAGE);
     }
-    ReactionKey key = reactionKey(request);
-    boolean reacted = key != null && activeReactions.contains(key);
+    boolean reacted = reactions.isActive(request);
     int pinned = pins.getOrDefault(request.roomId(), 0);
     String newContent = request.change().content();
     String content = newContent == null ? null : message.extras().ownText(newContent);
@@ -185,12 +156,7 @@ public final class ChangeBatch {
         }
         recordChange(message, state);
         responses.record(request, state);
-        if (key != null) {
-          toggles.put(key, new ReactionToggle(rev, !reacted));
-          if (!activeReactions.remove(key)) {
-            activeReactions.add(key);
-          }
-        }
+        reactions.record(request, rev);
         yield new Outcome.Done(state);
       }
     };
@@ -217,17 +183,8 @@ public final class ChangeBatch {
     if (replies != null) {
       long rev = revs.merge(reply.roomId(), 1L, Long::sum);
       recordChange(thread, thread.withReplies(replies.withOneFewer()).withRev(rev));
-      deletedReplies
-          .computeIfAbsent(MessageRowKey.of(thread), _ -> new HashSet<>())
-          .add(reply.seq());
+      deletedReplies.add(thread, reply);
     }
-  }
-
-  private static @Nullable ReactionKey reactionKey(ChangeRequest request) {
-    return request.change() instanceof Change.React react
-        ? new ReactionKey(
-            new MessageRowKey(request.roomId(), request.seq()), request.userId(), react.reaction())
-        : null;
   }
 
   private void recordChange(Message before, Message after) {
@@ -248,20 +205,14 @@ public final class ChangeBatch {
 
   /** Locks and reads the messages. Returns the positions that have no message in the database. */
   private Set<MessageRowKey> read(List<ChangeRequest> requests) throws SQLException {
-
     Set<RoomId> rooms = new HashSet<>();
     Set<RoomId> pinnedRooms = new HashSet<>();
     Set<MessageRowKey> positions = new HashSet<>();
-    Set<ReactionKey> key = new HashSet<>();
     for (ChangeRequest request : requests) {
       rooms.add(request.roomId());
       positions.add(new MessageRowKey(request.roomId(), request.seq()));
       if (request.change() instanceof Change.Pin) {
         pinnedRooms.add(request.roomId());
-      }
-      ReactionKey reaction = reactionKey(request);
-      if (reaction != null) {
-        key.add(reaction);
       }
       String content = request.change().content();
       if (content != null) {
@@ -275,7 +226,7 @@ public final class ChangeBatch {
     MessageRowKey.bind(statement, "room_ids", "seqs", positions);
     if (!onlyResponses) {
       statement.setLongs("pinned_rooms", pinnedRooms, RoomId::value);
-      bindReactionKeys(statement, key);
+      ReactionBatch.bindRead(statement, requests);
       mentionResolver.bind(statement);
     }
     if (!responses.isEmpty()) {
@@ -286,13 +237,7 @@ public final class ChangeBatch {
           results.next(row -> revs.put(new RoomId(row.getLong(1)), row.getLong(2)));
           results.next(Rows::messageWithDetails).forEach(m -> messages.put(MessageRowKey.of(m), m));
           if (!onlyResponses) {
-            results.next(
-                row ->
-                    activeReactions.add(
-                        new ReactionKey(
-                            new MessageRowKey(new RoomId(row.getLong(1)), row.getLong(2)),
-                            new UserId(row.getLong(3)),
-                            row.getString(4))));
+            reactions.read(results);
             results.next(row -> pins.put(new RoomId(row.getLong(1)), row.getInt(2)));
             mentionResolver.read(results);
           }
@@ -325,81 +270,13 @@ public final class ChangeBatch {
     }
   }
 
-  /** Recomputes the latest reply and recent authors of the threads that lost replies. */
-  private void refreshThreadSummaries() throws SQLException {
-    for (Map.Entry<MessageRowKey, Set<Long>> entry : deletedReplies.entrySet()) {
-      Message thread = Objects.requireNonNull(changed.get(entry.getKey()));
-      ThreadSummary replies = thread.revision().replies();
-      if (replies != null) {
-        changed.put(
-            entry.getKey(),
-            thread.withReplies(
-                summarizeReplies(entry.getKey(), entry.getValue(), replies.count())));
-      }
-    }
-  }
-
-  /** Refills the lists of three users from which a reaction or a vote was removed. */
-  private void refillReactorLists() throws SQLException {
+  /** Recomputes the summaries from which a reaction, a vote or a reply was removed. */
+  private void refreshSummaries() throws SQLException {
     for (Map.Entry<MessageRowKey, Message> entry : changed.entrySet()) {
-      List<Reaction> reactions = new ArrayList<>(entry.getValue().revision().reactions());
-      for (int i = 0; i < reactions.size(); i++) {
-        Reaction reaction = reactions.get(i);
-        if (reaction.userIds().size() < Math.min(reaction.count(), Reaction.MAX_LISTED_USERS)) {
-          reactions.set(i, withRefilledReactors(entry.getKey(), reaction));
-        }
-      }
-      entry.setValue(
-          responses.withRefilledVoters(
-              connection, entry.getValue().withReactions(List.copyOf(reactions))));
+      Message message = reactions.withRefilledReactors(connection, entry.getValue());
+      message = responses.withRefilledVoters(connection, message);
+      entry.setValue(deletedReplies.withRefreshedSummary(connection, message));
     }
-  }
-
-  private Reaction withRefilledReactors(MessageRowKey position, Reaction reaction)
-      throws SQLException {
-    Set<UserId> toggledUsers = new HashSet<>();
-    toggles.keySet().stream()
-        .filter(
-            key -> key.position().equals(position) && key.reaction().equals(reaction.reaction()))
-        .forEach(key -> toggledUsers.add(key.user()));
-    List<UserId> users =
-        new ArrayList<>(reaction.userIds().stream().filter(toggledUsers::contains).toList());
-    users.addAll(
-        LIST_NEWEST_REACTORS
-            .on(connection)
-            .set("room_id", position.room())
-            .set("seq", position.seq())
-            .set("reaction", reaction.reaction())
-            .setLongs("except", toggledUsers, UserId::value)
-            .set("limit", Reaction.MAX_LISTED_USERS - users.size())
-            .all(row -> new UserId(row.getLong(1))));
-    return new Reaction(reaction.reaction(), reaction.count(), List.copyOf(users));
-  }
-
-  /**
-   * Returns a thread's summary from its newest replies.
-   *
-   * @param except the replies that this transaction deletes
-   * @param count the number of remaining replies
-   */
-  private ThreadSummary summarizeReplies(MessageRowKey thread, Set<Long> except, long count)
-      throws SQLException {
-    List<Reply> newest =
-        LIST_NEWEST_REPLIES
-            .on(connection)
-            .set("room_id", thread.room())
-            .set("thread_seq", thread.seq())
-            .setLongs("except", except, seq -> seq)
-            .set("limit", MAX_SCANNED_REPLIES)
-            .all(
-                row ->
-                    new Reply(
-                        row.getLong(1), new UserId(row.getLong(2)), SqlValues.instant(row, 3)));
-    return new ThreadSummary(
-        count,
-        newest.getFirst().seq(),
-        newest.getFirst().at(),
-        newest.stream().map(Reply::user).distinct().limit(ThreadSummary.MAX_LISTED_USERS).toList());
   }
 
   private void write() throws SQLException {
@@ -408,8 +285,6 @@ public final class ChangeBatch {
         connection,
         rewritten.stream().map(changed::get).filter(LinkPreviewQueue::needsJobAfterEdit).toList());
     Collection<Message> states = changed.values();
-    List<MessageRowKey> deleted =
-        states.stream().filter(Message::isDeleted).map(MessageRowKey::of).toList();
     Query statement =
         (onlyResponses ? WRITE_RESPONSES : responses.isEmpty() ? WRITE : WRITE_BOTH)
             .on(connection)
@@ -434,22 +309,12 @@ public final class ChangeBatch {
       MessageRowKey.bind(statement, "text_rooms", "text_seqs", rewritten);
       statement.setTexts("types", rewritten, text(Message::messageType));
       statement.setTexts("contents", rewritten, text(Message::content));
-      bindReactionKeys(statement, toggles.keySet());
-      statement.setLongs("reacted_revs", toggles.values(), ReactionToggle::rev);
-      statement.setFlags("are_on", toggles.values(), ReactionToggle::on);
-      MessageRowKey.bind(statement, "deleted_rooms", "deleted_seqs", deleted);
+      reactions.bindWrite(statement, states);
     }
     statement.run();
   }
 
   private Function<MessageRowKey, String> text(Function<Message, String> part) {
     return position -> part.apply(messages.get(position));
-  }
-
-  private static void bindReactionKeys(Query statement, Collection<ReactionKey> key) {
-    statement.setLongs("reacted_rooms", key, o -> o.position().room().value());
-    statement.setLongs("reacted_seqs", key, o -> o.position().seq());
-    statement.setLongs("reacting_users", key, o -> o.user().value());
-    statement.setTexts("reactions", key, ReactionKey::reaction);
   }
 }

@@ -2,23 +2,8 @@
 -- Locks in ID order, as a message batch does.
 SELECT room_id, last_rev, has_details FROM rooms WHERE room_id = ANY (:locked_rooms) ORDER BY room_id FOR NO KEY UPDATE
 
--- name: find_active_reactions
--- Returns the given reactions that are currently set.
-SELECT r.room_id, r.seq, r.user_id, r.reaction
-FROM unnest(:reacted_rooms::bigint[], :reacted_seqs::bigint[], :reacting_users::bigint[], :reactions::text[])
-  AS d (room_id, seq, user_id, reaction)
-CROSS JOIN LATERAL (
-  SELECT * FROM reactions WHERE room_id = d.room_id AND seq = d.seq AND user_id = d.user_id AND reaction = d.reaction LIMIT 1) r
-WHERE r.is_on
-
 -- name: count_pins
 SELECT room_id, count(*) FROM message_changes WHERE room_id = ANY (:pinned_rooms) AND pinned_at IS NOT NULL GROUP BY room_id
-
--- name: list_newest_reactors
--- :except lists the users whose reactions changed in this transaction.
-SELECT user_id FROM reactions
-WHERE room_id = :room_id AND seq = :seq AND reaction = :reaction AND is_on AND user_id <> ALL (:except::bigint[])
-ORDER BY rev DESC LIMIT :limit
 
 -- name: update_room_revs
 UPDATE rooms SET last_rev = d.rev, has_details = true
@@ -43,27 +28,6 @@ UPDATE messages m SET message_type = d.message_type, content = d.content
 FROM unnest(:text_rooms::bigint[], :text_seqs::bigint[], :types::text[], :contents::text[])
   AS d (room_id, seq, message_type, content)
 WHERE m.room_id = d.room_id AND m.seq = d.seq
-
--- name: upsert_reactions
-INSERT INTO reactions (room_id, seq, user_id, reaction, rev, is_on)
-SELECT * FROM unnest(:reacted_rooms::bigint[], :reacted_seqs::bigint[], :reacting_users::bigint[], :reactions::text[],
-                     :reacted_revs::bigint[], :are_on::boolean[])
-ON CONFLICT (room_id, seq, user_id, reaction) DO UPDATE SET rev = excluded.rev, is_on = excluded.is_on
-
--- name: delete_reactions
--- Deletes the reactions to deleted messages.
-DELETE FROM reactions r USING unnest(:deleted_rooms::bigint[], :deleted_seqs::bigint[]) AS d (room_id, seq)
-WHERE r.room_id = d.room_id AND r.seq = d.seq
-
--- name: list_newest_replies
--- The newest replies in a thread, excluding deleted ones. :except lists those that this transaction deletes.
-SELECT c.seq, coalesce(m.user_id, c.sent_by), coalesce(m.accepted_at, c.sent_at)
-FROM (
-  SELECT seq, sent_by, sent_at FROM message_changes
-  WHERE room_id = :room_id AND thread_seq = :thread_seq AND NOT deleted AND seq <> ALL (:except::bigint[])
-  ORDER BY seq DESC LIMIT :limit) c
-LEFT JOIN LATERAL (SELECT user_id, accepted_at FROM messages WHERE room_id = :room_id AND seq = c.seq LIMIT 1) m ON true
-ORDER BY c.seq DESC
 
 -- name: commit
 -- Commits in the same round trip as the last write.

@@ -4,6 +4,7 @@ import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.AppendOutcome.Stored;
 import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MessageExtrasJson;
+import io.kodama.core.store.RoomTail;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;

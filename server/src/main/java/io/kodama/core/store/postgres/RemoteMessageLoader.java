@@ -28,7 +28,7 @@ public final class RemoteMessageLoader {
   private static final Sql SCHEDULE_OFFLOAD = Sql.of(RemoteAppendBatch.class, "schedule_offload");
 
   private static final Sql DETAILS =
-      Sql.combine(Sql.of("insert_details"), Sql.of(ChangeBatch.class, "upsert_reactions"));
+      Sql.combine(Sql.of("insert_details"), Sql.of(ReactionBatch.class, "upsert_reactions"));
 
   private final RemoteMessageStore store;
 

@@ -1,6 +1,7 @@
 package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.AdaptiveBatchSize;
+import io.kodama.core.store.DeadlineRemoteStore;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.feature.notifications.store.RemoteNotificationReader;
 import io.kodama.model.RoomId;

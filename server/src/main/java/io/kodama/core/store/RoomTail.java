@@ -1,4 +1,4 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store;
 
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
@@ -11,10 +11,10 @@ import io.kodama.model.Placement;
  *     that appear only in their thread
  * @param shownSeq the newest message in the room's main timeline
  */
-record RoomTail(long skipped, long shownSeq) {
+public record RoomTail(long skipped, long shownSeq) {
 
   /** Returns the totals after one more message. */
-  RoomTail after(Message message) {
+  public RoomTail after(Message message) {
     Placement placement = message.placement();
     return new RoomTail(
         placement.countsAsUnread() ? skipped : skipped + 1,

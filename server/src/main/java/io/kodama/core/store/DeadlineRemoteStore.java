@@ -1,9 +1,5 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store;
 
-import io.kodama.core.store.MemberReaction;
-import io.kodama.core.store.MessagePosition;
-import io.kodama.core.store.RemoteMessageStore;
-import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
@@ -23,14 +19,14 @@ import java.util.concurrent.TimeoutException;
  * Applies one deadline to all calls that a transaction makes to the external store while it holds
  * room locks. The timeout starts with the first call. Not thread-safe.
  */
-final class DeadlineRemoteStore implements RemoteMessageStore {
+public final class DeadlineRemoteStore implements RemoteMessageStore {
 
   private final RemoteMessageStore delegate;
   private final Duration timeout;
   private long startNanos;
   private boolean isStarted;
 
-  DeadlineRemoteStore(RemoteMessageStore delegate, Duration timeout) {
+  public DeadlineRemoteStore(RemoteMessageStore delegate, Duration timeout) {
     this.delegate = delegate;
     this.timeout = timeout;
   }
