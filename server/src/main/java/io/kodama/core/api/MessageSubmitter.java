@@ -86,7 +86,8 @@ public final class MessageSubmitter {
       case NOT_MEMBER -> RoomAccess.notFound();
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, reason.text());
       case BLOCKED_WORD -> ApiException.of(Code.BLOCKED_WORD, reason.text());
-      case ARCHIVED, ADMINS_ONLY, BLOCKED, NAMES_TOO_MANY -> ApiException.notAllowed(reason.text());
+      case ARCHIVED, ADMINS_ONLY, UPGRADING, BLOCKED, NAMES_TOO_MANY ->
+          ApiException.notAllowed(reason.text());
       case EMPTY,
           NOT_TEXT,
           BAD_TYPE,

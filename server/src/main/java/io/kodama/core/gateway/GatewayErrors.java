@@ -17,7 +17,7 @@ final class GatewayErrors {
   static ErrorCode code(Reason reason) {
     return switch (reason) {
       case NOT_MEMBER -> ErrorCode.NOT_MEMBER;
-      case BLOCKED, ADMINS_ONLY -> ErrorCode.NOT_ALLOWED;
+      case BLOCKED, ADMINS_ONLY, UPGRADING -> ErrorCode.NOT_ALLOWED;
       case TOO_LONG -> ErrorCode.TOO_LARGE;
       // Must stay BAD_REQUEST: released clients retry a message that is rejected with a code they
       // do not know.

@@ -99,6 +99,9 @@ public final class Intake {
     if (hasBlockedWord(submission)) {
       return rejectByRule(message, new Rejected(Reason.BLOCKED_WORD));
     }
+    if (rules.isUpgrading() && !submission.options().equals(SendOptions.NONE)) {
+      return rejectByRule(message, new Rejected(Reason.UPGRADING));
+    }
     if (!admissionControl.admits(message)) {
       return CompletableFuture.completedStage(new Busy(Receipt.Busy.forFillLevel(1).retryAfter()));
     }

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record SendingRuleStore(Database database) {
   public static final Sql ERASE_USER = Sql.of("erase_user");
   private static final Sql FIND_RULES_VERSION = Sql.of("find_rules_version");
+  private static final Sql IS_EARLIER_RELEASE_CONNECTED = Sql.of("is_earlier_release_connected");
   private static final Sql LIST_CHANGED_RULES = Sql.of("list_changed_rules");
   private static final Sql LIST_SLOW_MODE_POSTS = Sql.of("list_slow_mode_posts");
   private static final Sql FIND_SENDER = Sql.of("find_sender");
@@ -53,6 +54,10 @@ public record SendingRuleStore(Database database) {
                     SqlValues.instant(row, 2),
                     row.getLong(3),
                     List.of((String[]) row.getArray(4).getArray())));
+  }
+
+  boolean isEarlierReleaseConnected() {
+    return database.query(IS_EARLIER_RELEASE_CONNECTED).single(row -> row.getBoolean(1));
   }
 
   Map<RoomId, RoomRules> listChangedAfter(long version) {

@@ -3,6 +3,10 @@ SELECT coalesce(max(version), 0), now(), coalesce((SELECT version FROM sending_r
   ARRAY(SELECT handle_key FROM user_groups WHERE is_large)
 FROM sending_rule_changes
 
+-- name: is_earlier_release_connected
+-- Only the releases without polls, confirmations and forwards use this name.
+SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'kodama')
+
 -- name: list_changed_rules
 -- A deleted room has no rules.
 SELECT c.room_id, is_blocked_pair(r.direct_low, r.direct_high), r.slow_mode_s,

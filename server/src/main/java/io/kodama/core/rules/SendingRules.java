@@ -30,6 +30,12 @@ public final class SendingRules implements AutoCloseable {
   /** Covers the time between writing a slow mode post and committing it. */
   private static final Duration POST_OVERLAP = Duration.ofSeconds(3);
 
+  /**
+   * How many polls keep checking for an earlier release after it was last seen. It can reconnect,
+   * but it cannot start on this schema.
+   */
+  private static final int UPGRADE_CHECKS = 120;
+
   private final SendingRuleStore store;
   private final Map<RoomId, RoomRules> rooms = new ConcurrentHashMap<>();
   private final SlowModeTracker slowMode = new SlowModeTracker();
@@ -37,11 +43,13 @@ public final class SendingRules implements AutoCloseable {
   private volatile BlockedWords words = new BlockedWords(List.of());
   private volatile List<String> largeGroups = List.of();
   private volatile boolean storeAvailable = true;
+  private volatile boolean upgrading;
   private volatile @Nullable PeriodicTask pollTask;
 
   // Guarded by this.
   private Version loaded = new Version(0, Instant.EPOCH, 0, List.of());
   private boolean slowModeUsed;
+  private int upgradeChecksLeft = 1;
   private @Nullable Instant postsReadAt;
 
   public SendingRules(SendingRuleStore store) {
@@ -89,6 +97,14 @@ public final class SendingRules implements AutoCloseable {
 
   public SendingRuleStore store() {
     return store;
+  }
+
+  /**
+   * Returns true while a server of an earlier release runs. It would store a poll, a confirmation
+   * request or a forward as plain text, and delete shared blobs.
+   */
+  public boolean isUpgrading() {
+    return upgrading;
   }
 
   /** Returns false if the last poll failed. */
@@ -143,6 +159,10 @@ public final class SendingRules implements AutoCloseable {
       largeGroups = current.largeGroups();
       if (slowModeUsed) {
         loadPosts(current.readAt());
+      }
+      if (upgradeChecksLeft > 0) {
+        upgrading = store.isEarlierReleaseConnected();
+        upgradeChecksLeft = upgrading ? UPGRADE_CHECKS : upgradeChecksLeft - 1;
       }
       storeAvailable = true;
     } catch (StoreUnavailableException e) {

@@ -48,7 +48,8 @@ final class RetryingDataSource extends PGSimpleDataSource {
     setSocketTimeout((int) (config.timeout().toSeconds() * 3 / 2));
     setConnectTimeout(5);
     setTcpKeepAlive(true);
-    setApplicationName("kodama");
+    // The name "kodama" identifies an earlier release during a rolling upgrade.
+    setApplicationName("kodama-server");
     // Otherwise a row that violates a constraint would appear in the exception and in the logs.
     setLogServerErrorDetail(false);
   }

@@ -6,8 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
+import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.core.store.postgres.PostgresMessageChangeStore;
+import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.Sql;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -169,5 +173,61 @@ class PollsAndForwardsIT {
     } finally {
       api.admin().patch("/admin/settings", Map.of("blocked_words", List.of()));
     }
+  }
+
+  @Test
+  void shouldAcceptOnlyPlainMessagesWhileEarlierReleaseIsConnected() {
+    ValidatingApiClient node = api.serveWith(_ -> {});
+    Runnable refreshRules =
+        () ->
+            expect(
+                200,
+                api.admin()
+                    .withClient(node)
+                    .patch("/admin/settings", Map.of("blocked_words", List.of())));
+    ApiUser sender = ann.withClient(node);
+    Map<String, Object> poll = Map.of("client_id", UUID.randomUUID(), "content", "?", "poll", POLL);
+    api.database.transact(
+        "connect as an earlier release",
+        connection -> {
+          StoreFixture.setIdleTimeout(connection, Duration.ZERO);
+          Sql.parse("SET LOCAL application_name = 'kodama'").on(connection).run();
+          refreshRules.run();
+          return true;
+        });
+
+    expect(202, sender.post(messages, ApiFixture.newMessage("plain")));
+    assertThat(expect(403, sender.post(messages, poll)).body()).contains("upgraded");
+    expect(
+        403,
+        sender.post(messages, Map.of("client_id", UUID.randomUUID(), "forward", source(room, 1))));
+
+    refreshRules.run();
+    expect(202, sender.post(messages, poll));
+  }
+
+  @Test
+  void shouldShowAnonymousVoteOnlyToTheVoter() {
+    expect(
+        202,
+        send(
+            Map.of(
+                "content", "?", "poll", Map.of("options", List.of("a", "b"), "anonymous", true))));
+    expect(204, vote(1));
+    expect(204, ann.put(first + "/pin", Map.of()));
+
+    for (String path :
+        List.of(
+            first,
+            messages,
+            "/rooms/" + room + "/changes?after_rev=0",
+            "/rooms/" + room + "/pins")) {
+      assertThat(expect(200, owner.get(path)).body())
+          .contains("\"count\":1")
+          .doesNotContain(bob.id(), "\"mine\":true");
+      assertThat(bob.get(path).json().findValuesAsText("mine")).containsExactly("false", "true");
+    }
+    assertThat(owner.get(first + "/readers?state=confirmed").body()).doesNotContain(bob.id());
+    assertThat(owner.get(first + "/reactions/%2Fvote").body()).doesNotContain(bob.id());
   }
 }
