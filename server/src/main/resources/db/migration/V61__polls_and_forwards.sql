@@ -10,6 +10,17 @@ CREATE TABLE message_responses (
 );
 CREATE INDEX message_responses_rev ON message_responses (room_id, rev);
 
+-- The forwards that a cluster has acknowledged and may not have stored yet. Their source can be deleted in the meantime.
+CREATE TABLE queued_forwards (
+  room_id   bigint      NOT NULL,
+  user_id   bigint      NOT NULL,
+  client_id uuid        NOT NULL,
+  file_ids  bigint[],             -- the source's files, whose blobs must be kept
+  files     jsonb,                -- their rows
+  queued_at timestamptz NOT NULL DEFAULT now(),
+  PRIMARY KEY (room_id, user_id, client_id)
+);
+
 -- Whether a message was sent with a poll, a confirmation request or a forward. Only deletion removes these.
 CREATE FUNCTION has_sent_extras(extras jsonb) RETURNS boolean LANGUAGE sql IMMUTABLE
 RETURN coalesce(extras -> 'poll', extras -> 'confirmations', extras -> 'forwarded') IS NOT NULL;

@@ -12,6 +12,7 @@ import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSettings;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.rabbit.RabbitIngestLog;
+import io.kodama.core.intake.ForwardRecordingLog;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.live.LiveSettings;
 import io.kodama.core.live.redis.RedisLiveEventBus;
@@ -183,7 +184,7 @@ final class ClusterComposition implements ServerPorts {
 
   @Override
   public IngestLog ingest() throws StartupException {
-    return log.get();
+    return new ForwardRecordingLog(log.get(), stores.messages());
   }
 
   @Override

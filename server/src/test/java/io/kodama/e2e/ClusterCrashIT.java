@@ -1,14 +1,23 @@
 package io.kodama.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.client.frame.NewPoll;
+import io.kodama.client.frame.NewPost;
+import io.kodama.client.frame.Post;
+import io.kodama.client.http.KodamaApi;
 import io.kodama.local.ClusterComponent;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills cluster nodes during a conversation of four users on both gateways. No acked message may be
@@ -79,6 +88,38 @@ class ClusterCrashIT {
       conversation.awaitMessages(MESSAGES_PER_PHASE);
       conversation.stopAndVerify();
     }
+  }
+
+  @Test
+  void shouldStoreWholeForwardIfSourceIsDeletedWhileWorkersArePaused(@TempDir Path folder) {
+    TestUsers team = TestUsers.of(cluster, 1);
+    List<KodamaApi> nodes =
+        cluster.parts().apiUrls().stream()
+            .map(url -> KodamaApi.at(URI.create(url)).as(team.user(0).token()))
+            .toList();
+    KodamaApi api = nodes.getFirst();
+    String room = team.group();
+    String file = api.files().send(room, "a.bin", new byte[] {7}).fileId();
+    api.send(NewPost.to(room, "source").withFiles(List.of(file)));
+    await().until(() -> team.history(team.user(0), room).size() == 1);
+    NewPost forward =
+        NewPost.to(room, "Agreed?").forwarding(room, 1).withPoll(NewPoll.of("yes", "no"));
+
+    List<ClusterComponent> workers = List.of(node("worker-1"), node("worker-2"));
+    workers.forEach(ClusterComponent::pause);
+    try {
+      api.send(forward);
+      api.posts().delete(room, 1);
+      nodes.getLast().send(forward);
+    } finally {
+      workers.forEach(ClusterComponent::resume);
+    }
+
+    await().until(() -> team.history(team.user(0), room).size() == 2);
+    Post stored = api.posts().get(room, 2);
+    assertThat(stored.poll().options()).hasSize(2);
+    api.files().fetch(stored.forwarded().files().getFirst().fileId(), folder.resolve("copy"));
+    assertThat(folder.resolve("copy")).hasBinaryContent(new byte[] {7});
   }
 
   @Test

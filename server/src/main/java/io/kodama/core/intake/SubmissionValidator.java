@@ -118,6 +118,9 @@ final class SubmissionValidator {
       if (copy != null && !rules.hasBlockedWord(copy.content())) {
         return new Proceed(extras.withForwarded(copy));
       }
+      if (messages.isQueuedForward(message)) {
+        return new Respond(accepted());
+      }
       Reason reason = copy == null ? Reason.NOT_FORWARDABLE : Reason.BLOCKED_WORD;
       return new Respond(rejectUnlessStored(message, new Rejected(reason)));
     } catch (StoreUnavailableException e) {

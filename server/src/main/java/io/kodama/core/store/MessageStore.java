@@ -82,4 +82,13 @@ public interface MessageStore {
 
   /** Returns a copy of a text or file message, if the reader is a member of its room. */
   Optional<MessageExtras.Forwarded> readForForward(UserId reader, RoomId room, long seq);
+
+  /**
+   * Records a forward that the ingest log has confirmed, and keeps its source's files until it is
+   * stored, for at most two days. Idempotent.
+   */
+  void recordQueuedForward(MessageKey forward, List<FileId> sourceFiles);
+
+  /** Returns true for a recorded forward. The record is deleted soon after it is stored. */
+  boolean isQueuedForward(MessageKey message);
 }

@@ -72,6 +72,7 @@ FROM (SELECT file_id FROM files UNION ALL SELECT file_id FROM held_files) f LEFT
 -- Files that were deleted at least :millis ago, by the database's clock. A shared blob waits until its copies are purged.
 SELECT file_id FROM removed_files r
 WHERE removed_at <= now() - :millis * interval '1 ms' AND NOT EXISTS (SELECT FROM file_copies c WHERE c.blob_id = r.file_id)
+  AND file_id NOT IN (SELECT unnest(file_ids) FROM queued_forwards)
 ORDER BY removed_at LIMIT :limit
 
 -- name: mark_files_purged

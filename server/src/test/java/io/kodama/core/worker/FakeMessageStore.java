@@ -132,4 +132,14 @@ final class FakeMessageStore implements MessageStore {
   public Optional<MessageExtras.Forwarded> readForForward(UserId reader, RoomId room, long seq) {
     throw new UnsupportedOperationException();
   }
+
+  @Override
+  public void recordQueuedForward(MessageKey forward, List<FileId> sourceFiles) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean isQueuedForward(MessageKey message) {
+    throw new UnsupportedOperationException();
+  }
 }

@@ -3,11 +3,16 @@ package io.kodama.feature.attachments;
 import static io.kodama.core.store.postgres.StoreFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.feature.attachments.BlobMigrator.Totals;
 import io.kodama.feature.attachments.FileStore.NewFile;
 import io.kodama.model.Attachment;
+import io.kodama.model.Draft;
 import io.kodama.model.FileId;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.BlobStore;
@@ -130,5 +135,39 @@ class FileMigrationIT {
     both.delete(recent);
     assertThat(both.find(old)).isEmpty();
     assertThat(both.findThumbnail(recent, 360)).isEmpty();
+  }
+
+  @Test
+  void shouldMoveSharedBlobOnceAfterItsSourceIsDeleted() throws Exception {
+    FileId file = upload(folder, "one", "one");
+    Draft source =
+        new Draft(
+            room,
+            ann,
+            UUID.randomUUID(),
+            "text",
+            "a",
+            NOW,
+            null,
+            Placement.PLAIN,
+            List.of(file),
+            List.of());
+    fixture.messages.append(List.of(source));
+    MessageExtras forward =
+        MessageExtras.NONE.withForwarded(
+            fixture.messages.readForForward(ann, room, 1).orElseThrow());
+    for (int i = 0; i < 2; i++) {
+      fixture.messages.append(List.of(StoreFixture.draft(room, ann, "a").asImported(forward)));
+    }
+    fixture.changes.apply(
+        List.of(new ChangeRequest(room, 1, ann, new Change.Delete(), false, NOW, NOW)));
+
+    assertThat(files.count()).isOne();
+    assertThat(new BlobMigrator(folder, store, files).migrate(true, counts -> {}))
+        .isEqualTo(new Totals(1, 1, 1, 0, 0, 0));
+
+    FileId copy = files.listByRoom(room, null, 1).items().getFirst().file().fileId();
+    assertThat(new SharedBlobStore(store, files).find(copy)).isPresent();
+    assertThat(new SharedBlobStore(store, files).findThumbnail(copy, 360)).isPresent();
   }
 }

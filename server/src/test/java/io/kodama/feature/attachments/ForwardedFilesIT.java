@@ -1,10 +1,18 @@
 package io.kodama.feature.attachments;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
+import io.kodama.core.ingest.Receipt;
+import io.kodama.core.intake.ForwardRecordingLog;
+import io.kodama.core.intake.StubIngestLog;
+import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.model.Draft;
 import io.kodama.model.FileId;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -15,6 +23,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests the lifetime of a blob that forwarded files share. */
@@ -68,8 +77,71 @@ class ForwardedFilesIT {
           .containsOnlyOnce(id)
           .doesNotContain(copy);
       deleteAndClean(seq);
+      assertThat(ann.get("/users/me/files").json().get("files_count").asInt()).isEqualTo(3 - seq);
     }
 
     assertThat(api.blobStore.find(original)).isEmpty();
+  }
+
+  @Test
+  void shouldKeepFilesAndAcceptRetryIfSourceIsDeletedWhileForwardIsQueued() throws Exception {
+    String id = ann.post("/rooms/" + room + "/files?name=a.bin", new byte[] {3}).text("file_id");
+    send("file_ids", List.of(id));
+    send("forward", Map.of("room_id", room.toString(), "seq", 1));
+    Draft queued =
+        new Draft(
+            room,
+            ann.userId(),
+            UUID.randomUUID(),
+            "text",
+            "look",
+            ApiFixture.now(),
+            null,
+            Placement.PLAIN,
+            List.of(),
+            List.of(),
+            MessageExtras.NONE.withForwarded(
+                api.messages.readForForward(ann.userId(), room, 2).orElseThrow()),
+            false);
+    StubIngestLog broker =
+        new StubIngestLog(_ -> CompletableFuture.completedStage(new Receipt.Durable()));
+    new ForwardRecordingLog(broker, api.messages).append(queued).toCompletableFuture().join();
+    deleteAndClean(1);
+    deleteAndClean(2);
+
+    Map<String, Object> retry =
+        Map.of(
+            "client_id",
+            queued.clientId(),
+            "forward",
+            Map.of("room_id", room.toString(), "seq", 2));
+    assertThat(ann.post(messages, retry).status()).isEqualTo(202);
+    api.messages.append(List.of(queued));
+    StoreFixture.deleteFinishedForwards(api.database);
+    deleteAndClean(2);
+    String copy = ann.get(messages + "/3").json().at("/forwarded/files/0/file_id").asText();
+    assertThat(download(copy)).isEqualTo(new byte[] {3});
+
+    deleteAndClean(3);
+    assertThat(api.blobStore.find(new FileId(Long.parseLong(id)))).isEmpty();
+  }
+
+  @Test
+  void shouldKeepTheCopyWhenTheUploaderIsErased() throws Exception {
+    ApiUser bob = api.createUser();
+    RoomId other = api.createGroup(ann, bob);
+    String path = "/rooms/" + other;
+    String id = bob.post(path + "/files?name=a.bin", new byte[] {4}).text("file_id");
+    bob.post(path + "/messages", Map.of("client_id", UUID.randomUUID(), "file_ids", List.of(id)));
+    send("content", "first");
+    send("forward", Map.of("room_id", other.toString(), "seq", 1));
+
+    assertThat(api.admin().delete("/admin/users/" + bob.id() + "?messages=delete").status())
+        .isEqualTo(204);
+    await().until(() -> ann.get(path + "/messages/1").text("message_type").equals("deleted"));
+    deleteAndClean(1);
+
+    String copy = ann.get(messages + "/2").json().at("/forwarded/files/0/file_id").asText();
+    assertThat(download(copy)).isEqualTo(new byte[] {4});
   }
 }

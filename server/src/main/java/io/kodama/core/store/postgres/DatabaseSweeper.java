@@ -30,6 +30,7 @@ final class DatabaseSweeper implements AutoCloseable {
   private static final Sql DELETE_OLD =
       Sql.combine(
           Sql.of("delete_old_codes"),
+          Sql.of("delete_finished_forwards"),
           Sql.of("delete_expired_tokens"),
           Sql.of("delete_old_rejected_sign_ins"),
           Sql.of("clear_expired_statuses"));

@@ -21,6 +21,11 @@ DELETE FROM deleted_rooms WHERE room_id = :room_id
 -- name: delete_old_codes
 DELETE FROM codes WHERE expires_at < :time
 
+-- name: delete_finished_forwards
+-- The age limit covers those that a worker has rejected, or that have already moved to the external store.
+DELETE FROM queued_forwards q WHERE queued_at < now() - interval '2 days'
+  OR (SELECT true FROM messages m WHERE m.room_id = q.room_id AND m.user_id = q.user_id AND m.client_id = q.client_id)
+
 -- name: clear_expired_statuses
 UPDATE profiles SET status_emoji = NULL, status_text = NULL, status_until = NULL WHERE status_until <= now()
 

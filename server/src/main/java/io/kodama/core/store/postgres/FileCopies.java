@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /** Copies the files of a forwarded message. A copy has its own id and shares the source's blob. */
-public final class FileCopies {
+final class FileCopies {
 
   private static final Sql COPY_FILES = Sql.of("copy_files");
 
   private FileCopies() {}
 
-  /** Attaches copies to a message and returns them in order. Deleted sources are omitted. */
-  public static List<Attachment> copy(
+  /**
+   * Attaches copies to a message and returns them in order. Sources that were deleted before the
+   * ack are omitted.
+   */
+  static List<Attachment> copy(
       Connection connection, List<FileId> sources, Message target, LongSupplier ids)
       throws SQLException {
     if (sources.isEmpty()) {
@@ -30,6 +33,7 @@ public final class FileCopies {
         .setLongs("copy_ids", copyIds, id -> id)
         .set("room_id", target.roomId())
         .set("user_id", target.userId())
+        .set("client_id", target.clientId().toString())
         .set("seq", target.seq())
         .all(AttachmentColumns::read);
   }

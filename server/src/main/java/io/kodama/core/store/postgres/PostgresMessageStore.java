@@ -43,6 +43,8 @@ public final class PostgresMessageStore implements MessageStore {
   private static final Sql LIST_MESSAGES_AFTER = Sql.of("list_messages_after");
   private static final Sql LIST_MESSAGES_BEFORE = Sql.of("list_messages_before");
   private static final Sql FIND_FORWARD_ROOM = Sql.of("find_forward_room");
+  private static final Sql INSERT_QUEUED_FORWARD = Sql.of("insert_queued_forward");
+  private static final Sql IS_QUEUED_FORWARD = Sql.of("is_queued_forward");
   private static final Sql FIND_ROOM_HEADS = Sql.of("find_room_heads");
   private static final Sql FIND_STORED_KEYS = Sql.of("find_stored_keys");
 
@@ -355,6 +357,27 @@ public final class PostgresMessageStore implements MessageStore {
                     .filter(source -> MessageText.isText(source.typeWithText()))
                     .map(source -> MessageExtras.Forwarded.of(source, isChannel))
                     .findFirst());
+  }
+
+  @Override
+  public void recordQueuedForward(MessageKey forward, List<FileId> sourceFiles) {
+    database
+        .write(INSERT_QUEUED_FORWARD)
+        .set("room_id", forward.roomId())
+        .set("user_id", forward.userId())
+        .set("client_id", forward.clientId().toString())
+        .setLongs("file_ids", sourceFiles, FileId::value)
+        .update();
+  }
+
+  @Override
+  public boolean isQueuedForward(MessageKey message) {
+    return database
+        .query(IS_QUEUED_FORWARD)
+        .set("room_id", message.roomId())
+        .set("user_id", message.userId())
+        .set("client_id", message.clientId().toString())
+        .single(row -> row.getBoolean(1));
   }
 
   private static MessageKey readKey(ResultSet row) throws SQLException {

@@ -39,3 +39,13 @@ SELECT room_id, last_seq, last_rev FROM rooms WHERE room_id = ANY (:room_ids)
 -- Whether the room is a channel. Returns no row unless the user is a member and the message exists.
 SELECT r.room_type = 'channel' FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL AND :seq BETWEEN 1 AND r.last_seq
+
+-- name: insert_queued_forward
+-- The lock: see copy_files.
+INSERT INTO queued_forwards (room_id, user_id, client_id, file_ids, files)
+SELECT :room_id, :user_id, :client_id::uuid, array_agg(f.file_id), jsonb_agg(f)
+FROM (SELECT * FROM files WHERE file_id = ANY (:file_ids) FOR KEY SHARE SKIP LOCKED) f
+ON CONFLICT DO NOTHING
+
+-- name: is_queued_forward
+SELECT EXISTS (SELECT FROM queued_forwards WHERE room_id = :room_id AND user_id = :user_id AND client_id = :client_id::uuid)

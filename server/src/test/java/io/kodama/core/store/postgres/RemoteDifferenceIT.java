@@ -27,10 +27,13 @@ import io.kodama.model.Button;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageId;
 import io.kodama.model.Placement;
+import io.kodama.model.Poll;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
+import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -107,8 +110,21 @@ public class RemoteDifferenceIT {
         .isZero();
     assertThat(tiered.count("SELECT count(*) FROM messages")).isLessThan(drafts.size() / 4);
 
+    assertThat(tiered.count("SELECT count(*) FROM message_responses")).isPositive();
+    assertThat(tiered.count("SELECT count(*) FROM file_copies")).isPositive();
+    for (String table : List.of("files", "message_responses")) {
+      assertThat(
+              tiered.count(
+                  "SELECT count(*) FROM "
+                      + table
+                      + " JOIN rooms USING (room_id) WHERE seq <= expired_seq"))
+          .as("expired %s", table)
+          .isZero();
+    }
+
     moveBack();
-    for (String table : List.of("messages", "reactions", "mentions", "files")) {
+    for (String table :
+        List.of("messages", "reactions", "mentions", "files", "message_responses")) {
       assertSameResult(table, store -> store.count(sum(table)));
     }
     readRoom();
@@ -133,6 +149,7 @@ public class RemoteDifferenceIT {
             "message_changes",
             "reactions",
             "mentions",
+            "message_responses",
             "thread_followers",
             "files",
             "remote_erasures",
@@ -145,7 +162,9 @@ public class RemoteDifferenceIT {
   }
 
   private static String sum(String table) {
-    return "SELECT coalesce(sum(hashtext(t::text)), 0) FROM %s t".formatted(table);
+    // A forwarded file has the database's time.
+    return "SELECT coalesce(sum(hashtext((to_jsonb(t) - 'created_at')::text)), 0) FROM %s t"
+        .formatted(table);
   }
 
   private <T> T assertSameResult(String what, Function<StoreFixture, T> call) {
@@ -197,7 +216,7 @@ public class RemoteDifferenceIT {
     UserId user = pick(users);
     UserId author = drafts.get((int) seq - 1).userId();
     boolean on = random.nextInt(4) > 0;
-    switch (random.nextInt(20)) {
+    switch (random.nextInt(26)) {
       case 0, 1, 2, 3, 4, 5, 6 -> send();
       case 7, 8, 9, 10, 11 -> change(seq, user, new Change.React(pick(REACTIONS), on));
       case 12, 13 -> change(seq, author, new Change.Edit(text(), null));
@@ -214,6 +233,10 @@ public class RemoteDifferenceIT {
             "read",
             store -> store.rooms.advanceReadMarkers(List.of(new ReadMarker(room, user, seq))));
       }
+      case 19, 20, 21 ->
+          change(seq, user, new Change.Vote(on ? Set.of(random.nextInt(2)) : Set.of()));
+      case 22, 23 -> change(seq, user, new Change.Confirm(on));
+      case 24 -> change(seq, user, new Change.ClosePoll());
       default ->
           assertSameResult(
               "expiry",
@@ -253,9 +276,26 @@ public class RemoteDifferenceIT {
             null,
             placement,
             files,
-            buttons);
+            buttons,
+            content.isEmpty() ? MessageExtras.NONE : extras(user),
+            false);
     assertSameResult("append", store -> store.messages.append(List.of(draft)));
     drafts.add(draft);
+  }
+
+  private MessageExtras extras(UserId user) {
+    long source = drafts.isEmpty() ? 0 : randomSeq();
+    return switch (random.nextInt(4)) {
+      case 0 ->
+          new SendOptions(Poll.of(List.of("soba", "うどん"), false, random.nextBoolean()), true, null)
+              .toExtras();
+      case 1 ->
+          MessageExtras.NONE.withForwarded(
+              assertSameResult(
+                      "forward", store -> store.messages.readForForward(user, room, source))
+                  .orElse(null));
+      default -> MessageExtras.NONE;
+    };
   }
 
   private FileId file(UserId user) {
@@ -357,6 +397,8 @@ public class RemoteDifferenceIT {
     assertSameResult(
         "overdue",
         store -> new PostgresRetentionStore(store.database).listOverdue(10, now(), limit));
+    assertSameResult(
+        "responded", store -> new DataExportStore(store.database).listResponses(whole, user, 0));
     assertSameResult(
         "written", store -> new DataExportStore(store.database).listMessages(whole, user, 0));
     assertSameResult(

@@ -120,6 +120,11 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
     }
   }
 
+  /** Runs this step of the sweeper without waiting for it. */
+  public static void deleteFinishedForwards(ChatDatabase database) {
+    database.write(Sql.of(DatabaseSweeper.class, "delete_finished_forwards")).update();
+  }
+
   /** Simulates elapsed time for pending moves and erasures. */
   void elapse(Duration time) {
     for (String table : List.of("remote_departures", "remote_erasures")) {
