@@ -16,7 +16,12 @@ public record DemoScript(List<DemoUser> users, DemoUser bot, List<Conversation> 
    *     their index and author. Add new lines at the end.
    */
   record Conversation(
-      RoomType type, @Nullable String name, List<String> members, List<Line> lines) {}
+      RoomType type, @Nullable String name, String topic, List<String> members, List<Line> lines) {
+
+    Conversation(RoomType type, @Nullable String name, List<String> members, List<Line> lines) {
+      this(type, name, "", members, lines);
+    }
+  }
 
   static final String AIKO = "aiko";
   static final String BEN = "ben";

@@ -31,6 +31,7 @@ final class GeneralChannel {
     return new Conversation(
         RoomType.CHANNEL,
         "general",
+        "Team news · チームのお知らせ",
         List.of(AIKO, BEN, HARU, MEI),
         List.of(
             new Line(AIKO, 1530, "Welcome, everyone! みなさん、ようこそ 🌿"),
@@ -70,6 +71,7 @@ final class GeneralChannel {
                 .inThread(),
             new Line(HARU, 20, "Sure, give me an hour 🌙").inThread(),
             new Line(BEN, 8, "Ramen after the launch? I'll book a table 🍜")
+                .withPoll("Lunch", "Dinner")
                 .withReaction("🙋", AIKO, HARU, MEI)));
   }
 }

@@ -1,5 +1,7 @@
 package io.kodama.app.demo;
 
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Poll;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -19,7 +21,8 @@ record Line(
     boolean threadReply,
     boolean pinned,
     @Nullable File file,
-    List<Reaction> reactions) {
+    List<Reaction> reactions,
+    MessageExtras extras) {
 
   /**
    * @param content called only if the file is uploaded
@@ -29,25 +32,37 @@ record Line(
   record Reaction(String emoji, String username) {}
 
   Line(String username, int minutesAgo, String text) {
-    this(username, minutesAgo, text, false, false, null, List.of());
+    this(username, minutesAgo, text, false, false, null, List.of(), MessageExtras.NONE);
   }
 
   Line inThread() {
-    return new Line(username, minutesAgo, text, true, pinned, file, reactions);
+    return new Line(username, minutesAgo, text, true, pinned, file, reactions, extras);
   }
 
   Line withPin() {
-    return new Line(username, minutesAgo, text, threadReply, true, file, reactions);
+    return new Line(username, minutesAgo, text, threadReply, true, file, reactions, extras);
   }
 
   Line withFile(String name, Supplier<byte[]> content) {
     return new Line(
-        username, minutesAgo, text, threadReply, pinned, new File(name, content), reactions);
+        username,
+        minutesAgo,
+        text,
+        threadReply,
+        pinned,
+        new File(name, content),
+        reactions,
+        extras);
+  }
+
+  Line withPoll(String... options) {
+    MessageExtras poll = extras.withPoll(Poll.of(List.of(options), false, false));
+    return new Line(username, minutesAgo, text, threadReply, pinned, file, reactions, poll);
   }
 
   Line withReaction(String emoji, String... usernames) {
     Stream<Reaction> added = Arrays.stream(usernames).map(name -> new Reaction(emoji, name));
     List<Reaction> all = Stream.concat(reactions.stream(), added).toList();
-    return new Line(username, minutesAgo, text, threadReply, pinned, file, all);
+    return new Line(username, minutesAgo, text, threadReply, pinned, file, all, extras);
   }
 }

@@ -104,7 +104,10 @@ record MessageSeeder(
         now.minus(Duration.ofMinutes(line.minutesAgo())),
         null,
         placement,
-        files.upload(line.file(), room, author));
+        files.upload(line.file(), room, author),
+        List.of(),
+        line.extras(),
+        false);
   }
 
   private List<ChangeRequest> toChanges(Entry entry, long seq, Instant now) {

@@ -12,6 +12,7 @@ import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.rooms.RoomAdminStore;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -81,7 +82,9 @@ record RoomSeeder(CoreServices core, BotService bots, DemoUser bot, Map<String, 
             owner,
             members,
             core.clock().instant());
-    return publishIfNew(core.stores().rooms().create(room));
+    CreateResult created = core.stores().rooms().create(room);
+    new RoomAdminStore(core.database()).setTopic(room.roomId(), conversation.topic());
+    return publishIfNew(created);
   }
 
   private Optional<UserId> findBot() {

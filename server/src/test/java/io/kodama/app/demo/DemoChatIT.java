@@ -56,6 +56,9 @@ class DemoChatIT {
       KodamaApi aiko = signIn(server, "aiko");
       String general = roomId(aiko, "general");
 
+      assertThat(aiko.roomSettings().topic(general)).startsWith("Team news");
+      assertThat(posts(aiko, general)).filteredOn(post -> post.poll() != null).hasSize(1);
+
       Post root = withFile(aiko, general, "misty-ridges.png");
       assertThat(
               aiko.posts().read(general, PostRange.newest().inThread(root.message().seq())).posts())
