@@ -13,7 +13,9 @@ import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.importexport.exports.Exporter.Selection;
 import io.kodama.feature.importexport.exports.Exporter.Summary;
+import io.kodama.feature.importexport.personal.PersonalStateStore;
 import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.BlobStore;
@@ -116,7 +118,10 @@ public final class ExportRunner {
             new BotStore(stores.database()),
             new PostgresRetentionStore(stores.database()),
             config.team().or(stores.settings().read()),
+            stores.settings().linkPreviewsEnabled(),
             new SendingRuleStore(stores.database()),
+            new SidebarStore(stores.database()),
+            new PersonalStateStore(stores.database()),
             blobStore);
     return new Exporter(ports, progress).write(out, format, selection);
   }

@@ -9,6 +9,7 @@ import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.compliance.ComplianceFeature;
 import io.kodama.feature.emoji.EmojiFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
+import io.kodama.feature.sidebar.SidebarFeature;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.platform.runtime.LazyResource;
 import io.kodama.platform.runtime.StartupException;
@@ -19,6 +20,7 @@ import io.kodama.platform.runtime.StartupException;
   ComplianceFeature.class,
   EmojiFeature.class,
   IntegrationsFeature.class,
+  SidebarFeature.class,
   UsersFeature.class
 })
 public final class ImportExportFeature implements Feature {

@@ -19,7 +19,9 @@ import io.kodama.feature.importexport.imports.ImportSource;
 import io.kodama.feature.importexport.imports.ImportStore;
 import io.kodama.feature.importexport.imports.Importer;
 import io.kodama.feature.importexport.imports.NothingToImportException;
+import io.kodama.feature.importexport.personal.PersonalStateStore;
 import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.image.ThumbnailGenerator;
@@ -98,6 +100,8 @@ public final class ImportRunner {
               new PostgresRetentionStore(stores.database()),
               stores.settings(),
               new SendingRuleStore(stores.database()),
+              new SidebarStore(stores.database()),
+              new PersonalStateStore(stores.database()),
               teamSettings,
               ids,
               CLOCK,

@@ -15,6 +15,7 @@ final class ExportOmissions {
 
   enum Reason {
     FILE_MISSING("Files omitted because their content is missing from the file store"),
+    SCHEDULED("Scheduled messages whose files, forward or buttons are omitted"),
     REACTION("Reactions omitted because Mattermost has no name for them"),
     EMOJI("Custom emoji omitted because Mattermost does not accept their names"),
     USERNAME("Usernames replaced because Mattermost does not accept them"),

@@ -14,7 +14,9 @@ import io.kodama.core.user.UserVisibility;
 import io.kodama.feature.compliance.RetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
+import io.kodama.feature.importexport.personal.PersonalStateStore;
 import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.model.Message;
 import io.kodama.model.Reaction;
 import io.kodama.model.Room;
@@ -65,7 +67,10 @@ public final class Exporter {
       BotStore bots,
       RetentionStore retention,
       TeamOverrides settings,
+      boolean linkPreviews,
       SendingRuleStore sendingRules,
+      SidebarStore sidebars,
+      PersonalStateStore personal,
       @Nullable BlobStore blobStore) {}
 
   /** The export format. */
@@ -84,7 +89,10 @@ public final class Exporter {
     MEMBER,
     /** An administrator: also the private fields of the users in these rooms. */
     ROOMS,
-    /** An administrator who migrates the whole server: also all other users, and the settings. */
+    /**
+     * An administrator who migrates the whole server: also all other users, their personal state,
+     * and the settings.
+     */
     SERVER
   }
 
@@ -147,9 +155,18 @@ public final class Exporter {
             new ExportArchive(out, ports.blobStore(), ports.emoji(), folder, omissions);
         ExportWriter writer =
             switch (outputFormat) {
-              case KODAMA -> new KodamaExportWriter(archive, exportedUsers, ports, scope);
+              case KODAMA ->
+                  new KodamaExportWriter(archive, exportedUsers, ports, scope, omissions);
               case MATTERMOST ->
-                  new MattermostExportWriter(archive, exportedUsers, team, omissions);
+                  new MattermostExportWriter(
+                      archive,
+                      exportedUsers,
+                      team,
+                      omissions,
+                      user ->
+                          scope == Scope.SERVER
+                              ? ports.sidebars().find(user).sidebar().favorites()
+                              : List.of());
               case HTML -> new HtmlExportWriter(archive, exportedUsers, team);
             }) {
       if (scope == Scope.SERVER && outputFormat != OutputFormat.HTML) {

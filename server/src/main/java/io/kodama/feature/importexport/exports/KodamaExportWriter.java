@@ -26,20 +26,27 @@ final class KodamaExportWriter implements ExportWriter {
   private final Exporter.Ports ports;
   private final Scope scope;
   private final JsonLinesWriter lines;
+  private final KodamaPersonalStateWriter personal;
 
   KodamaExportWriter(
-      ExportArchive archive, ExportedUsers exportedUsers, Exporter.Ports ports, Scope scope)
+      ExportArchive archive,
+      ExportedUsers exportedUsers,
+      Exporter.Ports ports,
+      Scope scope,
+      ExportOmissions omissions)
       throws IOException {
     this.archive = archive;
     this.exportedUsers = exportedUsers;
     this.ports = ports;
     this.scope = scope;
     lines = new JsonLinesWriter(archive.startEntry("kodama.jsonl"));
+    personal = new KodamaPersonalStateWriter(ports, lines, omissions);
     Map<String, Object> header = new LinkedHashMap<>();
     header.put("version", 1);
     if (scope == Scope.SERVER) {
       Map<String, Object> settings = settings(ports.settings());
       settings.put("blocked_words", ports.sendingRules().findBlockedWords());
+      settings.put("link_previews", ports.linkPreviews());
       header.put("settings", settings);
     }
     lines.write("kodama", header);
@@ -184,6 +191,11 @@ final class KodamaExportWriter implements ExportWriter {
   @Override
   public void finish() throws IOException {
     new KodamaUserWriter(archive, ports, scope).write(exportedUsers, lines);
+    if (scope == Scope.SERVER) {
+      for (ExportStore.Account account : exportedUsers.all()) {
+        personal.write(account.userId());
+      }
+    }
     lines.flush();
   }
 }

@@ -10,6 +10,7 @@ import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
+import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.ScratchFile;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.StreamSupport;
 
 /**
@@ -48,7 +50,9 @@ final class MattermostExportWriter implements ExportWriter {
   private final String team;
   private final ExportOmissions omissions;
   private final List<Map<String, Object>> channels = new ArrayList<>();
-  private final Map<UserId, Map<String, Role>> channelsOf = new HashMap<>();
+  private final Map<UserId, Map<RoomId, Role>> channelsOf = new HashMap<>();
+  private final Function<UserId, List<RoomId>> loadFavorites;
+  private final Map<UserId, List<RoomId>> favorites = new HashMap<>();
   private final Set<String> emails = new HashSet<>();
 
   /** Posts are buffered here until all their authors are known. */
@@ -58,17 +62,30 @@ final class MattermostExportWriter implements ExportWriter {
   private Map<String, Object> destination = Map.of();
 
   MattermostExportWriter(
-      ExportArchive archive, ExportedUsers exportedUsers, String team, ExportOmissions omissions)
+      ExportArchive archive,
+      ExportedUsers exportedUsers,
+      String team,
+      ExportOmissions omissions,
+      Function<UserId, List<RoomId>> loadFavorites)
       throws IOException {
     this.archive = archive;
     this.exportedUsers = exportedUsers;
     this.team = team;
     this.omissions = omissions;
+    this.loadFavorites = loadFavorites;
   }
 
   @Override
   public boolean isNested() {
     return true;
+  }
+
+  private boolean isFavorite(UserId user, RoomId room) {
+    return favorites.computeIfAbsent(user, loadFavorites).contains(room);
+  }
+
+  private static String channelName(RoomId room) {
+    return "room-" + Long.toString(room.value(), 36);
   }
 
   private String username(UserId user) {
@@ -80,10 +97,21 @@ final class MattermostExportWriter implements ExportWriter {
     if (room.type() == RoomType.DIRECT && members.size() == 2) {
       destination =
           Map.of("channel_members", members.stream().map(one -> username(one.userId())).toList());
-      posts.write("direct_channel", Map.of("members", destination.get("channel_members")));
+      Map<String, Object> direct = new LinkedHashMap<>();
+      direct.put("members", destination.get("channel_members"));
+      List<String> favoritedBy =
+          members.stream()
+              .map(Member::userId)
+              .filter(user -> isFavorite(user, room.roomId()))
+              .map(this::username)
+              .toList();
+      if (!favoritedBy.isEmpty()) {
+        direct.put("favorited_by", favoritedBy);
+      }
+      posts.write("direct_channel", direct);
       return;
     }
-    String name = "room-" + Long.toString(room.roomId().value(), 36);
+    String name = channelName(room.roomId());
     destination = Map.of("team", TEAM, "channel", name);
     String displayName =
         room.name() == null
@@ -104,7 +132,7 @@ final class MattermostExportWriter implements ExportWriter {
     for (Member member : members) {
       channelsOf
           .computeIfAbsent(member.userId(), any -> new LinkedHashMap<>())
-          .put(name, member.role());
+          .put(room.roomId(), member.role());
     }
   }
 
@@ -242,13 +270,19 @@ final class MattermostExportWriter implements ExportWriter {
     }
     // Mattermost requires a guest to have the guest role in the system, the team and every channel.
     boolean isGuest = account.access().guest();
-    List<Map<String, String>> memberships = new ArrayList<>();
+    List<Map<String, Object>> memberships = new ArrayList<>();
     channelsOf
         .getOrDefault(account.userId(), Map.of())
         .forEach(
-            (name, role) -> {
+            (room, role) -> {
               String roles = role == Role.MEMBER ? "channel_user" : "channel_user channel_admin";
-              memberships.add(Map.of("name", name, "roles", isGuest ? "channel_guest" : roles));
+              Map<String, Object> membership = new LinkedHashMap<>();
+              membership.put("name", channelName(room));
+              membership.put("roles", isGuest ? "channel_guest" : roles);
+              if (isFavorite(account.userId(), room)) {
+                membership.put("favorite", true);
+              }
+              memberships.add(membership);
             });
     Map<String, Object> user = new LinkedHashMap<>();
     user.put("username", username);
@@ -256,7 +290,12 @@ final class MattermostExportWriter implements ExportWriter {
     user.put("nickname", account.displayName());
     user.put("first_name", "");
     user.put("last_name", "");
-    user.put("roles", isGuest ? "system_guest" : "system_user");
+    // Mattermost's validator treats an empty channel list as all-guest, and then rejects an
+    // explicit
+    // system_user. That role is the default. Omitting the list instead crashes the validator.
+    if (isGuest || !memberships.isEmpty()) {
+      user.put("roles", isGuest ? "system_guest" : "system_user");
+    }
     String teamRole = isGuest ? "team_guest" : "team_user";
     user.put("teams", List.of(Map.of("name", TEAM, "roles", teamRole, "channels", memberships)));
     if (!account.active()) {

@@ -3,9 +3,11 @@ package io.kodama.feature.importexport.imports;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
+import io.kodama.feature.importexport.personal.PersonalState;
 import io.kodama.platform.config.TeamOverrides;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +32,7 @@ final class ImportContents implements ImportSource.Sink {
   private final Map<String, SourceUser> users = new LinkedHashMap<>();
   private final Map<String, SourceRoom> rooms = new LinkedHashMap<>();
   private final Map<String, CustomEmoji> emoji = new LinkedHashMap<>();
+  private final List<PersonalState> personalState = new ArrayList<>();
   private final Set<String> authors = new LinkedHashSet<>();
   private final Set<String> roomsWithMessages = new LinkedHashSet<>();
   private final MemoryBudget budget = new MemoryBudget("users, rooms and emoji");
@@ -101,6 +104,12 @@ final class ImportContents implements ImportSource.Sink {
   }
 
   @Override
+  public void personal(PersonalState item) {
+    budget.charge(item.toString());
+    personalState.add(item);
+  }
+
+  @Override
   public void message(SourceMessage message) throws IOException {
     if (!isValidId(message.room()) || !isValidId(message.author()) || !isValidId(message.id())) {
       skipped(Kind.MESSAGES, SkipReason.BROKEN, "message " + message.id());
@@ -164,6 +173,10 @@ final class ImportContents implements ImportSource.Sink {
 
   Iterable<CustomEmoji> customEmoji() {
     return emoji.values();
+  }
+
+  List<PersonalState> personalState() {
+    return personalState;
   }
 
   List<String> chosenBlockedWords() {

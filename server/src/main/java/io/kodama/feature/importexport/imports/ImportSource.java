@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport.imports;
 
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
+import io.kodama.feature.importexport.personal.PersonalState;
 import io.kodama.platform.config.TeamOverrides;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,6 +54,9 @@ public interface ImportSource extends AutoCloseable {
     /** The blocked words of another Kodama server. */
     default void blockedWords(List<String> words) {}
 
+    /** An item of a user's private state. */
+    default void personal(PersonalState item) {}
+
     /**
      * Counts and names a record that is not imported.
      *
@@ -87,6 +91,7 @@ public interface ImportSource extends AutoCloseable {
     NOT_IN_TOPIC("does not fit: a channel or group has one topic of up to 250 characters"),
     NOT_IMPORTED("is not imported"),
     UNKNOWN_USER("belongs to a user who is not in the export"),
+    NO_TARGET("refers to a message that is not imported, or to a room that its user is not in"),
     OVER_LIMIT("exceeds the limit of 100 pins in a room or 20 different reactions to a message"),
     NO_THREAD("is imported outside its thread, whose first message is not in the export"),
     TOO_LONG("is longer than the limit for one line"),

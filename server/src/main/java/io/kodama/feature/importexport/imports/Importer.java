@@ -11,7 +11,9 @@ import io.kodama.core.user.UserStore;
 import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.compliance.RetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.importexport.personal.PersonalStateStore;
 import io.kodama.feature.integrations.bots.BotStore;
+import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.feature.users.UserAdminStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +59,8 @@ public final class Importer {
       RetentionStore retention,
       TeamSettingsStore settings,
       SendingRuleStore sendingRules,
+      SidebarStore sidebars,
+      PersonalStateStore personal,
       TeamSettingsService teamSettings,
       LongSupplier ids,
       InstantSource clock,
@@ -128,6 +132,10 @@ public final class Importer {
           .forEach(new CustomEmojiImporter(ports, source, report, accounts)::importEmoji);
       write(spool, forwards, contents.rooms(), known, accounts, settings.maxFileSize());
       forwards.sorted().forEachRemaining(new ForwardLinker(ports, source)::link);
+      Map<String, Long> rooms =
+          ports.imports().findMappings(ImportStore.Kind.ROOM, contents.rooms().keySet());
+      new PersonalStateImporter(ports, source, accounts, rooms, report)
+          .importAll(contents.personalState());
       settings.apply();
     }
     return report;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.feature.importexport.imports.ImportSource.Sink;
 import io.kodama.feature.importexport.imports.MemoryBudget;
 import io.kodama.feature.importexport.imports.SourceRoom;
+import io.kodama.feature.importexport.personal.PersonalState.SidebarLayout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,6 +34,7 @@ final class MattermostChannels {
   private final Map<String, Set<String>> directChannels = new LinkedHashMap<>();
   private final Map<String, Set<String>> admins = new HashMap<>();
   private final Map<String, String> headers = new HashMap<>();
+  private final Map<String, List<String>> favorites = new LinkedHashMap<>();
   private final MemoryBudget budget = new MemoryBudget("channels and memberships");
 
   /** Returns the source id of a channel, or of the channel that contains a post. */
@@ -79,6 +81,9 @@ final class MattermostChannels {
         }
         budget.charge(userId);
         members.computeIfAbsent(id, any -> new LinkedHashSet<>()).add(userId);
+        if (channel.path("favorite").asBoolean()) {
+          addFavorite(userId, id);
+        }
         if (MattermostSource.hasRole(channel, "channel_admin")) {
           admins.computeIfAbsent(id, any -> new LinkedHashSet<>()).add(userId);
         }
@@ -97,6 +102,9 @@ final class MattermostChannels {
       }
     }
     String id = "mattermost:@" + String.join("+", usernames);
+    for (JsonNode username : value.path("favorited_by")) {
+      addFavorite(MattermostSource.person(username.asText("")), id);
+    }
     if (value.hasNonNull("header")) {
       budget.charge(id, value.path("header").asText());
       headers.put(id, value.path("header").asText());
@@ -108,7 +116,13 @@ final class MattermostChannels {
     return id;
   }
 
+  private void addFavorite(String user, String room) {
+    budget.charge(user, room);
+    favorites.computeIfAbsent(user, _ -> new ArrayList<>()).add(room);
+  }
+
   void emitRooms(Sink sink) {
+    favorites.forEach((user, rooms) -> sink.personal(new SidebarLayout(user, List.of(), rooms)));
     Map<String, Integer> uses = new HashMap<>();
     channels.values().forEach(channel -> uses.merge(channel.name(), 1, Integer::sum));
     channels.forEach(

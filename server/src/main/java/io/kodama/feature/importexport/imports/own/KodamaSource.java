@@ -30,6 +30,8 @@ import java.util.regex.Pattern;
 /** Reads the JSON lines that {@code ./kodama export} writes. */
 public final class KodamaSource implements ImportSource {
 
+  static final String ID_PREFIX = "kodama:";
+
   private static final int VERSION = 1;
   private static final Pattern HEADER = Pattern.compile("\\s*\\{\\s*\"type\"\\s*:\\s*\"kodama\"");
 
@@ -50,7 +52,7 @@ public final class KodamaSource implements ImportSource {
   }
 
   static String id(JsonNode id) {
-    return "kodama:" + id.asText("");
+    return ID_PREFIX + id.asText("");
   }
 
   @Override
@@ -72,7 +74,7 @@ public final class KodamaSource implements ImportSource {
       case "message" -> sink.message(message(value, place, sink));
       case "emoji" ->
           sink.emoji(file(value), value.hasNonNull("added_by") ? id(value.path("added_by")) : null);
-      default -> sink.skipped(ImportReport.Kind.OTHER, SkipReason.UNKNOWN_TYPE, place);
+      default -> KodamaPersonalStateParser.read(type, value, place, sink);
     }
   }
 
@@ -81,6 +83,12 @@ public final class KodamaSource implements ImportSource {
       throw new ImportLimitException(
           "The export has format version %d, and this server reads version %d. Upgrade this server."
               .formatted(header.path("version").asInt(), VERSION));
+    }
+    if (header.at("/settings/link_previews").asBoolean()) {
+      sink.skipped(
+          ImportReport.Kind.OTHER,
+          SkipReason.NOT_IMPORTED,
+          "the setting link_previews, which enables outbound requests,");
     }
     try {
       sink.settings(KodamaExportFields.settings(header.path("settings")));

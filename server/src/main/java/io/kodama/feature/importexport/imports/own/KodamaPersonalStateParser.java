@@ -1,0 +1,125 @@
+package io.kodama.feature.importexport.imports.own;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rest.RequestFields;
+import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.ImportSource.Sink;
+import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.personal.PersonalState.EmailPreference;
+import io.kodama.feature.importexport.personal.PersonalState.Saved;
+import io.kodama.feature.importexport.personal.PersonalState.Scheduled;
+import io.kodama.feature.importexport.personal.PersonalState.SidebarLayout;
+import io.kodama.feature.sidebar.Sidebar;
+import io.kodama.model.MessageText;
+import io.kodama.model.Poll;
+import io.kodama.model.RoomId;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the lines of a Kodama export that hold users' private state, within the limits of the API.
+ */
+final class KodamaPersonalStateParser {
+
+  private static final long MAX_MILLIS = Instant.parse("9999-12-31T00:00:00Z").toEpochMilli();
+
+  private KodamaPersonalStateParser() {}
+
+  /** Reports a line of any other type as unknown. */
+  static void read(String type, JsonNode value, String location, Sink sink) {
+    String user = KodamaSource.id(value.path("user"));
+    try {
+      switch (type) {
+        case "sidebar" -> sink.personal(sidebar(user, value));
+        case "email_notifications" -> sink.personal(email(user, value));
+        case "saved" -> sink.personal(saved(user, value));
+        case "scheduled" -> sink.personal(scheduled(user, value));
+        default -> sink.skipped(ImportReport.Kind.OTHER, SkipReason.UNKNOWN_TYPE, location);
+      }
+    } catch (IllegalArgumentException | ApiException e) {
+      sink.skipped(
+          ImportReport.Kind.OTHER, SkipReason.BROKEN, location + " (" + e.getMessage() + ")");
+    }
+  }
+
+  private static SidebarLayout sidebar(String user, JsonNode value) {
+    Sidebar sidebar = Sidebar.parse(ApiJson.write(value));
+    return new SidebarLayout(
+        user,
+        sidebar.sections().stream()
+            .map(one -> new SidebarLayout.Section(one.name(), ids(one.roomIds()), one.collapsed()))
+            .toList(),
+        ids(sidebar.favorites()));
+  }
+
+  private static List<String> ids(List<RoomId> rooms) {
+    return rooms.stream().map(room -> KodamaSource.ID_PREFIX + room).toList();
+  }
+
+  private static EmailPreference email(String user, JsonNode value) {
+    String language = KodamaExportFields.text(value.path("language"));
+    return new EmailPreference(
+        user,
+        value.path("enabled").asBoolean(true),
+        language == null ? null : RequestFields.language(language));
+  }
+
+  private static Saved saved(String user, JsonNode value) {
+    return new Saved(
+        user,
+        KodamaSource.id(value.path("room")),
+        value.path("seq").asText(),
+        time(value.path("remind_at")),
+        time(value.path("reminded_at")));
+  }
+
+  private static Scheduled scheduled(String user, JsonNode value) {
+    return new Scheduled(
+        user,
+        KodamaSource.id(value.path("room")),
+        value.path("client_id").asText(),
+        RequestFields.required(time(value.path("send_at")), "send_at"),
+        KodamaExportFields.text(value.path("thread_seq")),
+        KodamaExportFields.text(value.path("quote_seq")),
+        body(value));
+  }
+
+  private static ObjectNode body(JsonNode value) {
+    String type = KodamaExportFields.line(value.path("message_type"), 32);
+    String content = value.path("content").asText("");
+    if (MessageText.check(type, content) != MessageText.Check.OK) {
+      throw new IllegalArgumentException("invalid content");
+    }
+    ObjectNode body =
+        JsonNodeFactory.instance.objectNode().put("content", content).put("message_type", type);
+    copyFlags(value, body, "in_room", "quiet", "confirm");
+    if (value.hasNonNull("poll")) {
+      List<String> options = value.at("/poll/options").valueStream().map(JsonNode::asText).toList();
+      if (!Poll.of(options, false, false).isValid()) {
+        throw new IllegalArgumentException("invalid poll options");
+      }
+      ObjectNode poll = body.putObject("poll");
+      options.forEach(poll.putArray("options")::add);
+      copyFlags(value.path("poll"), poll, "multiple", "anonymous");
+    }
+    return body;
+  }
+
+  private static void copyFlags(JsonNode from, ObjectNode to, String... names) {
+    for (String name : names) {
+      if (from.path(name).asBoolean()) {
+        to.put(name, true);
+      }
+    }
+  }
+
+  private static @Nullable Instant time(JsonNode value) {
+    long millis = KodamaExportFields.number(value, 0, MAX_MILLIS).orElse(0L);
+    return millis == 0 ? null : Instant.ofEpochMilli(millis);
+  }
+}
