@@ -2414,6 +2414,8 @@ paths:
         `client_id` is case-insensitive and is returned in lowercase. `timestamp` is the time at which this request was accepted. The
         stored message has the timestamp of the first request.
 
+        **Rolling upgrades.** `poll`, `confirm` and `forward` return 403 while a server of a release without them is running.
+
         **Quotes and threads.** The message referenced by `quote_seq` or `thread_seq` must exist in the room, or the request returns
         422. If the quoted message is deleted before the reply is stored, the reply is stored without the quote. The thread of a deleted
         message still accepts replies.
@@ -3658,7 +3660,7 @@ paths:
       description: |
         Searches the rooms that the caller is currently a member of. A message matches if every word occurs in its text or in the name
         of an attached file. In scripts that separate words with spaces, matches start at the beginning of a word. In other scripts,
-        they can start anywhere.
+        they can start anywhere. Poll options and the text and file names of a forward are searched too, but have no `matches`.
 
         | Syntax | Matches |
         |---|---|

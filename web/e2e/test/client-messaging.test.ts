@@ -41,13 +41,11 @@ test("a timeline keeps the user's vote and confirmation when others change the m
   await api.changes.confirm(roomId, 1);
   await expect.poll(shown).toMatchObject({ rev: 2 });
   await ann.api.changes.vote(roomId, 1, [0]);
-  await expect
-    .poll(shown)
-    .toMatchObject({
-      rev: 3,
-      poll: { options: [{ mine: false }, { mine: true }] },
-      confirmations: { mine: true },
-    });
+  await expect.poll(shown).toMatchObject({
+    rev: 3,
+    poll: { options: [{ mine: false }, { mine: true }] },
+    confirmations: { mine: true },
+  });
 
   await api.changes.vote(roomId, 1, []);
   await api.changes.unconfirm(roomId, 1);

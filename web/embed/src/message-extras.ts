@@ -79,7 +79,8 @@ function linkView({ url, title, description, site, imageUrl }: LinkPreview, id: 
     view.append(element("p", {}, description));
   }
   if (imageUrl) {
-    view.prepend(element("img", { loading: "lazy", alt: "", src: imageUrl }));
+    // The path is relative to the server's root, which can be a subpath.
+    view.prepend(element("img", { loading: "lazy", alt: "", src: imageUrl.replace(/^\//, "../") }));
   }
   return view;
 }
