@@ -400,8 +400,8 @@ paths:
         Returns a code that signs another device in to the caller's account. Show `url` as a QR code. The code is valid for one use
         within two minutes. It replaces the session's previous code, and ends with the session or a password change.
 
-        The caller must reauthenticate with `password`, or with a passkey if the account has no password. A user who has only single
-        sign-on sends an empty `password`. Returns 403 `not_allowed` for API keys and for tokens from `POST /admin/tokens`.
+        The caller must reauthenticate with `password`, or with a passkey if the account has no password. Returns 403 `not_allowed` for
+        API keys, for tokens from `POST /admin/tokens`, and for users whose only sign-in method is single sign-on.
       requestBody:
         required: true
         content:
