@@ -2946,7 +2946,7 @@ paths:
         "200":
           description: The image.
           content:
-            "image/*":
+            image/jpeg:
               schema: {type: string, format: binary}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
