@@ -7,27 +7,44 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.telemetry.Meter;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Sends the reminders that are due by the database's clock. One transaction removes a reminder and
  * queues its push notification, so several processes may run this at once.
+ *
+ * @param delays records {@link #DELAY}
  */
-record Reminders(Database database, RoomChangePublisher publisher, InstantSource clock) {
+record Reminders(
+    Database database,
+    RoomChangePublisher publisher,
+    InstantSource clock,
+    Consumer<Duration> delays) {
+
+  static final Meter.Histogram DELAY =
+      new Meter.Histogram(
+          "kodama.reminder.delay",
+          "Time from when a reminder is due until its notification is queued");
 
   private static final Sql FIND_DUE = Sql.of("find_due_reminder");
   private static final Sql TAKE_DUE = Sql.of("take_due_reminders");
   private static final int BATCH_SIZE = 200;
 
-  private record Reminder(UserId user, RoomId room, long seq) {}
+  private record Reminder(UserId user, RoomId room, long seq, Instant dueAt) {}
 
   void runOnce() {
     boolean more = database.query(FIND_DUE).exists();
     while (more) {
       List<Reminder> sent = database.transact("send reminders", this::sendBatch);
+      sent.forEach(reminder -> delays.accept(Duration.between(reminder.dueAt(), clock.instant())));
       for (UserId user : sent.stream().map(Reminder::user).distinct().toList()) {
         publisher.publishStateChange(user, StateChange.Topic.SAVED, null);
         publisher.publishStateChange(user, StateChange.Topic.REMINDERS, null);
@@ -44,7 +61,10 @@ record Reminders(Database database, RoomChangePublisher publisher, InstantSource
             .all(
                 row ->
                     new Reminder(
-                        new UserId(row.getLong(1)), new RoomId(row.getLong(2)), row.getLong(3)));
+                        new UserId(row.getLong(1)),
+                        new RoomId(row.getLong(2)),
+                        row.getLong(3),
+                        SqlValues.instant(row, 4)));
     for (Reminder reminder : due) {
       DirectPushStore.enqueueReminder(
           connection, reminder.user(), reminder.room(), reminder.seq(), clock.instant());

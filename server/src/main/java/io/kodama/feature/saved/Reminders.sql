@@ -8,4 +8,4 @@ WITH due AS (
 )
 UPDATE saved_messages s SET reminded_at = remind_at, remind_at = NULL, number = DEFAULT
 FROM due WHERE (s.room_id, s.seq, s.user_id) = (due.room_id, due.seq, due.user_id)
-RETURNING s.user_id, s.room_id, s.seq
+RETURNING s.user_id, s.room_id, s.seq, s.reminded_at

@@ -28,7 +28,9 @@ public record SavedMessagesFeature(CoreServices core) implements Feature {
     if (core.hasRole(ServerRole.API)) {
       RoomChangePublisher publisher =
           new RoomChangePublisher(core.adapters().delivery(), core.stores().sendingRules());
-      Reminders reminders = new Reminders(core.database(), publisher, core.clock());
+      Reminders reminders =
+          new Reminders(
+              core.database(), publisher, core.clock(), core.metrics().register(Reminders.DELAY));
       PeriodicTask task = new PeriodicTask("reminders", REMINDER_INTERVAL, reminders::runOnce);
       core.lifecycle().onStop("reminders", task::close);
       task.startDelayed();

@@ -1,10 +1,8 @@
 package io.kodama.feature.scheduled;
 
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.api.MessageSubmitter;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
-import io.kodama.core.intake.SubmissionOutcome;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.feature.scheduled.DueMessageStore.DueMessage;
@@ -16,6 +14,8 @@ import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,12 +25,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends due messages through a transactional outbox. A draft that the intake accepts is first saved
  * in its row, unless the user has edited or cancelled the message meanwhile. Only saved drafts are
  * appended to the ingest log, repeatedly until they are stored; the worker drops the duplicates.
  * Any number of processes can therefore run this at once, and pause or crash at any point.
+ *
+ * <p>A queued draft cannot be withdrawn, so a message never fails while a worker may still store
+ * it.
  *
  * @param onChange called with each user whose list of scheduled messages has changed
  */
@@ -39,6 +43,7 @@ record ScheduledMessageSender(
     CoreStores stores,
     IntakeCheck intake,
     IngestLog log,
+    ScheduledMessageMetrics metrics,
     Consumer<UserId> onChange) {
 
   private static final int BATCH_SIZE = 250;
@@ -46,8 +51,8 @@ record ScheduledMessageSender(
   /** The time for a worker to store a confirmed draft. It doubles with each append. */
   private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(2);
 
-  /** A draft that is missing after this many appends (36 hours) counts as dead-lettered. */
-  static final int MAX_APPENDS = 16;
+  /** Limits the delay to 18 hours. */
+  private static final int MAX_DOUBLINGS = 15;
 
   /** The scope within which messages keep their order. */
   private record Member(RoomId room, UserId user) {
@@ -133,10 +138,7 @@ record ScheduledMessageSender(
         continue;
       }
       CompletableFuture<Receipt> receipt =
-          inferRejection(due, draft)
-              .map(
-                  reason -> CompletableFuture.<Receipt>completedFuture(new Receipt.Refused(reason)))
-              .orElseGet(() -> log.append(draft).toCompletableFuture());
+          log.append(orderBeforeLeaving(draft, due.leftAt())).toCompletableFuture();
       if (receipt.isDone() && receipt.join() instanceof Receipt.Busy) {
         delayed.add(Member.of(due));
       }
@@ -145,30 +147,47 @@ record ScheduledMessageSender(
     return apply(outcomes.stream().flatMap(outcome -> outcome.join().stream()).toList()).size();
   }
 
-  /** A cluster's log confirms a draft before the worker checks it, and reports no rejection. */
-  private static Optional<DraftRejection> inferRejection(DueMessage due, Draft draft) {
-    if (due.leftAt() != null && due.leftAt().isBefore(draft.acceptedAt())) {
-      return Optional.of(DraftRejection.NOT_MEMBER);
+  /**
+   * The intake found the sender in the room, so the message precedes their removal, even if a race
+   * or clock skew gave the removal an earlier timestamp. The worker compares the timestamps.
+   */
+  private static Draft orderBeforeLeaving(Draft draft, @Nullable Instant leftAt) {
+    if (leftAt == null || !leftAt.isBefore(draft.acceptedAt())) {
+      return draft;
     }
-    return due.appends() < MAX_APPENDS ? Optional.empty() : Optional.of(DraftRejection.UNSTORABLE);
+    return new Draft(
+        draft.roomId(),
+        draft.userId(),
+        draft.clientId(),
+        draft.messageType(),
+        draft.content(),
+        leftAt.truncatedTo(ChronoUnit.MILLIS),
+        draft.origin(),
+        draft.placement(),
+        draft.fileIds(),
+        draft.buttons(),
+        draft.extras(),
+        draft.imported());
   }
 
   private static Optional<Transition> toTransition(DueMessage due, Receipt receipt) {
+    Duration delay = FIRST_RETRY_DELAY.multipliedBy(1L << Math.min(due.appends(), MAX_DOUBLINGS));
     return switch (receipt) {
-      case Receipt.Durable() ->
-          Optional.of(due.appended(FIRST_RETRY_DELAY.multipliedBy(1L << due.appends())));
+      case Receipt.Durable() -> Optional.of(due.appended(delay));
+      // Only an embedded server's log reports rejections, and it then holds no other copy.
       case Receipt.Refused(DraftRejection reason) ->
           Optional.of(
-              due.failed(
-                  MessageSubmitter.toProblem(SubmissionOutcome.Reason.of(reason))
-                      .code()
-                      .wireName()));
+              switch (reason) {
+                case NOT_MEMBER -> due.appended(delay);
+                case UNSTORABLE -> due.failed(Code.INVALID.wireName());
+              });
       case Receipt.Busy _ -> Optional.empty();
     };
   }
 
   private List<Transition> apply(List<Transition> transitions) {
     List<Transition> applied = store.apply(transitions);
+    applied.forEach(metrics::record);
     applied.stream()
         .filter(transition -> transition.from().isEditable() || transition.state() == State.FAILED)
         .map(transition -> transition.from().key().userId())

@@ -32,6 +32,7 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
               core.stores(),
               intake(),
               core.adapters().ingest(),
+              new ScheduledMessageMetrics(core.metrics(), core.clock()),
               changeNotifier());
       PeriodicTask task = new PeriodicTask("scheduled-messages", POLL_INTERVAL, sender::runOnce);
       core.lifecycle().onStop("scheduled messages", task::close);

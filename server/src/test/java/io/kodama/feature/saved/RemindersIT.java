@@ -15,8 +15,10 @@ import io.kodama.core.rules.SendingRules;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -67,12 +69,16 @@ class RemindersIT {
     sql("UPDATE saved_messages SET remind_at = now() WHERE room_id = :room_id AND seq = 1")
         .update();
 
+    List<Duration> delays = new ArrayList<>();
     try (MemoryDelivery delivery = new MemoryDelivery("reminders")) {
       delivery.open(api.deliveries);
       SendingRules rules = new SendingRules(new SendingRuleStore(api.database));
       Reminders reminders =
           new Reminders(
-              api.database, new RoomChangePublisher(delivery, rules), InstantSource.system());
+              api.database,
+              new RoomChangePublisher(delivery, rules),
+              InstantSource.system(),
+              delays::add);
       reminders.runOnce();
       reminders.runOnce();
       await()
@@ -87,6 +93,7 @@ class RemindersIT {
         sql("DELETE FROM direct_pushes WHERE room_id = :room_id RETURNING seq")
             .all(row -> row.getLong(1));
     assertThat(pushed).containsExactly(1L);
+    assertThat(delays).hasSize(1);
     assertThat(firstSaved().has("remind_at")).isFalse();
     assertThat(firstSaved().has("reminded_at")).isTrue();
     ann.put(path, Map.of("remind_at", ""));

@@ -37,6 +37,7 @@ final class ScheduledFixture implements IngestLog {
   final ApiUser ann = api.createUser();
   final RoomId room = api.createGroup(owner, ann);
   final String later = Instant.now().plusSeconds(3_600).toString();
+  final Metrics metrics = new Metrics();
   final List<UserId> notified = new CopyOnWriteArrayList<>();
 
   Function<Draft, Receipt> log = this::store;
@@ -87,8 +88,9 @@ final class ScheduledFixture implements IngestLog {
     new ScheduledMessageSender(
             new DueMessageStore(api.database),
             stores,
-            new IntakeCheck(stores, clock, new Metrics().traces()),
+            new IntakeCheck(stores, clock, metrics.traces()),
             this,
+            new ScheduledMessageMetrics(metrics, InstantSource.system()),
             notified::add)
         .runOnce();
   }

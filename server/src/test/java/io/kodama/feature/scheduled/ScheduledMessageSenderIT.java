@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.app.api.ApiUser;
 import io.kodama.core.ingest.Receipt;
+import io.kodama.model.DraftRejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -116,6 +117,13 @@ class ScheduledMessageSenderIT {
     setRoom("posts_from", "members");
     fixture.sendAll();
     assertThat(fixture.history()).containsExactly("again");
+
+    fixture.sendAll();
+    assertThat(fixture.metrics.scrape())
+        .contains(
+            "kodama_scheduled_messages_total{outcome=\"failed\"} 1",
+            "kodama_scheduled_messages_total{outcome=\"sent\"} 1",
+            "kodama_scheduled_delay_seconds_count 1");
   }
 
   @Test
@@ -138,25 +146,73 @@ class ScheduledMessageSenderIT {
   }
 
   @Test
-  void shouldFailWhenTheWorkerRejectsAConfirmedDraft() {
-    fixture.log =
-        draft -> {
-          fixture.execute(
-              "UPDATE room_members SET left_at = now() - interval '1 hour' WHERE room_id = :room_id");
-          return fixture.store(draft);
-        };
-    fixture.sendAll();
+  void shouldNotSendAMessagePostponedDuringItsChecks() {
+    sendInterruptedBy(
+        () ->
+            assertThat(ann.patch(path, Map.of("send_at", fixture.later)).status()).isEqualTo(200));
+    assertThat(fixture.history()).isEmpty();
+    assertThat(fixture.listed("state")).containsExactly("waiting");
+  }
+
+  @Test
+  void shouldFailForASenderWhoHasLeft() {
+    removeMembers();
     fixture.sendAll();
     assertThat(fixture.history()).isEmpty();
     assertThat(fixture.listed("reason")).containsExactly("not_found");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldSendAMessageAcceptedDuringTheSendersRemoval(boolean embedded) {
+    fixture.log =
+        draft -> {
+          removeMembers();
+          Receipt durable = fixture.store(draft);
+          return embedded ? new Receipt.Refused(DraftRejection.NOT_MEMBER) : durable;
+        };
+    fixture.sendAll();
+    fixture.log = fixture::store;
+    fixture.sendAll();
+    assertThat(fixture.history()).containsExactly("first");
+    assertThat(fixture.listed("state")).isEmpty();
+  }
+
   @Test
-  void shouldFailWhenAConfirmedDraftIsNeverStored() {
+  void shouldNotFailWhileADraftIsQueued() {
     fixture.log = _ -> new Receipt.Durable();
-    for (int i = 0; i <= ScheduledMessageSender.MAX_APPENDS; i++) {
-      fixture.sendAll();
-    }
+    fixture.sendAll();
+    removeMembers();
+    fixture.execute("UPDATE scheduled_messages SET appends = 60 WHERE room_id = :room_id");
+    fixture.sendAll();
+    assertThat(fixture.listed("state")).isEmpty();
+    assertThat(ann.delete(path).code()).isEqualTo("sent");
+
+    fixture.log = fixture::store;
+    fixture.sendAll();
+    assertThat(fixture.history()).containsExactly("first");
+  }
+
+  @Test
+  void shouldFailWhenTheDatabaseCannotStoreTheDraft() {
+    fixture.log = _ -> new Receipt.Refused(DraftRejection.UNSTORABLE);
+    fixture.sendAll();
     assertThat(fixture.listed("reason")).containsExactly("invalid");
+  }
+
+  @Test
+  void shouldEraseTheMessagesOfADeletedAccount() {
+    assertThat(fixture.api.admin().delete("/admin/users/" + ann.id() + "?messages=keep").status())
+        .isEqualTo(204);
+    fixture.sendAll();
+    assertThat(fixture.history()).isEmpty();
+    assertThat(new ScheduledMessageStore(fixture.api.database).list(ann.userId(), null, 1).items())
+        .isEmpty();
+  }
+
+  /** Removes all members, as a server whose clock is behind would. */
+  private void removeMembers() {
+    fixture.execute(
+        "UPDATE room_members SET left_at = now() - interval '1 hour' WHERE room_id = :room_id");
   }
 }
