@@ -8,6 +8,7 @@ declare module "vitest" {
     readonly url: string;
     /** The username of its administrator. */
     readonly admin: string;
+    readonly dataDirectory: string;
   }
 }
 
@@ -22,6 +23,7 @@ export default async function setup(project: TestProject): Promise<() => Promise
     "--push.pause=1s",
   );
   project.provide("url", server.url);
+  project.provide("dataDirectory", server.dataDirectory);
   // The first user becomes the administrator.
   project.provide("admin", (await account(server.url, "Ada")).username);
   return () => server.close();

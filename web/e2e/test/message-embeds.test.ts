@@ -8,6 +8,8 @@ import type { Locator, Page } from "playwright-core";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
 import { button, chooseFromMenu, closeDialog, message, messageToolsReady } from "../src/browser.js";
+import { makeRemindersDue } from "../src/database.js";
+import { skipIfMissing } from "../src/executables.js";
 import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { visitors } from "../src/visitors.js";
@@ -125,24 +127,22 @@ function expectLoaded(image: Locator): Promise<void> {
     .toBeGreaterThan(0);
 }
 
-test("a due reminder stays on the page until it is opened", async () => {
+test("a due reminder stays on the page until it is opened", async (context) => {
+  skipIfMissing(context, "postgresql");
   const { roomId, path, send } = await group("Tasks");
   await send("Order the timber");
   const page = await open(mei, path);
   await choose(page, "timber", "Remind me");
   await closeDialog(page, "Set reminder");
   await page.getByRole("link", { name: "Later" }).click();
-  const { messageId } = await ann.api.changes.edit(roomId, 1, "Order the cedar");
+  await ann.api.changes.edit(roomId, 1, "Order the cedar");
   await page
     .getByRole("article")
     .filter({ hasText: "cedar" })
     .getByText("Reminder set for")
     .waitFor();
 
-  // The time must still be in the future when the server reads the request.
-  await expect
-    .poll(() => mei.api.setReminder(messageId, new Date(Date.now() + 1_000).toISOString()))
-    .toBeUndefined();
+  await makeRemindersDue(server.dataDirectory, mei.userId);
   const banner = page.getByRole("region", { name: "Reminder" });
   await banner.waitFor();
   await checkScreen(page, "reminder");

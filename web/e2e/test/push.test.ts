@@ -9,6 +9,8 @@ import {
   openSettings,
   Visitor,
 } from "../src/browser.js";
+import { makeRemindersDue } from "../src/database.js";
+import { skipIfMissing } from "../src/executables.js";
 import { PushService } from "../src/push-service.js";
 import {
   deliver,
@@ -31,7 +33,8 @@ beforeEach(async () => {
 });
 afterEach(() => service.close());
 
-test("shows a notification for a message received in the background, and opens it", async () => {
+test("shows a notification for a message received in the background, and opens it", async (context) => {
+  skipIfMissing(context, "postgresql");
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -86,7 +89,8 @@ test("shows a notification for a message received in the background, and opens i
   // A reminder opens its message.
   await openSettings(page);
   const { messageId } = await ann.api.changes.message(roomId, 1);
-  await ann.api.setReminder(messageId, new Date(Date.now() + 3_000).toISOString());
+  await ann.api.setReminder(messageId, new Date(Date.now() + 86_400_000).toISOString());
+  await makeRemindersDue(inject("dataDirectory"), ann.userId);
   await deliver(page, worker, service.decrypt((await service.next()).body));
   await expect.poll(() => shown(worker)).toHaveLength(1);
   await dispatch(worker, "notificationclick");

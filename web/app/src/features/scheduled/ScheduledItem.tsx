@@ -32,6 +32,7 @@ export function ScheduledItem({
     dates.dateTime(new Date(sendAt)),
     threadSeq && t("thread.title"),
     fileIds.length > 0 && t("scheduled.files", { count: fileIds.length }),
+    message.poll && t("poll.title"),
     confirm && t("composer.confirm"),
   ];
   return (

@@ -2,8 +2,10 @@ import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useChat, useChatState } from "../../../chat/context";
 import { perChat } from "../../../chat/perChat";
+import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { FormDialog } from "../../../requests/FormDialog";
+import TimeDialog from "../../../requests/TimeDialog";
 import { Button } from "../../../ui/Button";
 import { isComposing } from "../../../ui/composing";
 import { Field } from "../../../ui/Field";
@@ -11,6 +13,7 @@ import { TextAreaField } from "../../../ui/TextAreaField";
 import { draftsOf } from "../../drafts/plugin";
 import { draftKeyOf } from "../../drafts/quoting";
 import { sanitizeText } from "../../drafts/sanitize";
+import { scheduleMessage } from "../../scheduled/scheduleMessage";
 import { codePoints } from "../content";
 import { Option } from "../Option";
 import { SlowModeNote, useSlowMode } from "../SlowMode";
@@ -32,15 +35,17 @@ const EMPTY: PollDraft = { options: ["", ""], multiple: false, anonymous: false 
 /** Keeps unsent polls while their dialog is closed, by draft key. */
 const pollDraftsOf = perChat(() => new Map<string, PollDraft>());
 
-/** Sends a poll through the outbox. Blank options are left out. */
+/** Sends a poll through the outbox, or schedules it. Blank options are left out. */
 export function PollDialog({ room, content, options, onSent, onClose }: DraftDialogProps) {
   const t = useT();
+  const dates = useDates();
   const chat = useChat();
   const maxContent = useChatState((state) => state.maxContent);
   const waitS = useSlowMode(room);
   const list = useRef<HTMLDivElement>(null);
   const draftKey = draftKeyOf(room.roomId, options.threadSeq);
   const [poll, setPoll] = useState(pollDraftsOf(chat).get(draftKey) ?? EMPTY);
+  const [isScheduling, setScheduling] = useState(false);
   const change = (part: Partial<PollDraft>) => {
     setPoll({ ...poll, ...part });
     pollDraftsOf(chat).set(draftKey, { ...poll, ...part });
@@ -58,6 +63,8 @@ export function PollDialog({ room, content, options, onSent, onClose }: DraftDia
     text && texts.indexOf(text) < index ? t("newPoll.duplicate") : tooLong(text, MAX_OPTION_LENGTH),
   );
   const questionError = tooLong(question, maxContent);
+  const isComplete =
+    !!question.trim() && filled.length > 1 && ![questionError, ...errors].some(Boolean);
 
   const focusOption = (index: number) => {
     if (index === texts.length && index < MAX_OPTIONS) {
@@ -65,25 +72,48 @@ export function PollDialog({ room, content, options, onSent, onClose }: DraftDia
     }
     list.current?.querySelectorAll("input")[index]?.focus();
   };
-  const send = async () => {
-    chat.client.send(room.roomId, sanitizeText(question).trim(), {
-      ...options,
-      poll: { options: filled, multiple, anonymous },
-    });
+  const text = sanitizeText(question).trim();
+  const fields = { ...options, poll: { options: filled, multiple, anonymous } };
+  const clearDraft = () => {
     pollDraftsOf(chat).delete(draftKey);
-    if (question.includes(content.trim())) {
+    // The user can close the dialog during the request and go on writing.
+    if (question.includes(sanitizeText(draftsOf(chat).peek(draftKey)).trim())) {
       draftsOf(chat).discard(draftKey, content);
     }
     onSent();
   };
+  const send = async () => {
+    chat.client.send(room.roomId, text, fields);
+    clearDraft();
+  };
+  const schedule = async (at: Date) => {
+    const { state } = await scheduleMessage(
+      chat,
+      { ...fields, roomId: room.roomId, content: text },
+      at,
+    );
+    clearDraft();
+    onClose();
+    chat.notify(
+      state === "sent" ? t("scheduled.sent") : t("scheduled.done", { when: dates.dateTime(at) }),
+    );
+  };
 
+  if (isScheduling) {
+    return (
+      <TimeDialog
+        title={t("composer.later")}
+        action={t("scheduled.action")}
+        onSubmit={schedule}
+        onClose={() => setScheduling(false)}
+      />
+    );
+  }
   return (
     <FormDialog
       title={t("composer.poll")}
       action={t("composer.send")}
-      isValid={
-        !!question.trim() && filled.length > 1 && ![questionError, waitS, ...errors].some(Boolean)
-      }
+      isValid={isComplete && !waitS}
       onSubmit={send}
       onClose={onClose}
     >
@@ -136,6 +166,9 @@ export function PollDialog({ room, content, options, onSent, onClose }: DraftDia
           onChange={(anonymous) => change({ anonymous })}
         />
       </div>
+      <Button size="small" disabled={!isComplete} onClick={() => setScheduling(true)}>
+        {t("composer.later")}
+      </Button>
       {!!waitS && <SlowModeNote seconds={waitS} />}
     </FormDialog>
   );
