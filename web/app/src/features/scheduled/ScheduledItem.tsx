@@ -80,6 +80,8 @@ function reasonKey(reason: string | undefined) {
   switch (reason) {
     case "not_found":
       return "message.refused.not_member";
+    case "imported":
+      return "scheduled.imported";
     case "rate_limited":
       return "composer.slow";
     case "not_allowed":

@@ -62,6 +62,7 @@ export const texts = {
   "scheduled.delete": "Delete this scheduled message?",
   "scheduled.delete.hint": "It will not be sent and cannot be restored.",
   "scheduled.sent": "This message has already been sent.",
+  "scheduled.imported": "Imported from another server. Reschedule it to send it.",
   "scheduled.noRoom": "Unavailable conversation",
   "scheduled.text": "Message",
 } as const;

@@ -63,6 +63,8 @@ export const texts: Translated<typeof english> = {
   "scheduled.delete": "予約したメッセージを削除しますか？",
   "scheduled.delete.hint": "メッセージは送信されず、元に戻せません。",
   "scheduled.sent": "このメッセージはすでに送信されています。",
+  "scheduled.imported":
+    "別のサーバーからインポートされました。送信するには日時を設定し直してください。",
   "scheduled.noRoom": "表示できない会話",
   "scheduled.text": "メッセージ",
 };

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param extras its poll, confirmation request and forwarded message
  * @param imported whether it comes from an import, which bypasses the ingest log and fetches no
  *     link previews
+ * @param keepsThreadUnread whether a reply leaves its sender's read marker in the thread unchanged
  */
 public record Draft(
     RoomId roomId,
@@ -35,7 +36,38 @@ public record Draft(
     List<FileId> fileIds,
     List<Button> buttons,
     MessageExtras extras,
-    boolean imported) {
+    boolean imported,
+    boolean keepsThreadUnread) {
+
+  /** Creates a draft that, as a reply, marks its thread as read. */
+  public Draft(
+      RoomId roomId,
+      UserId userId,
+      UUID clientId,
+      String messageType,
+      String content,
+      Instant acceptedAt,
+      @Nullable Origin origin,
+      Placement placement,
+      List<FileId> fileIds,
+      List<Button> buttons,
+      MessageExtras extras,
+      boolean imported) {
+    this(
+        roomId,
+        userId,
+        clientId,
+        messageType,
+        content,
+        acceptedAt,
+        origin,
+        placement,
+        fileIds,
+        buttons,
+        extras,
+        imported,
+        false);
+  }
 
   /** Creates a draft without extras. */
   public Draft(
@@ -111,6 +143,23 @@ public record Draft(
       Instant acceptedAt,
       @Nullable Origin origin) {
     this(roomId, userId, clientId, messageType, content, acceptedAt, origin, Placement.PLAIN);
+  }
+
+  public Draft asScheduled(Instant timestamp, boolean threadIsUnread) {
+    return new Draft(
+        roomId,
+        userId,
+        clientId,
+        messageType,
+        content,
+        timestamp,
+        origin,
+        placement,
+        fileIds,
+        buttons,
+        extras,
+        imported,
+        threadIsUnread);
   }
 
   public Draft asImported(MessageExtras importedExtras) {

@@ -30,6 +30,7 @@ record DueMessageStore(Database database) {
    * @param appends how often the ingest log has confirmed the draft
    * @param leftAt when the sender left the room; null for a member
    * @param readOnlyBot whether the sender is a bot without the write permission
+   * @param threadIsUnread whether it is a reply in a followed thread with unread replies
    */
   record DueMessage(
       ScheduledMessage message,
@@ -37,7 +38,8 @@ record DueMessageStore(Database database) {
       int appends,
       @Nullable Instant leftAt,
       boolean deactivated,
-      boolean readOnlyBot) {
+      boolean readOnlyBot,
+      boolean threadIsUnread) {
 
     MessageKey key() {
       return message.key();
@@ -83,7 +85,8 @@ record DueMessageStore(Database database) {
         row.getInt(offset + 2),
         SqlValues.instantOrNull(row, offset + 3),
         row.getBoolean(offset + 4),
-        row.getBoolean(offset + 5));
+        row.getBoolean(offset + 5),
+        row.getBoolean(offset + 6));
   }
 
   /** Applies and returns the transitions whose messages have not changed since they were read. */

@@ -138,7 +138,8 @@ record ScheduledMessageSender(
         continue;
       }
       CompletableFuture<Receipt> receipt =
-          log.append(orderBeforeLeaving(draft, due.leftAt())).toCompletableFuture();
+          log.append(draft.asScheduled(timestamp(draft, due.leftAt()), due.threadIsUnread()))
+              .toCompletableFuture();
       if (receipt.isDone() && receipt.join() instanceof Receipt.Busy) {
         delayed.add(Member.of(due));
       }
@@ -151,23 +152,10 @@ record ScheduledMessageSender(
    * The intake found the sender in the room, so the message precedes their removal, even if a race
    * or clock skew gave the removal an earlier timestamp. The worker compares the timestamps.
    */
-  private static Draft orderBeforeLeaving(Draft draft, @Nullable Instant leftAt) {
-    if (leftAt == null || !leftAt.isBefore(draft.acceptedAt())) {
-      return draft;
-    }
-    return new Draft(
-        draft.roomId(),
-        draft.userId(),
-        draft.clientId(),
-        draft.messageType(),
-        draft.content(),
-        leftAt.truncatedTo(ChronoUnit.MILLIS),
-        draft.origin(),
-        draft.placement(),
-        draft.fileIds(),
-        draft.buttons(),
-        draft.extras(),
-        draft.imported());
+  private static Instant timestamp(Draft draft, @Nullable Instant leftAt) {
+    return leftAt != null && leftAt.isBefore(draft.acceptedAt())
+        ? leftAt.truncatedTo(ChronoUnit.MILLIS)
+        : draft.acceptedAt();
   }
 
   private static Optional<Transition> toTransition(DueMessage due, Receipt receipt) {

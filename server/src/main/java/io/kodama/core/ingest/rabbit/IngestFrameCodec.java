@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A plain message has no placement. The flags are: has a quote (1), is in a thread (2), is also
  * shown in the room (4), is quiet (8), has files (16), has buttons (32), and has extras (64), in
- * the form of {@link MessageExtrasJson}. A button's style is its 1-based position in the enum, or 0
- * for none.
+ * the form of {@link MessageExtrasJson}. Flag 128 keeps the thread unread. A button's style is its
+ * 1-based position in the enum, or 0 for none.
  *
  * <p>Numbers are big-endian, and {@code acceptedAt} is in epoch milliseconds. A varint has seven
  * bits per byte, least significant first, with the high bit set in all bytes but the last. Bytes
@@ -55,6 +55,7 @@ public final class IngestFrameCodec {
   private static final int HAS_FILES = 16;
   private static final int HAS_BUTTONS = 32;
   private static final int HAS_EXTRAS = 64;
+  private static final int KEEPS_THREAD_UNREAD = 128;
 
   private static final int FIXED_BYTES = 5 * Long.BYTES;
   private static final int MAX_VARINT_BYTES = 5;
@@ -154,6 +155,7 @@ public final class IngestFrameCodec {
                 | (threadSeq == null ? 0 : HAS_THREAD)
                 | (placement.inRoom() ? IN_ROOM : 0)
                 | (placement.quiet() ? QUIET : 0)
+                | (draft.keepsThreadUnread() ? KEEPS_THREAD_UNREAD : 0)
                 | (files.isEmpty() ? 0 : HAS_FILES)
                 | (draft.buttons().isEmpty() ? 0 : HAS_BUTTONS)
                 | (draft.extras().isEmpty() ? 0 : HAS_EXTRAS)));
@@ -232,7 +234,8 @@ public final class IngestFrameCodec {
         (flags & HAS_FILES) == 0 ? List.of() : getFiles(in),
         (flags & HAS_BUTTONS) == 0 ? List.of() : getButtons(in),
         MessageExtrasJson.read((flags & HAS_EXTRAS) == 0 ? null : getText(in)),
-        false);
+        false,
+        (flags & KEEPS_THREAD_UNREAD) != 0);
   }
 
   private static List<Button> getButtons(ByteBuffer in) throws CharacterCodingException {
