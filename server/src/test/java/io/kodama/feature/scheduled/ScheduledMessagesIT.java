@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.ingest.Receipt;
@@ -147,6 +148,25 @@ class ScheduledMessagesIT {
     assertThat(messages.get(0).has("confirmations")).isTrue();
     assertThat(messages.at("/1/poll/anonymous").asBoolean()).isTrue();
     assertThat(messages.at("/2/forwarded/files/0/name").asText()).isEqualTo("a.bin");
+  }
+
+  @Test
+  void shouldNotMarkMessagesAsReadThatArrivedMeanwhile() {
+    ApiFixture.sendMessages(fixture.owner, fixture.room, 1);
+    fixture.schedule(Map.of("thread_seq", 1));
+    fixture.sendAll();
+    assertThat(ann.get("/threads").fieldValues("threads", "read_seq")).containsExactly("2");
+
+    fixture.schedule(Map.of("thread_seq", 2));
+    fixture.schedule("in the room");
+    fixture.owner.post(
+        roomPath + "/messages",
+        Map.of("client_id", UUID.randomUUID().toString(), "content", "news", "thread_seq", 1));
+    fixture.sendAll();
+
+    assertThat(fixture.history()).hasSize(5);
+    assertThat(ann.get("/threads").fieldValues("threads", "read_seq")).containsExactly("2");
+    assertThat(ann.get(roomPath).text("read_seq")).isEqualTo("0");
   }
 
   @Test

@@ -37,6 +37,18 @@ class FrameCodecTest {
   }
 
   @Test
+  void shouldRoundTripRepliesThatKeepTheirThreadUnread() {
+    SeededProperty.check(
+        random -> {
+          List<Draft> drafts =
+              randomDrafts(random).stream()
+                  .map(d -> d.asScheduled(d.acceptedAt(), d.placement().threadSeq() != null))
+                  .toList();
+          assertThat(IngestFrameCodec.decode(frame(drafts))).isEqualTo(new Decoded.Drafts(drafts));
+        });
+  }
+
+  @Test
   void shouldNotDecodePartialDraftFromTruncatedFrame() {
     SeededProperty.check(
         random -> {
