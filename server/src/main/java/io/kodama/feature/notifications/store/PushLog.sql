@@ -1,9 +1,11 @@
 -- name: append_push_log
 -- A repeated attempt replaces the previous entry. Otherwise a full log drops its oldest entry.
+-- This commit does not wait for the disk: the release of the leases follows and flushes both.
 INSERT INTO push_log AS l (user_id, room_id, device_id, entries, updated_at)
 SELECT user_id, room_id, device_id, jsonb_build_array(jsonb_build_array(outcome, detail, since, seq, :now_ms::bigint)), :now::timestamptz
 FROM unnest(:user_ids::bigint[], :room_ids::bigint[], :device_ids::text[], :outcomes::text[], :details::text[], :since_ms::bigint[],
             :seqs::bigint[]) AS d (user_id, room_id, device_id, outcome, detail, since, seq)
+CROSS JOIN set_config('synchronous_commit', 'off', true)
 ORDER BY user_id, room_id, device_id
 ON CONFLICT (user_id, room_id, device_id) DO UPDATE SET updated_at = excluded.updated_at,
   entries = CASE WHEN (l.entries -> -1) - 4 = (excluded.entries -> 0) - 4 THEN l.entries - (-1)
