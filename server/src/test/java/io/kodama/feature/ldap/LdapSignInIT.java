@@ -110,6 +110,20 @@ class LdapSignInIT {
   }
 
   @Test
+  void shouldSignInByQrCodeWithDirectoryPassword() throws Exception {
+    ldap.addUser("mobile");
+    ApiUser user = kodama.signIn("mobile");
+    assertThat(user.post("/auth/qr-code", Map.of("password", "")).code())
+        .isEqualTo("wrong_password");
+
+    var code =
+        Map.of("code", user.post("/auth/qr-code", Map.of("password", PASSWORD)).text("code"));
+
+    assertThat(kodama.client.call(null, "POST", "/auth/qr-code/sign-in", code).status())
+        .isEqualTo(200);
+  }
+
+  @Test
   void shouldReauthenticateInDirectoryAndRequireSecondFactor() throws Exception {
     ldap.addUser("careful");
     ApiUser user = kodama.signIn("careful");
