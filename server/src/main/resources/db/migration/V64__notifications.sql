@@ -100,7 +100,6 @@ CREATE TABLE missed_messages (
   after_seq  bigint      NOT NULL,
   to_seq     bigint      NOT NULL,
   not_before timestamptz NOT NULL,                 -- older messages are a backlog and are not emailed
-  due_at     timestamptz NOT NULL,
-  is_claimed boolean     NOT NULL DEFAULT false    -- set before the SMTP transaction, so that a crash cannot repeat it
+  due_at     timestamptz NOT NULL
 );
 CREATE INDEX missed_messages_user ON missed_messages (user_id, due_at);

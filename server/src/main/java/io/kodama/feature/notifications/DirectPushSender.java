@@ -13,6 +13,8 @@ import io.kodama.model.RoomId;
 import io.kodama.platform.outbound.PushOutcome;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.PollingWorkerPool;
+import io.kodama.platform.telemetry.Meter;
+import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,6 +30,21 @@ import org.jspecify.annotations.Nullable;
  * until it expires. A test is attempted once.
  */
 final class DirectPushSender implements AutoCloseable {
+
+  private enum AttemptOutcome {
+    REMINDER_ACCEPTED,
+    REMINDER_FAILED,
+    TEST_ACCEPTED,
+    TEST_FAILED
+  }
+
+  static final Meter.Counters ATTEMPTS =
+      new Meter.Counters(
+          "kodama.push.direct",
+          "Attempts to push a reminder or a test notification to a device",
+          "outcome",
+          AttemptOutcome.class);
+
   /** Further notifications wait in the store. */
   private static final int MAX_IN_FLIGHT = 200;
 
@@ -41,6 +58,7 @@ final class DirectPushSender implements AutoCloseable {
   private final PushCaller caller;
   private final PushConfig config;
   private final InstantSource clock;
+  private final Metrics metrics;
   private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
   private final BackgroundJob job = new BackgroundJob("push-direct");
   private final PollingWorkerPool poller =
@@ -51,13 +69,15 @@ final class DirectPushSender implements AutoCloseable {
       List<PushService> services,
       PushCaller caller,
       PushConfig config,
-      InstantSource clock) {
+      InstantSource clock,
+      Metrics metrics) {
     this.ports = ports;
     this.store = new DirectPushStore(ports.devices().database());
     this.services = services;
     this.caller = caller;
     this.config = config;
     this.clock = clock;
+    this.metrics = metrics;
   }
 
   void start() {
@@ -96,7 +116,7 @@ final class DirectPushSender implements AutoCloseable {
     Optional<PushService> service =
         services.stream().filter(candidate -> candidate.kind() == device.kind()).findFirst();
     if (service.isEmpty()) {
-      store.release(
+      release(
           push,
           new PushResult(PushResult.Type.MISCONFIGURED, "the push service is not configured"),
           null);
@@ -115,8 +135,19 @@ final class DirectPushSender implements AutoCloseable {
               push.userId(), push.deviceId(), device.address(), gone.since());
     }
     Duration delay = push.roomId() == null ? null : retryDelay(result, push.attempts());
-    store.release(
+    release(
         push, result.describe(device.kind()), delay == null ? null : clock.instant().plus(delay));
+  }
+
+  private void release(DirectPush push, PushResult result, @Nullable Instant retryAt) {
+    boolean accepted = result.type() == PushResult.Type.ACCEPTED;
+    if (push.roomId() == null) {
+      metrics.increment(accepted ? AttemptOutcome.TEST_ACCEPTED : AttemptOutcome.TEST_FAILED);
+    } else {
+      metrics.increment(
+          accepted ? AttemptOutcome.REMINDER_ACCEPTED : AttemptOutcome.REMINDER_FAILED);
+    }
+    store.release(push, result, retryAt);
   }
 
   private @Nullable Duration retryDelay(PushCaller.Result result, int attempts) {

@@ -52,8 +52,13 @@ public record NotificationsFeature(CoreServices core) implements Feature {
   @Override
   public void start() throws StartupException {
     core.metrics().register(NotificationSender.MESSAGE_TO_PUSH); // exposed by every process
+    core.metrics().register(MissedMessageMailer.EMAILS);
+    core.metrics().register(DirectPushSender.ATTEMPTS);
     if (core.hasRole(ServerRole.API)) {
       missedMessageMail().ifPresent(this::startMailer);
+      PeriodicTask pruning = new PeriodicTask("push-pruning", PRUNE_INTERVAL, this::prune);
+      core.lifecycle().onStop("the pruning of notification records", pruning::close);
+      pruning.startDelayed();
     }
     if (!core.hasRole(ServerRole.PUSH)) {
       return;
@@ -74,9 +79,6 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     PushNotifier notifier = new PushNotifier(ports, services, config, core.clock(), core.metrics());
     core.lifecycle().onStop("notifications", notifier::close);
     notifier.start();
-    PeriodicTask pruning = new PeriodicTask("push-pruning", PRUNE_INTERVAL, this::prune);
-    core.lifecycle().onStop("the pruning of notification records", pruning::close);
-    pruning.startDelayed();
   }
 
   /** Returns empty if the server sends no email for missed messages. */
@@ -103,7 +105,8 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             new SmtpMailTransport(mail),
             mail.missedDelay(),
             firstUse("mail.missed-since"),
-            core.clock());
+            core.clock(),
+            core.metrics());
     PeriodicTask task =
         new PeriodicTask("missed-message-mailer", mailer.pollInterval(), mailer::runOnce);
     core.lifecycle().onStop("email for missed messages", task::close);
@@ -114,6 +117,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     Instant now = core.clock().instant();
     new DirectPushStore(core.database()).prune(now);
     DeliveryReports.prune(core.database(), now);
+    MissedMessageMailer.prune(core.database(), now);
   }
 
   /** Returns when any process of this installation first called this method with the key. */

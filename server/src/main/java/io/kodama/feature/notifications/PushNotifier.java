@@ -103,7 +103,7 @@ final class PushNotifier implements AutoCloseable {
     PushCaller caller =
         new PushCaller(
             new PushCircuitBreakers(nanoTime, random), new DeviceBackoffs(nanoTime), random);
-    this.directSender = new DirectPushSender(ports, this.services, caller, config, clock);
+    this.directSender = new DirectPushSender(ports, this.services, caller, config, clock, metrics);
     for (PushService service : services) {
       NotificationSender.Rules rules =
           new NotificationSender.Rules(

@@ -236,6 +236,7 @@ class DeliveryReportsIT {
 
   @Test
   void shouldReturnResponseToTestNotification() {
+    metrics.register(DirectPushSender.ATTEMPTS);
     service.outcomes.add(new PushOutcome.Gone("404 UNREGISTERED"));
     CompletableFuture<TestResponse> test =
         CompletableFuture.supplyAsync(() -> bob.post("/push/test"));
@@ -249,6 +250,7 @@ class DeliveryReportsIT {
     assertThat(test.join().fieldValues("devices", "detail"))
         .as(test.join().body())
         .containsExactly("HTTP 404 UNREGISTERED");
+    assertThat(metrics.scrape()).contains("kodama_push_direct_total{outcome=\"test_failed\"} 1.0");
     assertThat(bob.post("/push/test").json().get("devices")).isEmpty();
     assertThat(Stream.generate(() -> bob.post("/push/test").status()).limit(10)).contains(429);
     new DirectPushStore(api.database).prune(Instant.now().plus(Duration.ofMinutes(2)));

@@ -13,6 +13,8 @@ import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailTransport;
+import io.kodama.platform.telemetry.Meter;
+import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,13 +23,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Emails each user one summary of the mentions and direct messages that stayed unread. Any number
- * of processes may run it. An email is claimed before it is sent, so a crash during the SMTP
- * transaction can lose it but never repeats it. Blocks.
+ * of processes may run it. Entries stay queued until the SMTP server has replied, so a crash can
+ * repeat an email but never loses one. Blocks.
  *
  * @param enabledSince when the installation first ran the mailer; older messages are never emailed
  */
@@ -37,7 +40,22 @@ public record MissedMessageMailer(
     MailTransport transport,
     Duration delay,
     Instant enabledSince,
-    InstantSource clock) {
+    InstantSource clock,
+    Metrics metrics) {
+
+  private enum EmailOutcome {
+    SENT,
+    POSTPONED,
+    REFUSED
+  }
+
+  public static final Meter.Counters EMAILS =
+      new Meter.Counters(
+          "kodama.mail.missed.messages",
+          "Attempts to send an email for missed messages",
+          "outcome",
+          EmailOutcome.class);
+
   private static final Logger LOG = LoggerFactory.getLogger(MissedMessageMailer.class);
   private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(30);
 
@@ -47,16 +65,24 @@ public record MissedMessageMailer(
   /** Longer than any delivery attempt. */
   private static final Duration LEASE = Duration.ofMinutes(5);
 
-  /**
-   * The delay after a temporary failure, and between two checks of quiet hours, which the user may
-   * change.
-   */
+  /** How often a waiting email checks whether the user has shortened the quiet hours. */
+  private static final Duration QUIET_CHECK_INTERVAL = Duration.ofHours(1);
+
+  /** The delay after a temporary failure. */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
 
   /** Keeps a long queue from delaying the next scan. */
   private static final Duration MAX_RUN_TIME = Duration.ofMinutes(5);
 
+  /** Ends a run, so that an SMTP outage does not cost one timeout per user. */
+  static final int MAX_FAILURES_PER_RUN = 3;
+
   private static final int MAX_MESSAGES_PER_ENTRY = 50;
+
+  /** Bounds the queue. Must also run while email is turned off. */
+  public static void prune(ChatDatabase database, Instant now) {
+    new MissedMessageQueue(database).prune(now);
+  }
 
   public Duration pollInterval() {
     return delay.compareTo(MAX_POLL_INTERVAL) < 0 ? delay : MAX_POLL_INTERVAL;
@@ -68,12 +94,17 @@ public record MissedMessageMailer(
     Instant start = now();
     Instant recent = start.minus(MAX_BACKLOG);
     queue.scan(recent.isAfter(enabledSince) ? recent : enabledSince, start, start.plus(delay));
-    for (Instant now = start; now.isBefore(start.plus(MAX_RUN_TIME)); now = now()) {
+    int failures = 0;
+    for (Instant now = start;
+        failures < MAX_FAILURES_PER_RUN && now.isBefore(start.plus(MAX_RUN_TIME));
+        now = now()) {
       Optional<RecipientLease> lease = queue.leaseNext(now, now.plus(LEASE));
       if (lease.isEmpty()) {
         return;
       }
-      process(queue, lease.get(), now);
+      if (process(queue, lease.get(), now) instanceof MailTransport.Outcome.RetryLater) {
+        failures++;
+      }
     }
   }
 
@@ -81,46 +112,54 @@ public record MissedMessageMailer(
     return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
 
-  private void process(MissedMessageQueue queue, RecipientLease lease, Instant now) {
+  /** Returns null if no email is due. */
+  private MailTransport.@Nullable Outcome process(
+      MissedMessageQueue queue, RecipientLease lease, Instant now) {
     UserId user = lease.user();
     QuietHours quiet = new DeviceStore(database).getPreferences(user).quiet();
-    if (quiet != null && quiet.endAt(now).isPresent()) {
-      queue.postpone(lease, List.of(), now.plus(RETRY_DELAY));
-      return;
+    Instant quietUntil = quiet == null ? null : quiet.endAt(now).orElse(null);
+    if (quietUntil != null) {
+      Instant nextCheck = now.plus(QUIET_CHECK_INTERVAL);
+      queue.postpone(lease, quietUntil.isBefore(nextCheck) ? quietUntil : nextCheck);
+      return null;
     }
     List<Entry> entries = queue.list(user);
     EmailRecipients.Preferences preferences = new EmailRecipients(database).get(user);
     String address = preferences.address();
     if (!preferences.enabled() || address == null) {
       queue.finish(lease, entries, now);
-      return;
+      return null;
     }
     List<MissedMessage> missed = queue.filter(user, load(entries), now);
     if (missed.stream().allMatch(message -> message.entry().dueAt().isAfter(now))) {
       queue.finish(
           lease, entries.stream().filter(entry -> !entry.dueAt().isAfter(now)).toList(), now);
-      return;
+      return null;
     }
     Email email =
         composer.compose(address, preferences.language(), lease.unsubscribeToken(), missed);
-    if (!queue.claim(lease, entries)) {
-      return;
-    }
-    switch (transport.send(email)) {
-      case MailTransport.Outcome.Accepted() -> queue.finish(lease, entries, now.plus(delay));
+    MailTransport.Outcome outcome = transport.send(email);
+    switch (outcome) {
+      case MailTransport.Outcome.Accepted() -> {
+        metrics.increment(EmailOutcome.SENT);
+        queue.finish(lease, entries, now.plus(delay));
+      }
       case MailTransport.Outcome.Rejected(String reason) -> {
+        metrics.increment(EmailOutcome.REFUSED);
         LOG.atWarn()
             .addKeyValue("userId", user)
             .log("Failed to email missed messages; giving up: {}", reason);
         queue.finish(lease, entries, now.plus(delay));
       }
       case MailTransport.Outcome.RetryLater(String reason) -> {
+        metrics.increment(EmailOutcome.POSTPONED);
         LOG.atWarn()
             .addKeyValue("userId", user)
             .log("Failed to email missed messages; will retry: {}", reason);
-        queue.postpone(lease, entries, now.plus(RETRY_DELAY));
+        queue.postpone(lease, now.plus(RETRY_DELAY));
       }
     }
+    return outcome;
   }
 
   /** Returns the current state of the entries' messages, without deleted and silent ones. */

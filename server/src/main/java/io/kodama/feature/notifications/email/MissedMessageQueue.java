@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 record MissedMessageQueue(Database database) {
   private static final Duration EXPIRY = Duration.ofDays(7);
 
-  /** Further entries go into the next email. */
-  private static final int MAX_ENTRIES_PER_EMAIL = 500;
+  /** The number of entries in one email, and that pruning keeps per user. */
+  static final int MAX_ENTRIES = 500;
 
   private static final Sql LOCK = Sql.of("lock_missed_scan");
   private static final Sql SCAN = Sql.of("scan_missed_messages");
@@ -30,7 +30,6 @@ record MissedMessageQueue(Database database) {
   private static final Sql LEASE = Sql.of("lease_email_recipient");
   private static final Sql LIST = Sql.of("list_missed_messages");
   private static final Sql FILTER = Sql.of("filter_missed_messages");
-  private static final Sql CLAIM = Sql.of("claim_missed_messages");
   private static final Sql RELEASE = Sql.of("release_email_recipient");
 
   record RecipientLease(UserId user, String unsubscribeToken, Instant until) {}
@@ -56,13 +55,20 @@ record MissedMessageQueue(Database database) {
           if (!LOCK.on(connection).single(row -> row.getBoolean(1))) {
             return 0;
           }
-          PRUNE.on(connection).set("before", now.minus(EXPIRY)).update();
           return SCAN.on(connection)
               .set("not_before", notBefore)
               .set("now", now)
               .set("due_at", dueAt)
               .update();
         });
+  }
+
+  /**
+   * Deletes expired entries, each user's oldest ones beyond the limit, and the checkpoints of
+   * deleted rooms.
+   */
+  void prune(Instant now) {
+    database.query(PRUNE).set("before", now.minus(EXPIRY)).set("max_entries", MAX_ENTRIES).update();
   }
 
   /** Leases a user who has a due entry. */
@@ -79,7 +85,7 @@ record MissedMessageQueue(Database database) {
     return database
         .query(LIST)
         .set("user_id", user)
-        .set("limit", MAX_ENTRIES_PER_EMAIL)
+        .set("limit", MAX_ENTRIES)
         .all(
             row ->
                 new Entry(
@@ -105,34 +111,19 @@ record MissedMessageQueue(Database database) {
         .all(row -> messages.get(row.getInt(1) - 1));
   }
 
-  /** Hides the entries from all other attempts. Returns false if the lease was lost. */
-  boolean claim(RecipientLease lease, List<Entry> entries) {
-    return database
-        .query(CLAIM)
-        .set("user_id", lease.user())
-        .set("until", lease.until())
-        .setLongs("ids", entries, Entry::id)
-        .updateAny();
+  /** Releases the lease and keeps the user's entries. */
+  void postpone(RecipientLease lease, Instant nextAt) {
+    finish(lease, List.of(), nextAt);
   }
 
   /** Deletes the entries and releases the lease. */
-  void finish(RecipientLease lease, List<Entry> entries, Instant nextAt) {
-    release(lease, entries, List.of(), nextAt);
-  }
-
-  /** Returns claimed entries to the queue and releases the lease. */
-  void postpone(RecipientLease lease, List<Entry> claimed, Instant nextAt) {
-    release(lease, List.of(), claimed, nextAt);
-  }
-
-  private void release(RecipientLease lease, List<Entry> done, List<Entry> retry, Instant nextAt) {
+  void finish(RecipientLease lease, List<Entry> done, Instant nextAt) {
     database
         .query(RELEASE)
         .set("user_id", lease.user())
         .set("until", lease.until())
         .set("next_at", nextAt)
         .setLongs("done_ids", done, Entry::id)
-        .setLongs("retry_ids", retry, Entry::id)
         .update();
   }
 }

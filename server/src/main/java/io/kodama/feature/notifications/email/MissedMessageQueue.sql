@@ -43,19 +43,23 @@ INSERT INTO email_recipients (user_id) SELECT DISTINCT user_id FROM queued ORDER
 
 -- name: prune_missed_messages
 WITH deleted_checkpoints AS (DELETE FROM missed_message_checkpoints c WHERE NOT EXISTS (SELECT FROM rooms r WHERE r.room_id = c.room_id))
-DELETE FROM missed_messages WHERE due_at < :before
+DELETE FROM missed_messages WHERE missed_id IN (
+  SELECT missed_id FROM missed_messages WHERE missed_id IN (
+    SELECT missed_id FROM (SELECT missed_id, due_at, row_number() OVER (PARTITION BY user_id ORDER BY due_at DESC) AS number FROM missed_messages) q
+    WHERE due_at < :before OR number > :max_entries)
+  FOR UPDATE SKIP LOCKED)
 
 -- name: lease_email_recipient
 UPDATE email_recipients SET next_at = :until WHERE user_id = (
   SELECT user_id FROM email_recipients e
-  WHERE next_at <= :now AND EXISTS (SELECT FROM missed_messages q WHERE q.user_id = e.user_id AND q.due_at <= :now AND NOT q.is_claimed)
+  WHERE next_at <= :now AND EXISTS (SELECT FROM missed_messages q WHERE q.user_id = e.user_id AND q.due_at <= :now)
   ORDER BY next_at LIMIT 1 FOR UPDATE SKIP LOCKED)
 RETURNING user_id, unsubscribe_token
 
 -- name: list_missed_messages
 SELECT q.missed_id, q.room_id, q.after_seq, q.to_seq, q.not_before, q.due_at, r.name
 FROM missed_messages q LEFT JOIN rooms r ON r.room_id = q.room_id
-WHERE q.user_id = :user_id AND NOT q.is_claimed ORDER BY q.due_at, q.missed_id LIMIT :limit
+WHERE q.user_id = :user_id ORDER BY q.due_at, q.missed_id LIMIT :limit
 
 -- name: filter_missed_messages
 -- The ordinals of the messages that the user has not read and may still be notified of. :thread_seqs is set for replies that only
@@ -78,12 +82,6 @@ WHERE d.author_id <> m.user_id AND d.written_at >= m.joined_at
       AND (x.is_unread OR n.rev IS NOT NULL) AND coalesce(n.position, n.seq) > coalesce(m.mention_floor, m.read_seq)
       AND (n.seq = ANY (m.seen_mentions)) IS NOT TRUE))
 
--- name: claim_missed_messages
--- Does nothing if another process has taken over the lease.
-UPDATE missed_messages SET is_claimed = true WHERE missed_id = ANY (:ids) AND NOT is_claimed
-  AND EXISTS (SELECT FROM email_recipients WHERE user_id = :user_id AND next_at = :until FOR UPDATE)
-
 -- name: release_email_recipient
-WITH deleted AS (DELETE FROM missed_messages WHERE missed_id = ANY (:done_ids)),
-  returned AS (UPDATE missed_messages SET is_claimed = false WHERE missed_id = ANY (:retry_ids))
+WITH deleted AS (DELETE FROM missed_messages WHERE missed_id = ANY (:done_ids))
 UPDATE email_recipients SET next_at = :next_at WHERE user_id = :user_id AND next_at = :until

@@ -1,6 +1,5 @@
 package io.kodama.platform.mail.smtp;
 
-import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailTransport;

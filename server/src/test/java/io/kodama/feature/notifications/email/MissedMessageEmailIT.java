@@ -1,6 +1,7 @@
 package io.kodama.feature.notifications.email;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.icegreen.greenmail.util.GreenMail;
@@ -12,6 +13,7 @@ import io.kodama.platform.db.Sql;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
+import io.kodama.platform.telemetry.Metrics;
 import jakarta.mail.internet.MimeMessage;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,8 +28,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +62,7 @@ class MissedMessageEmailIT {
               Optional.empty(),
               MailConfig.MissedMessages.TEXT,
               DELAY));
+  @AutoClose private final Metrics metrics = new Metrics();
   private Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
   private Instant enabledSince = now;
 
@@ -120,7 +125,8 @@ class MissedMessageEmailIT {
             through,
             DELAY,
             enabledSince,
-            () -> now)
+            () -> now,
+            metrics)
         .runOnce();
   }
 
@@ -220,6 +226,7 @@ class MissedMessageEmailIT {
 
   @Test
   void shouldWaitForEndOfQuietHoursAndRetryAfterOutage() {
+    metrics.register(MissedMessageMailer.EMAILS);
     bob.put("/users/me/notifications", quietForAnHour());
     send(direct, "hello");
     run(Duration.ZERO);
@@ -228,10 +235,79 @@ class MissedMessageEmailIT {
     run(Duration.ofHours(2), _ -> new MailTransport.Outcome.RetryLater("421"));
 
     assertThat(run(DELAY)).hasSize(1);
+    assertThat(metrics.scrape())
+        .containsPattern("missed_messages_total\\{outcome=\"postponed\"} [1-9]")
+        .containsPattern("missed_messages_total\\{outcome=\"sent\"} [1-9]");
   }
 
   @Test
-  void shouldNotRepeatEmailOfProcessThatStoppedAfterSending() {
+  void shouldSendEmailAfterCrashDuringSmtpTransaction() {
+    send(direct, "hello");
+    run(Duration.ZERO);
+    MailTransport crashing =
+        email -> {
+          if (email.to().equals(address)) {
+            throw new IllegalStateException("crash");
+          }
+          return transport.send(email);
+        };
+
+    assertThatThrownBy(() -> run(DELAY, crashing)).hasMessage("crash");
+
+    assertThat(run(DELAY)).hasSize(1);
+    assertThat(run(DELAY)).hasSize(1);
+  }
+
+  @Test
+  void shouldEndRunEarlyDuringOutageAndCatchUpAfterwards() {
+    String domain = "@" + bob.username() + ".example";
+    int users = MissedMessageMailer.MAX_FAILURES_PER_RUN + 2;
+    for (int i = 0; i < users; i++) {
+      ApiUser user = api.createUser();
+      api.updateUser(user, "email", user.username() + domain);
+      send(api.createDirectRoom(ann, user), "hello");
+    }
+    run(Duration.ZERO);
+    AtomicInteger attempts = new AtomicInteger();
+
+    run(
+        DELAY,
+        _ -> {
+          attempts.incrementAndGet();
+          return new MailTransport.Outcome.RetryLater("connect timed out");
+        });
+
+    assertThat(attempts).hasValue(MissedMessageMailer.MAX_FAILURES_PER_RUN);
+    run(DELAY);
+    assertThat(smtp.getReceivedMessagesForDomain(domain)).hasSize(users);
+  }
+
+  @Test
+  void shouldPruneOldestAndExpiredEntries() {
+    MissedMessageQueue queue = new MissedMessageQueue(api.database);
+    api.database
+        .query(
+            Sql.parse(
+                """
+                INSERT INTO missed_messages (user_id, room_id, after_seq, to_seq, not_before, due_at)
+                SELECT :user_id, :room_id, n - 1, n, now(), now() - interval '6 days' + n * interval '1 second'
+                FROM generate_series(1, :entries) n
+                """))
+        .set("user_id", bob.userId())
+        .set("room_id", direct)
+        .set("entries", MissedMessageQueue.MAX_ENTRIES + 2)
+        .update();
+    MissedMessageQueue.Entry third = queue.list(bob.userId()).get(2);
+
+    MissedMessageMailer.prune(api.database, now);
+    assertThat(queue.list(bob.userId())).hasSize(MissedMessageQueue.MAX_ENTRIES).startsWith(third);
+
+    MissedMessageMailer.prune(api.database, now.plus(Duration.ofDays(2)));
+    assertThat(queue.list(bob.userId())).isEmpty();
+  }
+
+  @Test
+  void shouldNotRepeatEmailThatAnotherProcessIsSending() {
     send(direct, "hello");
     run(Duration.ZERO);
 
@@ -239,7 +315,7 @@ class MissedMessageEmailIT {
         DELAY,
         email -> {
           MailTransport.Outcome outcome = transport.send(email);
-          assertThat(run(Duration.ofHours(1))).as("another process, after the lease").hasSize(1);
+          assertThat(run(Duration.ofSeconds(1))).as("another process, during the lease").hasSize(1);
           return outcome;
         });
 
