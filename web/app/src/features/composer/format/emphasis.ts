@@ -8,15 +8,14 @@ type Kind = Emphasis["kind"];
 const DELIMITERS = { strong: ["**"], emphasis: ["*", "_"], strike: ["~~"] } as const;
 
 /**
- * Most delimiters count only at a word boundary. Inside a word or a Japanese sentence, a hair space
- * makes one without a noticeable gap.
+ * Most delimiters count only at a word boundary. Inside a word or a Japanese sentence, a space makes
+ * one. It stays when the emphasis is removed, because the user may have typed it.
  */
-const HAIR = "\u200A";
 const PADDINGS = [
   ["", ""],
-  [HAIR, ""],
-  ["", HAIR],
-  [HAIR, HAIR],
+  [" ", ""],
+  ["", " "],
+  [" ", " "],
 ] as const;
 
 /** Adds or removes emphasis. The renderer's own rules decide which delimiters work. */
@@ -49,9 +48,8 @@ function toggleAtCaret(selection: Selection, kind: Kind, around: Emphasis | unde
   const { text, from } = selection;
   if (around) {
     const { close } = around;
-    const end = close.to + Number(text[close.to] === HAIR);
     return /^[*_~]*$/.test(text.slice(from, close.to))
-      ? { text, from: end, to: end }
+      ? { text, from: close.to, to: close.to }
       : remove(selection, [around]);
   }
   // Delimiters are only recognized around text, so the test uses a sample letter.
@@ -86,18 +84,8 @@ function delimitersFor(part: Selection, kind: Kind): readonly [string, string] {
 }
 
 function remove(selection: Selection, all: readonly Emphasis[]): Selection {
-  const { text } = selection;
-  // A hair space stays if another delimiter still needs it.
-  const padding = (outer: number, inner: number) =>
-    Number(text[outer] === HAIR && !/[*_~]/.test(text[inner] ?? ""));
   return all
-    .flatMap(({ open, close }) => {
-      const isEmpty = open.to === close.from;
-      return [
-        { from: open.from - padding(open.from - 1, isEmpty ? -1 : open.to), to: open.to },
-        { from: close.from, to: close.to + padding(close.to, isEmpty ? -1 : close.from - 1) },
-      ];
-    })
+    .flatMap(({ open, close }) => [open, close])
     .sort((a, b) => b.from - a.from)
     .reduce<Selection>((result, range) => replace(result, range), selection);
 }

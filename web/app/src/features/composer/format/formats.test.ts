@@ -2,28 +2,24 @@ import { expect, test } from "vitest";
 import { parse, plainText } from "../../../markdown/parse";
 import { type Format, toggleFormat } from "./formats";
 
-/** ‹ and › mark the selection, and · is a hair space. */
+/** ‹ and › mark the selection. */
 function toggle(marked: string, format: Format): string {
   const { text, from, to } = toggleFormat(
     {
-      text: marked.replace(/[‹›]/g, "").replaceAll("·", "\u200A"),
+      text: marked.replace(/[‹›]/g, ""),
       from: marked.indexOf("‹"),
       to: marked.indexOf("›") - 1,
     },
     format,
   );
-  return `${text.slice(0, from)}‹${text.slice(from, to)}›${text.slice(to)}`.replaceAll(
-    "\u200A",
-    "·",
-  );
+  return `${text.slice(0, from)}‹${text.slice(from, to)}›${text.slice(to)}`;
 }
 
 test.each<[Format, string, string]>([
   ["bold", "a ‹b› c", "a **‹b›** c"],
   ["bold", "‹›", "**‹›**"],
   ["bold", "これは‹大事›です", "これは**‹大事›**です"],
-  ["italic", "これは‹大事›です", "これは·*‹大事›*です"],
-  ["strike", "これは‹›", "これは·~~‹›~~"],
+  ["italic", "山田 ‹太郎›です", "山田 *‹太郎›*です"],
   ["italic", "**‹a›**", "***‹a›***"],
   ["bold", "- ‹a\n- b›", "- **‹a**\n- **b›**"],
   ["code", "run ‹ls›", "run `‹ls›`"],
@@ -39,6 +35,8 @@ test.each<[Format, string, string]>([
 });
 
 test.each<[Format, string, string]>([
+  ["italic", "これは‹大事›です", "これは *‹大事›*です"],
+  ["strike", "これは‹›", "これは ~~‹›~~"],
   ["bold", "‹ a, ›b", " **‹a›**, b"],
   ["bold", "**a‹›**", "**a**‹›"],
   ["bold", "**a ‹›**", "**a** ‹›"],
@@ -47,6 +45,7 @@ test.each<[Format, string, string]>([
   ["bold", "`a ‹b› c`", "`a ‹b› c`"],
   ["code", "‹a`b›", "`` ‹a`b› ``"],
   ["code", "`a‹›`", "`a`‹›"],
+  ["codeBlock", "```\n‹a›\nb", "```\n```\n‹a›\n```\nb"],
   ["codeBlock", "a‹b›c", "a\n```\n‹b›\n```\nc"],
   ["checklist", "‹- [x] a\n- b›", "‹- [x] a\n- [ ] b›"],
   ["link", "‹docs›", "[docs](‹https://›)"],
@@ -65,7 +64,8 @@ test.each([
     for (let to = from + 1; to <= text.length; to++) {
       const result = toggleFormat({ text, from, to }, format);
       expect(plainText(result.text).replace(/\s/g, "")).toBe(text.replace(/\s/g, ""));
-      expect(toggleFormat(result, format).text).toBe(text);
+      expect(result.text.replace(/[*_~ ]/g, "")).toBe(text.replaceAll(" ", ""));
+      expect(toggleFormat(result, format).text).toBe(result.text.replace(/[*_~]/g, ""));
       if (/^[^()]*[\p{L}\d][^()]*$/u.test(text.slice(from, to))) {
         expect(JSON.stringify(parse(result.text)), result.text).toContain(kind);
       }
