@@ -19,8 +19,10 @@ export function Confirmation({
   const t = useT();
   const chat = useChat();
   const stored = confirmations.mine ?? false;
-  const [mine, choose] = useOptimisticChoice(stored, (next) =>
-    chat.client.api.changes[next ? "confirm" : "unconfirm"](message.roomId, message.seq),
+  const [mine, choose] = useOptimisticChoice(
+    stored,
+    (next) => chat.client.api.changes[next ? "confirm" : "unconfirm"](message.roomId, message.seq),
+    "confirmations.failed",
   );
   const count = confirmations.count + Number(mine) - Number(stored);
   return (

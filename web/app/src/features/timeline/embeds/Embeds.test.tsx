@@ -1,4 +1,10 @@
-import { type KodamaClient, type Message, type Poll, ProblemError } from "@kodama/client";
+import {
+  type KodamaClient,
+  type Message,
+  NetworkError,
+  type Poll,
+  ProblemError,
+} from "@kodama/client";
 import { act, render, screen } from "@testing-library/react";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { click, showInChat } from "../../../../test/show";
@@ -100,6 +106,31 @@ test("a rejected vote is reverted and explained", async () => {
     "Your vote was not changed, because the poll is closed.",
   );
 });
+
+test.each([
+  ["vote", "Soba, 0 votes", "Soba, 1 vote"],
+  ["confirmation", "Confirm", "Confirmed"],
+])(
+  "a %s shows at once, and is reverted and explained without a connection",
+  async (kind, before, after) => {
+    let fail = (_: Error): void => undefined;
+    const send = () =>
+      new Promise((_, reject) => {
+        fail = reject;
+      });
+    const { chat } = show(
+      { ...poll([]), confirmations: { count: 0 } },
+      { vote: send, confirm: send },
+    );
+    await press(before);
+    screen.getByRole("button", { name: after });
+    await act(async () => fail(new NetworkError("offline")));
+    screen.getByRole("button", { name: before });
+    expect(chat.notify).toHaveBeenCalledWith(
+      `Could not change your ${kind}. The server cannot be reached. Check your connection.`,
+    );
+  },
+);
 
 test.each([
   ["a closed poll", true],

@@ -26,6 +26,7 @@ export function Poll({
   const [chosen, choose] = useOptimisticChoice(
     indexes.filter((i) => poll.options[i]?.mine),
     (next) => changes.vote(message.roomId, message.seq, next),
+    "poll.failed",
   );
   const options = poll.options.map((option, i) => {
     const mine = chosen.includes(i);

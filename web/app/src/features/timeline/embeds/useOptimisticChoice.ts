@@ -14,6 +14,7 @@ const CHANGE_TIMEOUT_MS = 10_000;
 export function useOptimisticChoice<T extends boolean | readonly number[]>(
   stored: T,
   send: (value: T) => Promise<void>,
+  failureKey: "poll.failed" | "confirmations.failed",
 ): readonly [T, (value: T) => void] {
   const t = useT();
   const chat = useChat();
@@ -41,7 +42,9 @@ export function useOptimisticChoice<T extends boolean | readonly number[]>(
       } catch (error) {
         settle(null);
         const isClosed = error instanceof ProblemError && error.code === "closed";
-        chat.notify(isClosed ? t("poll.tooLate") : describeError(error, t));
+        chat.notify(
+          isClosed ? t("poll.tooLate") : t(failureKey, { reason: describeError(error, t) }),
+        );
       }
     });
   };
