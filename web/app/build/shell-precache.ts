@@ -7,8 +7,8 @@ import { build, type Plugin, type Rolldown } from "vite";
 const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
 
 /**
- * The chunks that `src/early.ts` loads (translations, chat and sign-in), plus those that uploads
- * and settings need offline.
+ * The chunks that `src/early.ts` loads (translations, chat and sign-in), plus those that mentions,
+ * uploads and settings need offline.
  */
 const PRECACHED_CHUNKS = [
   "en",
@@ -18,6 +18,7 @@ const PRECACHED_CHUNKS = [
   "chat",
   "signin",
   "ComposerFiles",
+  "ComposerSuggestions",
   "uploadStorage",
   "resumable-upload",
   "SettingsPage",
