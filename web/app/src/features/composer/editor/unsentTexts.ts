@@ -59,7 +59,7 @@ function unsentOf({ client }: Chat, entry: OutboxEntry): Omit<Unsent, "reason"> 
     key: entry.clientId,
     roomId: entry.roomId,
     rootSeq: entry.threadSeq,
-    text: entry.content,
+    text: [entry.content, ...(entry.poll?.options ?? [])].join("\n- "),
     hasFiles: entry.files !== undefined,
     discard: () => client.discard(entry.clientId),
   };

@@ -1,0 +1,63 @@
+import { expect, inject, test } from "vitest";
+import { account, direct } from "../src/accounts.js";
+import {
+  button,
+  chooseFromMenu,
+  closeDialog,
+  composer,
+  message,
+  sendMessage,
+} from "../src/browser.js";
+import { checkScreen } from "../src/screens.js";
+import { visitors } from "../src/visitors.js";
+
+const url = inject("url");
+const open = visitors();
+
+test("the formatting toolbar and polls work by keyboard and fit a phone", async () => {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  const page = await open(ann, `/r/${roomId}`);
+  const press = async (...keys: string[]) => {
+    for (const key of keys) {
+      await page.keyboard.press(key);
+    }
+  };
+  await sendMessage(
+    page,
+    '- [x] 見積書を送る\n- [ ] Review\n```js\nconst total = sum("cedar", 12); // before tax\n```',
+  );
+  await page.locator("pre span[style*=code-keyword]").waitFor();
+
+  await composer(page).fill("Lunch");
+  await press("Control+a", "Tab", "Enter");
+  await button(page, "Bold").press("ArrowRight");
+  await button(page, "Italic").and(page.locator(":focus")).press("Enter");
+  expect(await composer(page).inputValue()).toBe("*Lunch*");
+
+  await button(page, "Message options").press("Enter");
+  await page.locator("[role=menuitem]:focus").waitFor();
+  await press("ArrowDown", "Enter");
+  await page.getByLabel("Option 1").fill("駅前のそば屋で日替わり定食を食べてから現場へ向かう");
+  await press("Enter");
+  await page.keyboard.type("Curry");
+  await checkScreen(page, "poll-dialog");
+  await closeDialog(page, "Send");
+  await button(message(page, "Lunch"), "Curry, 0 votes").press("Space");
+  await button(page, "Curry, 1 vote").and(page.locator(":focus")).waitFor();
+  await checkScreen(page, "writing");
+});
+
+test("editing a rejected poll keeps the text of its options", async () => {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  const page = await open(ann, `/r/${roomId}`);
+  await chooseFromMenu(page, "Message options", "Create a poll");
+  await page.getByLabel("Question").fill("Lunch?");
+  await page.getByLabel("Option 1").fill("Soba");
+  await page.getByLabel("Option 2").fill("Curry");
+  await ken.api.moderation.block(ann.userId);
+  await closeDialog(page, "Send");
+  await button(message(page, "Lunch?"), "Edit").click();
+  await expect.poll(() => composer(page).inputValue()).toBe("Lunch?\n- Soba\n- Curry");
+});
