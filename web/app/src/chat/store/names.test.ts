@@ -3,7 +3,8 @@ import { member, room, SELF } from "../../../test/values";
 import { translator } from "../../i18n/i18n";
 import { initials } from "../../ui/initials";
 import { NO_MEMBERS, withMembers } from "./members";
-import { isMuted, nameOf, roomName } from "./names";
+import { isMuted } from "./muted";
+import { nameOf, roomName } from "./names";
 import { createChatStore } from "./store";
 
 const group = (membersCount: number) => room({ roomType: "group", name: null, membersCount });

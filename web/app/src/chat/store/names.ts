@@ -5,8 +5,6 @@ import type { Chat } from "../chat";
 import { useChat, useChatState } from "../context";
 import type { ChatState } from "./store";
 
-export { isMuted } from "./muted";
-
 /** The number of members used to identify an unnamed group in a search. */
 const MAX_SEARCH_MEMBERS = 20;
 

@@ -2,9 +2,9 @@ import { type ComponentProps, Suspense } from "react";
 import { useChat, useIsBlocked } from "../../chat/context";
 import { useServerList } from "../../chat/store/serverList";
 import { lazyComponent } from "../../ui/lazy";
+import { mayPost } from "../messages/permissions";
 import { scheduledOf } from "../scheduled/scheduledList";
 import { Composer } from "./Composer";
-import { mayPost } from "./mayPost";
 
 const BlockedNote = lazyComponent(() => import("../moderation/BlockedNote"));
 const ReadOnlyNote = lazyComponent(() => import("./ReadOnlyNote"));

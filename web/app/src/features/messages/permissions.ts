@@ -6,7 +6,12 @@ export function isWritable({ store }: Chat, { archived, peer }: Room): boolean {
   return !archived && !(peer && store.getState().blocked.has(peer.userId));
 }
 
+/** Whether the user may post in the room itself. All members may reply in threads. */
+export function mayPost({ postsFrom, role }: Room): boolean {
+  return postsFrom !== "admins" || role !== "member";
+}
+
 /** Whether the user can send a message to a room outside a thread. */
 export function canPost(chat: Chat, room: Room): boolean {
-  return isWritable(chat, room) && (room.postsFrom !== "admins" || room.role !== "member");
+  return isWritable(chat, room) && mayPost(room);
 }

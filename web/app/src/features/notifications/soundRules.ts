@@ -6,7 +6,7 @@ import type {
   Self,
 } from "@kodama/client";
 import { hasGroupMention, isUnreadMention, mentionsUser } from "../../chat/store/mentions";
-import { isMuted } from "../../chat/store/names";
+import { isMuted } from "../../chat/store/muted";
 import type { ChatState, ChatStore } from "../../chat/store/store";
 import { localTimeAt } from "../users/workingHours";
 

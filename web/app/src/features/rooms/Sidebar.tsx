@@ -4,7 +4,7 @@ import { BASE } from "../../browser/base";
 import { navigate } from "../../browser/router";
 import { useTeamName } from "../../browser/teamName";
 import { useChatState, useIsGuest } from "../../chat/context";
-import { isMuted } from "../../chat/store/names";
+import { isMuted } from "../../chat/store/muted";
 import { byActivity, nextRoom, nextUnread } from "../../chat/store/rooms";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
