@@ -216,7 +216,7 @@ final class MessageDetailBatch {
             placement.countsAsUnread() || end == null ? null : end.skipped() + 1,
             placement.isShownInRoom() || end == null ? null : end.shownSeq()));
     Long thread = placement.threadSeq();
-    long rev = thread == null ? 0 : addReply(completed, thread);
+    long rev = thread == null ? 0 : addReply(completed, thread, draft.keepsThreadUnread());
     return new Stored(completed, rev, threadFollowers(completed));
   }
 
@@ -289,7 +289,7 @@ final class MessageDetailBatch {
    * Adds a reply to its thread. A thread gets one new revision per batch, regardless of the number
    * of replies.
    */
-  private long addReply(Message reply, long threadSeq) {
+  private long addReply(Message reply, long threadSeq, boolean keepsUnread) {
     MessageRowKey thread = new MessageRowKey(reply.roomId(), threadSeq);
     ThreadSummary before = replies.get(thread);
     if (before == null) {
@@ -297,7 +297,9 @@ final class MessageDetailBatch {
           new ThreadFollower(thread, Objects.requireNonNull(rootAuthors.get(thread))), threadSeq);
     }
     replies.put(thread, ThreadSummary.withReply(before, reply));
-    followers.put(new ThreadFollower(thread, reply.userId()), reply.seq());
+    if (!keepsUnread) {
+      followers.put(new ThreadFollower(thread, reply.userId()), reply.seq());
+    }
     addFollower(thread, reply.userId());
     return threadRevs.computeIfAbsent(thread, _ -> revs.merge(reply.roomId(), 1L, Long::sum));
   }
