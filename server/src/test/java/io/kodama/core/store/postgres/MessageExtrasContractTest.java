@@ -275,7 +275,7 @@ public abstract class MessageExtrasContractTest {
         draft(url, MessageExtras.NONE).asImported(MessageExtras.NONE));
     append(linked, draft("@all " + url, MessageExtras.NONE));
     apply(3, ann, new Change.Edit(url, null));
-    execute("UPDATE team_settings SET link_previews = NULL");
+    execute("UPDATE team_settings SET link_previews = false");
     apply(4, ann, new Change.SetLinks(url, List.of(new Link(url, "Title", null, null, null))));
     apply(4, ann, new Change.Edit("plain", null));
 
