@@ -429,7 +429,7 @@ components:
             default: false
             description: "If true, the message is silent: it does not count as unread and triggers no notification."
           poll:
-            oneOf: [{$ref: "#/components/schemas/NewPoll"}, {type: "null"}]
+            oneOf: [{$ref: "#/components/schemas/PollRequest"}, {type: "null"}]
           confirm:
             type: [boolean, "null"]
             default: false
@@ -1201,7 +1201,7 @@ components:
               Whether the receiving user added this reaction. A `message` frame includes the field only for users who have reacted to
               the message. A pushed `changes` frame includes it only for users whose own reactions changed. If it is absent, keep the
               previous value, or assume `false` for a new reaction.
-    NewPoll:
+    PollRequest:
       type: object
       description: Adds a poll to a `text` message, whose `content` is the question. The options cannot be changed later.
       required: [options]

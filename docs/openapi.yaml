@@ -8307,7 +8307,7 @@ components:
           description: Interactive buttons. Only bots can send them. The bot receives a callback for each press.
           oneOf: [{type: array, maxItems: 5, items: {$ref: "#/components/schemas/Button"}}, {type: "null"}]
         poll:
-          oneOf: [{$ref: "#/components/schemas/NewPoll"}, {type: "null"}]
+          oneOf: [{$ref: "#/components/schemas/PollRequest"}, {type: "null"}]
         confirm:
           type: [boolean, "null"]
           default: false
@@ -8429,7 +8429,7 @@ components:
             $ref: "#/components/schemas/Id"
             description: The mentioned user group. Absent for `@here`.
           here: {const: true, description: Present for `@here`.}
-    NewPoll:
+    PollRequest:
       type: object
       description: Adds a poll to a `text` message, whose `content` is the question. The options cannot be changed later.
       required: [options]
