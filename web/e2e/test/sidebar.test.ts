@@ -53,6 +53,7 @@ test("a member sees a new topic, and cannot post in an announcement room", async
   await member.getByText("Ships <b>Friday</b>").waitFor();
   await page.getByRole("switch", { name: "Only admins can post" }).click();
   await composer(member).waitFor({ state: "hidden" });
+  await member.getByText("Write the first message.").waitFor({ state: "hidden" });
   await checkScreen(member, "announcement-room");
   await checkScreen(page, "announcement-settings");
 });

@@ -7,6 +7,7 @@ import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
 import { Empty } from "../../ui/Notice";
+import { mayPost } from "../messages/permissions";
 import type { Row } from "./rows";
 
 export function DayDivider({ at }: { readonly at: Date }) {
@@ -78,7 +79,7 @@ export function EmptyRoom({ room }: { readonly room: Room }) {
       <Empty
         icon={<MessageCircle size={22} aria-hidden="true" />}
         title={title}
-        {...(!isBlocked && { hint: t("room.empty.hint") })}
+        {...(!isBlocked && mayPost(room) && { hint: t("room.empty.hint") })}
       />
     </div>
   );
