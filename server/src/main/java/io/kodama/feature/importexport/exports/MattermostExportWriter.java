@@ -291,8 +291,7 @@ final class MattermostExportWriter implements ExportWriter {
     user.put("first_name", "");
     user.put("last_name", "");
     // Mattermost's validator treats an empty channel list as all-guest, and then rejects an
-    // explicit
-    // system_user. That role is the default. Omitting the list instead crashes the validator.
+    // explicit system_user, which is the default. Omitting the list crashes the validator.
     if (isGuest || !memberships.isEmpty()) {
       user.put("roles", isGuest ? "system_guest" : "system_user");
     }
