@@ -2,21 +2,25 @@ import { afterAll, expect, test } from "vitest";
 import { account, direct, sendMany } from "../src/accounts.js";
 import { button, chooseFromMenu, closeDialog, message, messageToolsReady } from "../src/browser.js";
 import { PushService } from "../src/push-service.js";
-import { checkScreen } from "../src/screens.js";
-import { freePort, KodamaServer } from "../src/server.js";
+import { checkScreen, overflowing } from "../src/screens.js";
+import { KodamaServer } from "../src/server.js";
+import { startSmtpServer } from "../src/smtp-server.js";
 import { visitors } from "../src/visitors.js";
 
 const service = await PushService.start();
-// The email setting needs a configured SMTP server. No email becomes due during these tests.
+const smtp = await startSmtpServer();
 const server = await KodamaServer.start(
   "--outbound.allowed-networks=127.0.0.0/8",
   "--http.public-url=http://127.0.0.1",
   "--mail.host=127.0.0.1",
-  `--mail.port=${await freePort()}`,
+  `--mail.port=${smtp.port}`,
+  "--mail.security=none",
+  "--mail.missed-delay=1s",
   "--mail.from=kodama@example.com",
 );
 afterAll(() => {
   service.close();
+  smtp.close();
   return server.close();
 });
 const baseURL = server.url;
@@ -65,6 +69,32 @@ test("explains notifications to the user, and without content to an administrato
   expect(await manage.getByText("secret").count()).toBe(0);
   await checkScreen(manage, "admin-deliveries");
   await closeDialog(manage);
+});
+
+test("unsubscribes with the link in an email", async () => {
+  const [mio, ken] = await Promise.all([account(baseURL, "Mio"), account(baseURL, "Ken")]);
+  await admin.api.admin.changePerson(mio.userId, { email: "mio@example.com" });
+  await sendMany(baseURL, ken, (await direct(mio, ken)).roomId, ["Hello"]);
+  const link = () =>
+    smtp.emails
+      .find((email) => email.includes("mio@example.com"))
+      ?.match(/^List-Unsubscribe:\s+<(.+)>/m)?.[1] ?? "";
+  await expect.poll(link).not.toBe("");
+
+  for (const [language, action, result] of [
+    ["en", "Unsubscribe", "You are unsubscribed."],
+    ["ja", "配信を停止", "メール通知を停止しました。"],
+  ] as const) {
+    await mio.api.changeEmailNotificationSettings({ enabled: true, language });
+    const page = await open(null, new URL(link()).pathname, {
+      baseURL,
+      viewport: { width: 390, height: 800 },
+    });
+    expect(await overflowing(page)).toEqual([]);
+    await button(page, action).click();
+    await page.getByText(result).waitFor();
+    expect(await mio.api.emailNotificationSettings()).toMatchObject({ enabled: false });
+  }
 });
 
 test("an administrator turns on link previews", async () => {

@@ -1,7 +1,7 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
-import { launch, sidebar, Visitor } from "../src/browser.js";
+import { closeDialog, launch, sidebar, Visitor } from "../src/browser.js";
 
 /** Passkeys require a host name rather than an IP address. */
 const url = inject("url").replace("127.0.0.1", "localhost");
@@ -64,6 +64,16 @@ test("lets an invited user register with a passkey instead of a password", async
   await page.getByRole("heading", { name: "Garden" }).waitFor();
 
   await page.goto("/settings");
+  // The passkey also confirms a QR sign-in code.
+  await page.getByRole("button", { name: "Sign in on your phone" }).click();
+  const created = page.waitForResponse((response) => response.status() === 201);
+  await page.getByRole("button", { name: "Show QR code" }).click();
+  const phone = (await Visitor.open(browser, url)).page;
+  await phone.goto((await (await created).json()).url);
+  await phone.getByRole("button", { name: "Sign in", exact: true }).click();
+  await sidebar(phone).waitFor();
+  await closeDialog(page);
+
   await page.getByRole("button", { name: "Sign out", exact: true }).click();
   await page.getByRole("button", { name: "Sign in with a passkey" }).click();
   await sidebar(page).waitFor();
