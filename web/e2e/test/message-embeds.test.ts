@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { NewMessage } from "@kodama/client";
 import type { Locator, Page } from "playwright-core";
-import { afterAll, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
 import { button, chooseFromMenu, closeDialog, message, messageToolsReady } from "../src/browser.js";
 import { makeRemindersDue } from "../src/database.js";
@@ -14,19 +14,29 @@ import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { visitors } from "../src/visitors.js";
 
-// On the shared server, link previews would fetch the external URLs that other tests post.
-const server = await KodamaServer.start("--outbound.allowed-networks=127.0.0.0/8");
+let server: KodamaServer;
+let url: string;
+let admin: Account["api"]["admin"];
+let ann: Account;
+let ken: Account;
+let mei: Account;
+
+beforeAll(async () => {
+  // On the shared server, link previews would fetch the external URLs that other tests post.
+  server = await KodamaServer.start("--outbound.allowed-networks=127.0.0.0/8");
+  url = server.url;
+  admin = (await account(url, "Ada")).api.admin;
+  [ann, ken, mei] = await Promise.all([
+    account(url, "Ann"),
+    account(url, "Ken"),
+    account(url, "Mei"),
+  ]);
+});
 afterAll(() => server.close());
-const { url } = server;
-const { admin } = (await account(url, "Ada")).api;
+
 const visit = visitors();
 const open = (user: Account, path: string) => visit(user, path, { baseURL: url });
 const IMAGE = readFileSync(new URL("../../app/public/icons/kodama-192.png", import.meta.url));
-const [ann, ken, mei] = await Promise.all([
-  account(url, "Ann"),
-  account(url, "Ken"),
-  account(url, "Mei"),
-]);
 
 /** Creates a private room that Ann owns. `send` posts as Ann. */
 async function group(name: string, members: readonly Account[] = [ken, mei]) {

@@ -1,5 +1,5 @@
-import { afterAll, expect, test } from "vitest";
-import { account, direct, sendMany } from "../src/accounts.js";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { type Account, account, direct, sendMany } from "../src/accounts.js";
 import { button, chooseFromMenu, closeDialog, message, messageToolsReady } from "../src/browser.js";
 import { PushService } from "../src/push-service.js";
 import { checkScreen, overflowing } from "../src/screens.js";
@@ -7,24 +7,32 @@ import { KodamaServer } from "../src/server.js";
 import { startSmtpServer } from "../src/smtp-server.js";
 import { visitors } from "../src/visitors.js";
 
-const service = await PushService.start();
-const smtp = await startSmtpServer();
-const server = await KodamaServer.start(
-  "--outbound.allowed-networks=127.0.0.0/8",
-  "--http.public-url=http://127.0.0.1",
-  "--mail.host=127.0.0.1",
-  `--mail.port=${smtp.port}`,
-  "--mail.security=none",
-  "--mail.missed-delay=1s",
-  "--mail.from=kodama@example.com",
-);
+let service: PushService;
+let smtp: Awaited<ReturnType<typeof startSmtpServer>>;
+let server: KodamaServer;
+let baseURL: string;
+let admin: Account;
+
+beforeAll(async () => {
+  service = await PushService.start();
+  smtp = await startSmtpServer();
+  server = await KodamaServer.start(
+    "--outbound.allowed-networks=127.0.0.0/8",
+    "--http.public-url=http://127.0.0.1",
+    "--mail.host=127.0.0.1",
+    `--mail.port=${smtp.port}`,
+    "--mail.security=none",
+    "--mail.missed-delay=1s",
+    "--mail.from=kodama@example.com",
+  );
+  baseURL = server.url;
+  admin = await account(baseURL, "Ada");
+});
 afterAll(() => {
   service.close();
   smtp.close();
   return server.close();
 });
-const baseURL = server.url;
-const admin = await account(baseURL, "Ada");
 const open = visitors();
 
 test("explains notifications to the user, and without content to an administrator", async () => {
