@@ -122,6 +122,7 @@ public class Database implements AutoCloseable {
                 config.password())
             .locations("classpath:db/migration")
             .ignoreMigrationPatterns("*:future")
+            .callbacks(new MigrationLockTimeout())
             .load();
     try {
       dataSource.requireSessionPooling();
@@ -135,10 +136,13 @@ public class Database implements AutoCloseable {
         if (current != null) {
           before.accept(String.valueOf(current.getVersion()));
         }
-        flyway.migrate();
+        MigrationLockTimeout.retry(flyway::migrate);
       }
     } catch (FlywayException | SQLException e) {
       throw new StoreUnavailableException("the schema migration failed: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StoreUnavailableException("the schema migration was interrupted", e);
     }
   }
 
