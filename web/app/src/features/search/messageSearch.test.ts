@@ -77,6 +77,22 @@ test("waits longer during IME composition and uses the normal delay afterwards",
   expect(texts()).toEqual(["花見"]);
 });
 
+test("results stay incomplete until the next search if any page was incomplete", async () => {
+  const { requests, search, seqs } = open();
+  search.setText("a");
+  await vi.advanceTimersByTimeAsync(200);
+  await requests[0]?.answer({ messages: found(9), nextCursor: "9", incomplete: true });
+  search.loadMore();
+  await requests[1]?.answer({ messages: found(3) });
+  expect(seqs()).toEqual([9, 3]);
+  expect(search.store.getState().incomplete).toBe(true);
+
+  search.setText("ab");
+  await vi.advanceTimersByTimeAsync(200);
+  await requests[2]?.answer({ messages: found(9) });
+  expect(search.store.getState().incomplete).toBe(false);
+});
+
 test("ignores a stale response", async () => {
   const { requests, search, seqs } = open();
   search.setText("a");

@@ -156,7 +156,8 @@ export class MessageSearch {
         found: query,
         messages: [...before, ...page.messages.filter(({ messageId }) => !known.has(messageId))],
         cursor: page.nextCursor,
-        incomplete: page.incomplete,
+        // A later page can come from another server, and does not fill the gaps of earlier ones.
+        incomplete: page.incomplete || (!first && this.store.getState().incomplete),
       });
     } catch (failure) {
       // A 422 means that the query has no searchable terms, such as only punctuation. That is not

@@ -37,7 +37,9 @@ final class McpTools {
             "Find messages",
             "Searches the messages in the user's conversations by keyword, newest first. The query"
                 + " supports the filters from:NAME, in:ROOM, before:2026-12-01, after:DATE and"
-                + " has:file, \"quotes\" for an exact phrase, and -word to exclude a word.",
+                + " has:file, \"quotes\" for an exact phrase, and -word to exclude a word."
+                + " If the result has \"incomplete\": true, the search index is still being built"
+                + " and messages may be missing.",
             "/search",
             Map.of(
                 "q",

@@ -40,6 +40,9 @@ final class SearchIndexer implements AutoCloseable {
 
   private static final Duration MAX_POLL_DELAY = Duration.ofSeconds(1);
 
+  /** A pass of up to this many messages is short enough to ignore those that arrive during it. */
+  private static final int SHORT_PASS_SIZE = 2_500;
+
   /** A backlog above this size is logged. */
   private static final int BACKLOG_LOG_THRESHOLD = 50_000;
 
@@ -69,6 +72,7 @@ final class SearchIndexer implements AutoCloseable {
   private long nextFullScanNanos = nextPollNanos;
   private long lastCommitNanos = System.nanoTime();
   private boolean dirty;
+  private long previousPassSize = Long.MAX_VALUE;
   private volatile long lastSearch = System.nanoTime() - PRIORITY_DURATION.toNanos();
 
   /** Counts the passes of {@link #runOnce}, and the pass that must finish before a search runs. */
@@ -150,6 +154,7 @@ final class SearchIndexer implements AutoCloseable {
     passesStarted = pass;
     try {
       pollHeads();
+      long passSize = backlog;
       IndexBatchReader batches = new IndexBatchReader(store, pendingRanges());
       while (!closing) {
         Optional<Batch> batch = batches.next();
@@ -162,12 +167,24 @@ final class SearchIndexer implements AutoCloseable {
         commitIfDue();
         throttle.pauseAfterWork(System.nanoTime() - startNanos, this::isPrioritized);
       }
+      updateCaughtUp(passSize);
       ended = pass;
-      caughtUp |= !closing;
       commitIfDue();
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to write the search index", e);
     }
+  }
+
+  /**
+   * A long pass misses the messages that arrived during it. The index has caught up after a short
+   * pass, or when passes no longer get shorter, which is the normal lag of a busy server.
+   */
+  private void updateCaughtUp(long passSize) throws IOException {
+    if (!caughtUp && !closing && (passSize <= SHORT_PASS_SIZE || passSize >= previousPassSize)) {
+      index.refresh();
+      caughtUp = true;
+    }
+    previousPassSize = passSize;
   }
 
   private void pollHeads() throws IOException {

@@ -112,6 +112,39 @@ class IndexerTest {
         });
   }
 
+  @Test
+  void shouldFindEverythingAsSoonAsCaughtUp() throws IOException {
+    store.append(ROOM, "plum");
+    try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
+        SearchIndexer indexer = new SearchIndexer(store, index, throttle(0), SEARCH_TIMEOUT)) {
+      assertThat(found(index, "plum")).isEmpty();
+      assertThat(indexer.hasCaughtUp()).isFalse();
+
+      indexer.runOnce();
+
+      assertThat(indexer.hasCaughtUp()).isTrue();
+      assertThat(found(index, "plum")).containsExactly(5001L);
+    }
+  }
+
+  @Test
+  void shouldIndexMessagesThatALongPassMissedBeforeCaughtUp() throws IOException {
+    for (int i = 0; i < 3_000; i++) {
+      store.append(OTHER, "fig");
+    }
+    try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
+        SearchIndexer indexer = new SearchIndexer(store, index, throttle(0), SEARCH_TIMEOUT)) {
+      indexer.runOnce();
+      store.append(ROOM, "plum");
+      assertThat(indexer.hasCaughtUp()).isFalse();
+
+      indexer.start();
+
+      await().until(indexer::hasCaughtUp);
+      assertThat(found(index, "plum")).containsExactly(5001L);
+    }
+  }
+
   /** Indexing pauses on a busy machine, but a search still finds every message sent before it. */
   @Test
   void shouldCatchUpWhenSearched() throws IOException {

@@ -88,6 +88,9 @@ public interface SearchIndex extends AutoCloseable {
   /** Returns the checkpoints that were stored by the last {@link #commit}. */
   IndexCheckpoints checkpoints() throws IOException;
 
+  /** Makes all writes visible to the next search. Otherwise they appear after a short delay. */
+  void refresh() throws IOException;
+
   /**
    * Commits the pending writes and their checkpoints atomically: both survive a crash, or neither
    * does.

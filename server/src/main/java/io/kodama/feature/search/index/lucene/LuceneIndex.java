@@ -147,6 +147,15 @@ final class LuceneIndex implements SearchIndex {
     }
   }
 
+  @Override
+  public void refresh() throws IOException {
+    try {
+      searchers.maybeRefreshBlocking();
+    } catch (AlreadyClosedException e) {
+      throw new IOException("The search index is closed", e);
+    }
+  }
+
   private IndexSearcher acquire() throws IOException {
     try {
       if (System.nanoTime() - lastRefreshNanos > MAX_STALENESS.toNanos()) {
