@@ -25,8 +25,8 @@ final class ConnectionDrainer {
   /** How long a client may stay after its reconnect time. */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
-  /** Connections are assigned to stages by the last digits of their ids. */
-  private static final int BUCKETS = 1_000;
+  /** Multiples of the golden ratio spread any run of ids evenly between 0 and 1. */
+  private static final double GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -47,10 +47,7 @@ final class ConnectionDrainer {
     if (count == 0) {
       return;
     }
-    long window =
-        Math.min(
-            TimeUnit.SECONDS.toNanos(count) / RECONNECTS_PER_SECOND,
-            timeout.dividedBy(2).toNanos());
+    long window = windowNanos(count, timeout);
     LOG.info(
         "Asking {} connections to reconnect within {} ms",
         count,
@@ -76,6 +73,17 @@ final class ConnectionDrainer {
     }
   }
 
+  /** Returns the time over which the reconnects are spread. */
+  static long windowNanos(int count, Duration timeout) {
+    return Math.min(
+        TimeUnit.SECONDS.toNanos(count) / RECONNECTS_PER_SECOND, timeout.dividedBy(2).toNanos());
+  }
+
+  /** Returns whether a connection is among the given fraction that is asked first. */
+  static boolean isDue(long connectionId, double fraction) {
+    return (connectionId * GOLDEN_RATIO) % 1 < fraction;
+  }
+
   private static long elapsedSince(long start) {
     return System.nanoTime() - start;
   }
@@ -91,7 +99,7 @@ final class ConnectionDrainer {
       LoopShard shard, double fraction, long withinNanos, boolean closeUnauthenticated) {
     shard.forEach(
         connection -> {
-          if (connection.id() % BUCKETS < fraction * BUCKETS) {
+          if (isDue(connection.id(), fraction)) {
             Duration after =
                 Duration.ofNanos(ThreadLocalRandom.current().nextLong(withinNanos + 1));
             if (connection.requestReconnect(after)) {
