@@ -176,8 +176,9 @@ info:
 
     ## Disconnection and close codes
 
-    A `reconnect` frame announces that the server is shutting down. The client should continue normally and reconnect after the delay
-    given in the frame. If it is still connected one second later, it is closed with code 1012.
+    A `reconnect` frame means that the server is shutting down, or is moving connections to a less loaded server. The client should
+    continue normally and reconnect after the delay given in the frame, which can be 0. During a shutdown, a client that is still
+    connected one second later is closed with code 1012. Otherwise it stays connected.
 
     If a client reads so slowly that more than 1 MiB is queued for it, it is closed with code 4429. It can fetch the missed messages
     with `sync`.
@@ -1004,7 +1005,7 @@ components:
         - payload: {type: room, room_id: "18236051738700", change: removed}
         - payload: {type: room, room_id: "18236051738700", change: deleted}
     reconnect:
-      summary: Announces that the server is shutting down. Reconnect after the given delay, which already includes jitter.
+      summary: The server is shutting down or rebalancing connections. Reconnect after the given delay, which already includes jitter.
       payload:
         type: object
         required: [type, after_ms]

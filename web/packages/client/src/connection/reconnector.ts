@@ -223,7 +223,7 @@ export class Reconnector {
     this.#endWait = undefined;
   }
 
-  /** Disconnects from a server that is shutting down, at the time that it requested. */
+  /** Disconnects at the time that the server requested, for a shutdown or for rebalancing. */
   #redirect(connection: Connection, afterMs: number, attempt: RetryState): void {
     attempt.redirectAtMs = monotonicMs() + afterMs;
     this.#redirectTimer.set(afterMs, () =>

@@ -1,12 +1,17 @@
 package io.kodama.app;
 
 import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.balance.ConnectionRebalancer;
+import io.kodama.core.balance.RebalanceSettings;
 import io.kodama.core.gateway.Gateway;
 import io.kodama.core.live.LiveSettings;
 import io.kodama.core.worker.Worker;
 import io.kodama.core.worker.WorkerSettings;
+import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.runtime.Lifecycle;
+import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -54,6 +59,27 @@ record RoleStarter(Config config, ServerPorts ports, AccessTokens tokens, Metric
       Thread.currentThread().interrupt();
       throw new StartupException("Interrupted while starting the gateway.", e);
     }
+  }
+
+  /** Starts moving connections to less loaded gateways, if this is a cluster. */
+  void startRebalancing(Gateway gateway, SystemSampler samples, Lifecycle lifecycle) {
+    RebalanceSettings settings = config.get(RebalanceSettings.GROUP);
+    if (config.composition() == Composition.EMBEDDED || !settings.enabled()) {
+      return;
+    }
+    ConnectionRebalancer rebalancer =
+        new ConnectionRebalancer(
+            config.serverName(),
+            settings.threshold(),
+            count -> gateway.requestReconnects(count, ConnectionRebalancer.INTERVAL),
+            metrics);
+    PeriodicTask task =
+        new PeriodicTask(
+            "connection-rebalancing",
+            ConnectionRebalancer.INTERVAL,
+            () -> rebalancer.runOnce(samples.processes(), CLOCK.instant()));
+    lifecycle.onStop("rebalancing", task::close);
+    task.startDelayed();
   }
 
   void startWorker(Lifecycle lifecycle) throws StartupException {

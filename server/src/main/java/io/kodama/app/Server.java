@@ -147,6 +147,7 @@ public final class Server implements AutoCloseable {
       http = listen(startupTasks, gateway == null ? null : gateway::handle, site);
       if (gateway != null) {
         lifecycle.onStop("connections", gateway::drain);
+        roles.startRebalancing(gateway, samples, lifecycle);
       }
       lifecycle.onStop("readiness", readiness::drain);
       awaitReady();

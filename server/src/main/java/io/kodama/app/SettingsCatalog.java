@@ -1,6 +1,7 @@
 package io.kodama.app;
 
 import io.kodama.app.backup.BackupSettings;
+import io.kodama.core.balance.RebalanceSettings;
 import io.kodama.core.ingest.IngestSettings;
 import io.kodama.core.live.LiveSettings;
 import io.kodama.core.store.CassandraSettings;
@@ -43,6 +44,7 @@ public final class SettingsCatalog {
           IngestSettings.GROUP,
           WorkerSettings.GROUP,
           GatewaySettings.SECTION,
+          RebalanceSettings.GROUP,
           LiveSettings.GROUP,
           PushSettings.GROUP,
           OutboundSettings.ALLOWED_NETWORKS,

@@ -73,7 +73,7 @@ public sealed interface ServerFrame {
 
   /**
    * Asks the client to reconnect after the delay, which already includes jitter, because the server
-   * is shutting down.
+   * is shutting down or rebalancing its connections.
    */
   record Reconnect(long afterMs) implements ServerFrame {}
 

@@ -102,6 +102,10 @@ final class ConnectionRegistry {
     return Optional.ofNullable(byId.get(id));
   }
 
+  Collection<GatewayConnection> all() {
+    return byId.values();
+  }
+
   Collection<GatewayConnection> ofUser(UserId user) {
     return byUser.getOrDefault(user, Set.of());
   }

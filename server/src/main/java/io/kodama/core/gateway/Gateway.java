@@ -14,6 +14,8 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -190,6 +192,26 @@ public final class Gateway implements AutoCloseable {
     shard.add(connection);
     connections.add(connection);
     return connection;
+  }
+
+  /**
+   * Asks the oldest connections to reconnect, evenly spread over a period. A client that has just
+   * reconnected is therefore asked last. One that ignores the request stays connected and is not
+   * asked again. Call from one thread at a time.
+   *
+   * @return the number of connections selected, at most {@code count}
+   */
+  public int requestReconnects(int count, Duration period) {
+    List<GatewayConnection> oldest =
+        connections.all().stream()
+            .filter(GatewayConnection::isMovable)
+            .sorted(Comparator.comparingLong(GatewayConnection::id))
+            .limit(count)
+            .toList();
+    for (int i = 0; i < oldest.size(); i++) {
+      oldest.get(i).requestMove(period.multipliedBy(i).dividedBy(oldest.size()));
+    }
+    return oldest.size();
   }
 
   /**

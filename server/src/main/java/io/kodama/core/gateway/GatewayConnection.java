@@ -75,6 +75,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   private volatile List<ProtocolFeature> features = List.of();
 
   private DrainState drainState = DrainState.NO;
+  private volatile boolean movable;
 
   /** The number of received messages that are not acknowledged yet. */
   private int unacknowledged;
@@ -312,6 +313,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
     }
     channel().config().setAutoRead(true);
     state = new Open(joined.identity());
+    movable = true;
     joined.rooms().forEach(room -> subscriptions.subscribe(room.feed(), room.stored()));
     send(
         ServerFrames.welcome(
@@ -490,6 +492,27 @@ public final class GatewayConnection extends WebSocketConnection implements Live
     return true;
   }
 
+  /** Returns whether the connection is open and was not yet asked to move. Thread-safe. */
+  boolean isMovable() {
+    return movable;
+  }
+
+  /**
+   * Asks the client to reconnect for rebalancing, without closing the connection. The delay elapses
+   * on the server, so a client that disconnects as soon as it is asked does not spend it offline.
+   * Thread-safe.
+   */
+  void requestMove(Duration delay) {
+    movable = false;
+    shard.executeAfter(
+        delay,
+        () -> {
+          if (drainState == DrainState.NO && state instanceof Open) {
+            send(ServerFrames.reconnect(Duration.ZERO));
+          }
+        });
+  }
+
   void closeWhenAcknowledged() {
     drainState = DrainState.FINISHING;
     if (unacknowledged == 0) {
@@ -525,6 +548,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   /** Releases everything that the connection holds. The socket may stay open a little longer. */
   private void release(Duration closeTimeout) {
     ConnectionState previous = state;
+    movable = false;
     state = new Closing(System.nanoTime() + closeTimeout.toNanos());
     channel().config().setAutoRead(true);
     subscriptions.unsubscribeAll();

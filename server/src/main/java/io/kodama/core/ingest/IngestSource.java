@@ -7,6 +7,12 @@ public interface IngestSource extends AutoCloseable {
   int partitions();
 
   /**
+   * Returns the number of frames in all partitions that the broker has not delivered to a reader,
+   * or 0 if there is no reachable broker. Does not block.
+   */
+  long waitingFrames();
+
+  /**
    * Opens a reader for a partition. Across the cluster, at most one open reader of a partition
    * receives drafts at a time; the others stand by. Blocks while the broker is unavailable.
    * Interruptible.

@@ -6,6 +6,7 @@ import io.kodama.core.delivery.Delivery;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.store.MessageStore;
 import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -33,6 +34,11 @@ import org.slf4j.LoggerFactory;
 public final class Worker implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+
+  private static final Meter.Gauge BACKLOG =
+      new Meter.Gauge(
+          "kodama.worker.backlog.frames",
+          "Frames waiting in RabbitMQ divided by the number of live workers, for autoscaling");
 
   /**
    * The number of concurrent transactions per worker: the next one is assembled while the database
@@ -98,6 +104,15 @@ public final class Worker implements AutoCloseable {
             .limit(CONCURRENT_TRANSACTIONS)
             .toList();
     metrics.registerPartitions(loops, Map::size);
+    metrics.register(BACKLOG, this::backlogShare);
+  }
+
+  /**
+   * Every worker reports an equal share, whichever partitions it owns. The average therefore stays
+   * correct while partitions move, and when an overloaded worker misses a scrape.
+   */
+  private double backlogShare() {
+    return (double) source.waitingFrames() / roster.liveWorkers().map(List::size).orElse(1);
   }
 
   /**

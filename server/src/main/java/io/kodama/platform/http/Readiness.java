@@ -11,6 +11,9 @@ import java.util.function.BooleanSupplier;
  */
 public final class Readiness {
 
+  /** The check that fails during a graceful shutdown. */
+  public static final String DRAINING = "draining";
+
   private record Check(String name, BooleanSupplier isReady) {}
 
   private final List<Check> checks = new CopyOnWriteArrayList<>();
@@ -37,7 +40,7 @@ public final class Readiness {
   public List<String> failing() {
     List<String> failing = new ArrayList<>();
     if (draining) {
-      failing.add("draining");
+      failing.add(DRAINING);
     }
     for (Check check : checks) {
       if (!check.isReady().getAsBoolean()) {

@@ -80,6 +80,10 @@ public final class Metrics implements AutoCloseable {
   private final Counter slowCloses =
       counter(
           "kodama.gateway.slow.closes", "Connections closed because their client read too slowly");
+  private final Counter rebalanceRequests =
+      counter(
+          "kodama.gateway.rebalance.requests",
+          "Clients asked to reconnect because another gateway has fewer connections");
   private final Timer ingestToAck =
       timer(
           "kodama.ingest.to.ack",
@@ -249,6 +253,10 @@ public final class Metrics implements AutoCloseable {
 
   public void recordSlowClose() {
     slowCloses.increment();
+  }
+
+  public void recordRebalanceRequests(int count) {
+    rebalanceRequests.increment(count);
   }
 
   public void recordReconciliation(ReconciliationReason reason) {

@@ -9,6 +9,7 @@ import io.kodama.core.balance.RendezvousHashing;
 import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.ingest.IngestBatch;
 import io.kodama.core.ingest.IngestConfig;
+import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.RoomPartitioner;
@@ -245,6 +246,40 @@ class WorkerTest {
 
     try (PartitionReader next = log.open(RoomPartitioner.partitionOf(ROOM, PARTITIONS))) {
       assertThat(next.poll(100, Duration.ZERO).drafts()).isEqualTo(drafts(ROOM, 0, 100));
+    }
+  }
+
+  @Test
+  void shouldReportEqualShareOfBacklogWithoutOwningAPartition() {
+    IngestSource backlogged =
+        new IngestSource() {
+          @Override
+          public int partitions() {
+            return PARTITIONS;
+          }
+
+          @Override
+          public long waitingFrames() {
+            return 900;
+          }
+
+          @Override
+          public PartitionReader open(int partition) {
+            throw new AssertionError("the worker is not started");
+          }
+
+          @Override
+          public void close() {}
+        };
+    WorkerConfig config = new WorkerConfig(500, 32, Duration.ofSeconds(1));
+    try (Metrics own = new Metrics();
+        Worker _ = new Worker(backlogged, store, delivery, registry, config, own)) {
+      registry.live = Optional.of(List.of("me", "second", "third"));
+      assertThat(own.scrape())
+          .contains("kodama_worker_backlog_frames 300.0", "kodama_worker_partitions 0.0");
+
+      registry.live = Optional.empty();
+      assertThat(own.scrape()).contains("kodama_worker_backlog_frames 900.0");
     }
   }
 

@@ -67,6 +67,11 @@ public final class MemoryIngestLog implements IngestLog, IngestSource {
   }
 
   @Override
+  public long waitingFrames() {
+    return 0;
+  }
+
+  @Override
   public int partitions() {
     return partitions.size();
   }

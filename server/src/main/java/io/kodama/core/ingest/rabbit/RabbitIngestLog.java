@@ -127,6 +127,12 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
   }
 
   @Override
+  public long waitingFrames() {
+    double frames = depth.frames();
+    return Double.isNaN(frames) ? 0 : (long) frames;
+  }
+
+  @Override
   public int partitions() {
     return topology.partitions();
   }

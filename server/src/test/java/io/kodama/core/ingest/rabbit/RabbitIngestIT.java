@@ -309,10 +309,11 @@ class RabbitIngestIT extends IngestContractTest {
 
     // A log samples the queue depth when it connects, and then every two seconds.
     try (Metrics sampled = new Metrics();
-        RabbitIngestLog _ = connect(CONFIG, sampled)) {
+        RabbitIngestLog observer = connect(CONFIG, sampled)) {
       await()
           .untilAsserted(
               () -> assertThat(gauge(sampled, "kodama_ingest_queue_frames")).isBetween(2.0, 4.0));
+      assertThat(observer.waitingFrames()).isBetween(2L, 4L);
     }
     try (PartitionReader reader = log.open(0)) {
       takeAll(reader, 3);
