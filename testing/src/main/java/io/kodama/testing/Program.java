@@ -7,6 +7,8 @@ public enum Program {
   ALERTMANAGER,
   CADDY,
   JAVA17,
+  /** The test cluster of {@code deploy/kubernetes}. It needs root, cgroup v1 and micromamba. */
+  KUBERNETES,
   MOSQUITTO,
   NGINX,
   PGBOUNCER,
