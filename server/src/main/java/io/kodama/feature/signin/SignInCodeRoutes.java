@@ -60,6 +60,7 @@ public record SignInCodeRoutes(
   record AccountResponse(String username, String displayName) {}
 
   private ApiResponse create(ApiRequest request) {
+    request.body(Reauthenticator.ProofFields.class); // a malformed body is 422 for every caller
     if (request.requireUser().sessionId() == 0) {
       throw ApiException.notAllowed(
           "API keys and issued tokens cannot create a sign-in code. Sign in as the user first.");
