@@ -1,5 +1,8 @@
 # You must set the service addresses, the public host name and the secret that holds the passwords. The chart does not
 # include the services: run them with their operators or use managed ones. See docs/install/kubernetes.md.
+#
+# `helm upgrade --reuse-values` ignores this file, so the templates also hold the default of every value that an
+# earlier release lacks.
 
 image:
   repository: kodama
@@ -35,12 +38,27 @@ services:
   # stores them. The secret may have the key cassandra-password.
   cassandra: []
 
-# Any setting from docs/reference/settings.md, by key: {ingest.partitions: 32, auth.admins: ada}
+# Any setting from docs/reference/settings.md, by key: {ingest.partitions: 32, auth.admins: [ada, bo]}
 settings:
   # The proxies trusted to report the client address: the pods of the ingress controller or gateway, which are the only
   # ones that can reach the servers. If clients also connect from private addresses, list only your pod network, or
   # they can spoof their address.
   http.trusted-proxies: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10,fc00::/7
+
+# Settings whose values are in existing Secrets: {mail.password: {name: smtp, key: password}}
+secretSettings: {}
+# Settings that name a key file or a CA file, which the chart mounts: {push.fcm-key-file: {name: push, key: fcm.json}}
+secretFiles: {}
+
+# Additions to the servers and jobs, in the format of a pod's env, envFrom, volumes and volumeMounts.
+extraEnv: []
+envFrom: []
+extraVolumes: []
+extraVolumeMounts: []
+
+# JVM options of the servers and jobs. Each role also accepts its own javaOptions, and garbageCollector: serial or g1.
+# The default is g1 for gateways, and serial for other roles whose memory limit is below 2Gi.
+javaOptions: ""
 
 # Storage for uploaded files: an S3-compatible store or a volume. With neither, uploads are disabled. With both, new
 # files go to S3, and `kodama files move` migrates the existing ones.
@@ -100,10 +118,13 @@ gateway:
     enabled: false
     min: 2
     max: 20
+    # Target CPU use as a percentage of the request; 0 disables it.
     cpuPercent: 70
     # Target connections per pod. Requires kodama_gateway_connections as a pod metric from Prometheus Adapter; 0
     # disables it.
     connections: 20000
+    # The HorizontalPodAutoscaler's behavior. By default, it waits ten minutes and removes one pod every two minutes.
+    behavior: {}
 
 # Serves the REST API and the web app.
 api:
@@ -116,6 +137,7 @@ api:
     min: 2
     max: 10
     cpuPercent: 70
+    behavior: {}
 
 # Stores messages. Replicas beyond ingest.partitions are idle.
 worker:
@@ -128,19 +150,39 @@ worker:
     min: 2
     max: 8
     cpuPercent: 70
-    # With KEDA, workers also scale on the RabbitMQ queue length, read from Prometheus at this address.
+    # Target queued frames per worker, such as 50. Requires kodama_worker_backlog_frames as a pod metric from
+    # Prometheus Adapter; 0 disables it.
+    queueFrames: 0
+    behavior: {}
+    # Alternatively, KEDA reads the queue length from Prometheus at this address.
     keda:
       enabled: false
       prometheus: ""
       # Target queued frames per worker. A frame holds up to a few hundred messages.
       frames: 50
 
-# Sends push notifications to users who are offline.
+# Sends push notifications and outgoing webhooks.
 push:
   replicas: 1
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 512Mi}
+
+# The jobs that validate the settings and migrate the schema, and the pod of `helm test`.
+jobs:
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 512Mi}
+  podAnnotations: {}
+
+# The probes of all servers. Each also accepts initialDelaySeconds.
+probes:
+  startup: {periodSeconds: 2, timeoutSeconds: 3, failureThreshold: 300}
+  liveness: {periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
+  readiness: {periodSeconds: 5, timeoutSeconds: 3, failureThreshold: 2}
+
+# How long a terminating pod keeps serving before SIGTERM, so that proxies can remove its endpoint.
+preStopSeconds: 5
 
 networkPolicy:
   enabled: true
@@ -148,16 +190,25 @@ networkPolicy:
   from:
     - {kubernetes.io/metadata.name: ingress-nginx}
     - {kubernetes.io/metadata.name: monitoring}
-  # PostgreSQL, Redis, its Sentinels, RabbitMQ with and without TLS, and a trace collector. The ports of
-  # services.cassandra are added, and API pods can also reach files.s3.endpoint. Add other ports as needed: typically
-  # 587 for email, 443 for single sign-on, and 6432 for PgBouncer.
+  # PostgreSQL, Redis, its Sentinels, RabbitMQ with and without TLS, and a trace collector. The chart adds the ports
+  # named in services, files.s3 and settings, for the roles that use them.
   servicePorts: [5432, 6379, 26379, 5671, 5672, 4318]
+  # The ports that API and push pods can reach on public addresses, for bots, link previews and outgoing webhooks.
+  internetPorts: [443]
+  # Additional NetworkPolicy egress rules under all, api or push: {api: [{ports: [{port: 2525}]}]}
+  extraEgress: {}
 
 # For the Prometheus operator.
 serviceMonitor:
   enabled: false
   labels: {}
 
+# For every pod, including the jobs and the test.
 nodeSelector: {}
 tolerations: []
+affinity: {}
+priorityClassName: ""
+podLabels: {}
+
+# For the servers only, because an injected sidecar can keep a job from completing.
 podAnnotations: {}

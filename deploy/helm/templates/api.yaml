@@ -1,4 +1,4 @@
-{{- $api := dict "context" . "role" "api" "grace" 45 }}
+{{- $api := dict "context" . "role" "api" }}
 {{ include "kodama.server" $api }}
 ---
 {{ include "kodama.service" $api }}

@@ -13,11 +13,16 @@ spec:
   parentRefs: {{- toYaml .gateways | nindent 4 }}
   hostnames: [{{ required "httpRoute.host is required: set it to the public host name" .host | quote }}]
   rules:
-    - matches: [{path: {type: Exact, value: /ws}}]
+    - matches:
+        {{- range list "" (include "kodama.basePath" $) | uniq }}
+        - path: {type: Exact, value: {{ . }}/ws}
+        {{- end }}
       # WebSockets stay open for hours, and some gateways time out a request after seconds.
       timeouts: {request: 0s}
       backendRefs: [{name: {{ $name }}-gateway, port: 80}]
     - matches: [{path: {type: PathPrefix, value: /}}]
+      # Uploads, downloads and exports can take minutes.
+      timeouts: {request: 0s}
       backendRefs: [{name: {{ $name }}-api, port: 80}]
 {{- end }}
 {{- end }}

@@ -6,24 +6,26 @@ metadata:
   name: {{ $name }}
   labels: {{- include "kodama.labels" . | nindent 4 }}
   {{- with .Values.ingress.annotations }}
-  annotations: {{- toYaml . | nindent 4 }}
+  annotations: {{- include "kodama.textMap" . | nindent 4 }}
   {{- end }}
 spec:
   {{- with .Values.ingress.className }}
-  ingressClassName: {{ . }}
+  ingressClassName: {{ quote . }}
   {{- end }}
   {{- with .Values.ingress.tlsSecret }}
   tls:
-    - secretName: {{ . }}
-      hosts: [{{ $.Values.ingress.host }}]
+    - secretName: {{ quote . }}
+      hosts: [{{ $.Values.ingress.host | quote }}]
   {{- end }}
   rules:
-    - host: {{ required "ingress.host is required: set it to the public host name" .Values.ingress.host }}
+    - host: {{ required "ingress.host is required: set it to the public host name" .Values.ingress.host | quote }}
       http:
         paths:
-          - path: /ws
+          {{- range list "" (include "kodama.basePath" $) | uniq }}
+          - path: {{ . }}/ws
             pathType: Exact
             backend: {service: {name: {{ $name }}-gateway, port: {name: http}}}
+          {{- end }}
           - path: /
             pathType: Prefix
             backend: {service: {name: {{ $name }}-api, port: {name: http}}}

@@ -1,7 +1,13 @@
 {{- with .Values.migrate }}
 {{- if .enabled }}
-{{- $owner := printf "- {name: KODAMA_DB_USER, value: %s}\n- name: KODAMA_DB_PASSWORD\n  valueFrom: {secretKeyRef: {name: %s, key: %s}}" (quote .user) .secret .key }}
-{{- $environment := printf "%s\n%s" (include "kodama.places" $) $owner }}
+{{- $password := dict "valueFrom" (dict "secretKeyRef" (dict "name" .secret "key" .key)) }}
+{{- $environment := dict "KODAMA_DB_USER" (dict "value" .user) "KODAMA_DB_PASSWORD" $password }}
+{{- /* Of the servers' settings, the job needs only the addresses. */}}
+{{- range $name, $source := include "kodama.environment" (dict "context" $ "role" "jobs") | fromYaml }}
+  {{- if or (not (hasPrefix "KODAMA_" $name)) (regexMatch "^KODAMA_(COMPOSITION|LOG_FORMAT|JAVA_OPTS|DB_URL|REDIS_URL|RABBIT_URLS)$" $name) }}
+    {{- $_ := set $environment $name $source }}
+  {{- end }}
+{{- end }}
 # Migrates the schema as its owner, after the settings have been validated.
 {{ include "kodama.job" (dict "context" $ "name" "migrate" "weight" 1 "arguments" (list "migrate") "environment" $environment) }}
 {{- end }}

@@ -1,6 +1,6 @@
 {{- if .Values.networkPolicy.enabled }}
 {{- $name := include "kodama.name" . }}
-# Servers never connect to each other. They communicate through the services and can reach nothing else.
+# Servers never connect to each other. They communicate through the services.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -15,69 +15,22 @@ spec:
       from:
         {{- range .Values.networkPolicy.from }}
         - namespaceSelector:
-            matchLabels: {{- toYaml . | nindent 14 }}
+            matchLabels: {{- include "kodama.textMap" . | nindent 14 }}
         {{- end }}
-  egress:
-    - ports:
-        - {port: 53, protocol: UDP}
-        - {port: 53, protocol: TCP}
-        {{- range .Values.networkPolicy.servicePorts }}
-        - {port: {{ . }}, protocol: TCP}
-        {{- end }}
-        {{- $ofCassandra := list }}
-        {{- range .Values.services.cassandra }}
-        {{- $ofCassandra = splitList ":" . | rest | first | default "9042" | append $ofCassandra | uniq }}
-        {{- end }}
-        {{- range $ofCassandra }}
-        - {port: {{ . }}, protocol: TCP}
-        {{- end }}
-{{- with .Values.files.s3 }}
-{{- if .bucket }}
-{{- $place := urlParse (.endpoint | default "https://s3.amazonaws.com") }}
-{{- $port := splitList ":" $place.host | rest | first | default (eq $place.scheme "http" | ternary 80 443) }}
----
-# Allows access to the file store.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: {{ $name }}-files
-  labels: {{- include "kodama.labels" $ | nindent 4 }}
-spec:
-  podSelector:
-    matchLabels:
-      {{- include "kodama.selector" $ | nindent 6 }}
-      app.kubernetes.io/component: api
-  policyTypes: [Egress]
-  egress:
-    - ports: [{port: {{ $port }}, protocol: TCP}]
-    {{- $credentials := .credentials | default "keys" }}
-    {{- if eq $credentials "web-identity" }}
-    # AWS STS
-    - ports: [{port: 443, protocol: TCP}]
-    {{- else if eq $credentials "container" }}
-    # The EKS Pod Identity agent
-    - ports: [{port: 80, protocol: TCP}]
-      to: [{ipBlock: {cidr: 169.254.170.23/32}}, {ipBlock: {cidr: "fd00:ec2::23/128"}}]
-    {{- else if eq $credentials "instance-profile" }}
-    # The EC2 instance metadata service
-    - ports: [{port: 80, protocol: TCP}]
-      to: [{ipBlock: {cidr: 169.254.169.254/32}}]
-    {{- end }}
+    - ports: [{port: http, protocol: TCP}]
+      from:
+        - podSelector:
+            matchLabels:
+              {{- include "kodama.selector" . | nindent 14 }}
+              app.kubernetes.io/component: test
+  egress: {{- include "kodama.serviceEgress" . | nindent 4 }}
+{{- range list "api" "push" }}
+{{- include "kodama.egressPolicy" (dict "context" $ "component" . "rules" (include "kodama.roleEgress" (dict "context" $ "role" .))) }}
 {{- end }}
+{{- include "kodama.egressPolicy" (dict "context" . "component" "api" "name" "files" "rules" (include "kodama.s3Egress" .)) }}
+{{- include "kodama.egressPolicy" (dict "context" . "component" "test" "rules" (include "kodama.testEgress" .)) }}
+{{- if .Values.migrate.enabled }}
+{{- /* The job runs before Helm applies the policies above, and the previous ones may lack the database's port. */}}
+{{- include "kodama.egressPolicy" (dict "context" . "component" "migrate" "hook" true "rules" (include "kodama.serviceEgress" .)) }}
 {{- end }}
----
-# Browser and mobile push services are on the internet.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: {{ $name }}-push
-  labels: {{- include "kodama.labels" . | nindent 4 }}
-spec:
-  podSelector:
-    matchLabels:
-      {{- include "kodama.selector" . | nindent 6 }}
-      app.kubernetes.io/component: push
-  policyTypes: [Egress]
-  egress:
-    - ports: [{port: 443, protocol: TCP}]
 {{- end }}

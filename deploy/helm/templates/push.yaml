@@ -1,1 +1,1 @@
-{{ include "kodama.server" (dict "context" . "role" "push" "grace" 45) }}
+{{ include "kodama.server" (dict "context" . "role" "push") }}

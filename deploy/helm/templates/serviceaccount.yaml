@@ -7,7 +7,7 @@ metadata:
   name: {{ include "kodama.serviceAccount" $ }}
   labels: {{- include "kodama.labels" $ | nindent 4 }}
   {{- with .annotations }}
-  annotations: {{- toYaml . | nindent 4 }}
+  annotations: {{- include "kodama.textMap" . | nindent 4 }}
   {{- end }}
 automountServiceAccountToken: false
 {{- else if .annotations }}

@@ -22,7 +22,7 @@ metadata:
   labels:
     {{- include "kodama.labels" . | nindent 4 }}
     {{- with .Values.serviceMonitor.labels }}
-    {{- toYaml . | nindent 4 }}
+    {{- include "kodama.textMap" . | nindent 4 }}
     {{- end }}
 spec:
   selector:

@@ -1,4 +1,4 @@
-{{- $worker := dict "context" . "role" "worker" "grace" 45 }}
+{{- $worker := dict "context" . "role" "worker" }}
 {{ include "kodama.server" $worker }}
 {{- with .Values.worker.autoscaling }}
 {{- if and .enabled .keda.enabled }}
@@ -14,17 +14,19 @@ spec:
   maxReplicaCount: {{ .max }}
   advanced:
     horizontalPodAutoscalerConfig:
-      behavior: {{- include "kodama.scaling" $ | nindent 8 }}
+      behavior: {{- include "kodama.behavior" . | nindent 8 }}
   triggers:
     - type: prometheus
       metadata:
-        serverAddress: {{ required "worker.autoscaling.keda.prometheus is required: set it to the Prometheus URL" .keda.prometheus }}
+        serverAddress: {{ required "worker.autoscaling.keda.prometheus is required: set it to the Prometheus URL" .keda.prometheus | quote }}
         # Every process reports the whole queue.
         query: max(kodama_ingest_queue_frames{namespace="{{ $.Release.Namespace }}"})
-        threshold: {{ .keda.frames | quote }}
+        threshold: {{ int .keda.frames | quote }}
+    {{- with .cpuPercent }}
     - type: cpu
       metricType: Utilization
-      metadata: {value: {{ .cpuPercent | quote }}}
+      metadata: {value: {{ int . | quote }}}
+    {{- end }}
 {{- else if .enabled }}
 ---
 {{ include "kodama.autoscaler" $worker }}
