@@ -6,7 +6,10 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
@@ -20,6 +23,7 @@ public final class EventLog implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final OutputStream out;
   private final long start = System.nanoTime();
+  private final List<Consumer<Event>> listeners = new CopyOnWriteArrayList<>();
   private long written;
   private boolean closed;
 
@@ -33,6 +37,11 @@ public final class EventLog implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to write the log " + file, e);
     }
+  }
+
+  /** Passes all later events to a listener, in order. The listener must not block. */
+  public void subscribe(Consumer<Event> listener) {
+    listeners.add(listener);
   }
 
   /** Returns the microseconds since the start of the run. */
@@ -52,6 +61,7 @@ public final class EventLog implements AutoCloseable {
         out.write(EventCodec.encode(stamped));
         out.write('\n');
         written++;
+        listeners.forEach(listener -> listener.accept(stamped));
       }
       return stamped;
     } catch (IOException e) {

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A user who downloads the files of a room's latest messages, and also tries files that should be
@@ -18,6 +17,7 @@ final class FileDownloader {
   private static final List<FileState> STATES =
       List.of(FileState.WAITING, FileState.SENT, FileState.GONE);
 
+  private final RunContext world;
   private final SimulatedUser person;
   private final String room;
   private final UploadedFileRegistry registry;
@@ -28,12 +28,14 @@ final class FileDownloader {
   private volatile boolean stopping;
 
   FileDownloader(
+      RunContext world,
       SimulatedUser person,
       String room,
       UploadedFileRegistry registry,
       MessageApiClient messages,
       FileApiClient files,
       SplittableRandom random) {
+    this.world = world;
     this.person = person;
     this.room = room;
     this.registry = registry;
@@ -62,7 +64,7 @@ final class FileDownloader {
       } else if (any != null) {
         files.download(person, any, false);
       }
-      LockSupport.parkNanos(random.nextLong(20_000_000, 400_000_000));
+      world.think(random.nextLong(20_000_000, 400_000_000));
     }
   }
 

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
@@ -95,7 +94,7 @@ final class FileSender {
           }
         }
       }
-      LockSupport.parkNanos(random.nextLong(50_000_000, 900_000_000));
+      world.think(random.nextLong(50_000_000, 900_000_000));
     }
   }
 

@@ -71,7 +71,8 @@ public final class FileWorkload implements AutoCloseable {
       senders.add(new FileSender(world, person, room, registry, messages, files, random.split()));
     }
     for (SimulatedUser person : users) {
-      viewers.add(new FileDownloader(person, room, registry, messages, files, random.split()));
+      viewers.add(
+          new FileDownloader(world, person, room, registry, messages, files, random.split()));
     }
     this.membershipChurn =
         new MembershipChurn(

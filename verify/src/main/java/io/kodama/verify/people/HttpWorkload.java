@@ -65,7 +65,7 @@ public final class HttpWorkload {
           read(population.person(member), room.number(), random.nextLong(0, 200));
         }
       }
-      LockSupport.parkNanos(PAUSE_NANOS);
+      world.think(PAUSE_NANOS);
     }
   }
 

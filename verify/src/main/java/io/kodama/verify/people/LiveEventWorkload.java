@@ -51,9 +51,11 @@ public final class LiveEventWorkload {
     this.largest =
         rooms.stream().max(Comparator.comparingInt(room -> room.members().size())).orElseThrow();
     this.random = random;
-    List<SimulatedDevice> all = allDevices();
-    for (int i = SLOW_ONE_IN - 1; i < all.size(); i += SLOW_ONE_IN) {
-      all.get(i).readSlowly();
+    if (world.pace() == Pace.FULL) {
+      List<SimulatedDevice> all = allDevices();
+      for (int i = SLOW_ONE_IN - 1; i < all.size(); i += SLOW_ONE_IN) {
+        all.get(i).readSlowly();
+      }
     }
   }
 
@@ -80,7 +82,7 @@ public final class LiveEventWorkload {
           default -> anyDevice(room).publish(room.number(), "heart", "", 1 + random.nextInt(3));
         }
       }
-      LockSupport.parkNanos(PAUSE_NANOS);
+      world.think(PAUSE_NANOS);
     }
   }
 

@@ -6,7 +6,6 @@ import io.kodama.verify.history.OperationType;
 import io.kodama.verify.people.MessageApiClient.Response;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A simulated user who sends and changes messages, one operation at a time, retrying each until it
@@ -79,7 +78,7 @@ final class MessageEditor {
       } else {
         pin(pick(undeleted));
       }
-      LockSupport.parkNanos(random.nextLong(10_000_000, 120_000_000));
+      world.think(random.nextLong(10_000_000, 120_000_000));
     }
   }
 

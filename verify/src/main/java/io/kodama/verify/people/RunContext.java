@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ public final class RunContext implements AutoCloseable {
 
   private final EventLog journal;
   private final MessageNumbers numbers;
+  private final Pace pace;
   private final Map<String, Integer> users = new ConcurrentHashMap<>();
   private final Map<String, Integer> rooms = new ConcurrentHashMap<>();
   private final Map<Integer, String> roomIds = new ConcurrentHashMap<>();
@@ -30,9 +32,10 @@ public final class RunContext implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("verify-timer").daemon().factory());
 
-  public RunContext(EventLog journal, MessageNumbers numbers) {
+  public RunContext(EventLog journal, MessageNumbers numbers, Pace pace) {
     this.journal = journal;
     this.numbers = numbers;
+    this.pace = pace;
   }
 
   public EventLog journal() {
@@ -41,6 +44,15 @@ public final class RunContext implements AutoCloseable {
 
   public MessageNumbers numbers() {
     return numbers;
+  }
+
+  Pace pace() {
+    return pace;
+  }
+
+  /** Waits between two actions of a user. {@code nanos} is the think time at full pace. */
+  void think(long nanos) {
+    LockSupport.parkNanos(nanos * pace.thinkTimeFactor);
   }
 
   int newConnection() {

@@ -101,7 +101,7 @@ public final class ScheduledMessageWorkload implements AutoCloseable {
                   }
                 });
       }
-      LockSupport.parkNanos(INTERVAL.toNanos());
+      world.think(INTERVAL.toNanos());
     }
   }
 
@@ -179,7 +179,7 @@ public final class ScheduledMessageWorkload implements AutoCloseable {
       } catch (IOException e) {
         // the server is down; the next read continues at the same position
       }
-      LockSupport.parkNanos(INTERVAL.toNanos());
+      world.think(INTERVAL.toNanos());
     }
   }
 

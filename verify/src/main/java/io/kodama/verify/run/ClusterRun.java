@@ -13,6 +13,7 @@ import io.kodama.verify.fault.LoopbackDisk;
 import io.kodama.verify.net.ClockSkewController;
 import io.kodama.verify.net.ClusterProxies;
 import io.kodama.verify.net.FaultProxy;
+import io.kodama.verify.people.Pace;
 import io.kodama.verify.people.ServerEndpoint;
 import java.io.IOException;
 import java.net.URI;
@@ -120,7 +121,7 @@ public final class ClusterRun {
       entries.add(
           new ServerEndpoint(
               "phone network", URI.create("http://127.0.0.1:" + phone.port()), true));
-      try (RunHarness harness = new RunHarness(plan, nginx, key, entries)) {
+      try (RunHarness harness = new RunHarness(plan, Pace.FULL, nginx, key, entries)) {
         harness.start();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.seconds());
         FaultInjector injector =

@@ -4,6 +4,7 @@ import io.kodama.local.KodamaProcess;
 import io.kodama.verify.fault.FaultKind;
 import io.kodama.verify.fault.FaultResult;
 import io.kodama.verify.history.Event;
+import io.kodama.verify.people.Pace;
 import io.kodama.verify.people.RecoveryTime;
 import io.kodama.verify.people.ServerEndpoint;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public final class EmbeddedRun {
       List<ServerEndpoint> entries =
           List.of(new ServerEndpoint("kodama", uri, true), new ServerEndpoint("kodama", uri, true));
       RunResult result;
-      try (RunHarness harness = new RunHarness(plan, uri, key, entries)) {
+      try (RunHarness harness = new RunHarness(plan, Pace.FULL, uri, key, entries)) {
         harness.start();
         result =
             harness.finish(

@@ -18,6 +18,7 @@ import io.kodama.verify.people.LiveEventWorkload;
 import io.kodama.verify.people.MessageChangeWorkload;
 import io.kodama.verify.people.MessageNumbers;
 import io.kodama.verify.people.MessageWorkload;
+import io.kodama.verify.people.Pace;
 import io.kodama.verify.people.Population;
 import io.kodama.verify.people.RunContext;
 import io.kodama.verify.people.ScheduledMessageWorkload;
@@ -63,7 +64,7 @@ final class RunHarness implements AutoCloseable {
   private final List<String> problems = new ArrayList<>();
   private long began;
 
-  RunHarness(RunConfig plan, URI server, String apiKey, List<ServerEndpoint> entries)
+  RunHarness(RunConfig plan, Pace pace, URI server, String apiKey, List<ServerEndpoint> entries)
       throws IOException {
     this.log = plan.out().resolve("log.jsonl");
     this.historyFile = plan.out().resolve("history.jsonl");
@@ -72,7 +73,7 @@ final class RunHarness implements AutoCloseable {
     this.journal = EventLog.create(log);
     UUID run = UUID.randomUUID();
     MessageNumbers numbers = new MessageNumbers(run);
-    this.world = new RunContext(journal, numbers);
+    this.world = new RunContext(journal, numbers, pace);
     this.api = KodamaApi.at(server);
     SplittableRandom random = new SplittableRandom(plan.seed());
     journal.write(at -> new Event.Run(at, Instant.now().toString(), plan.seed(), numbers.prefix()));

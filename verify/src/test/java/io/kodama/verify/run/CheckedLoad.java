@@ -1,0 +1,109 @@
+package io.kodama.verify.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.client.http.AdminApi;
+import io.kodama.client.http.KodamaApi;
+import io.kodama.client.http.NewUser;
+import io.kodama.client.http.User;
+import io.kodama.client.http.UserToken;
+import io.kodama.local.ServerProgram;
+import io.kodama.verify.check.VerdictFormatter;
+import io.kodama.verify.history.EventLog;
+import io.kodama.verify.people.Pace;
+import io.kodama.verify.people.ServerEndpoint;
+import io.kodama.verify.people.SimulatedDevice;
+import io.kodama.verify.people.SimulatedUser;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Runs all workloads at a light pace against servers that the test manages, and checks them. */
+public final class CheckedLoad implements AutoCloseable {
+
+  private static final int MESSAGES_PER_SECOND = 10;
+  private static final int USERS = 8;
+  private static final long SEED = 1;
+
+  private final RunHarness harness;
+  private final AdminApi admin;
+  private final ServerEndpoint endpoint;
+  private final List<SimulatedDevice> idleDevices = new ArrayList<>();
+
+  /** Starts above the user numbers of the workloads. */
+  private int nextIdleUser = 3_000_000;
+
+  public CheckedLoad(URI server, String apiKey, Path out) throws IOException {
+    admin = KodamaApi.at(server).as(apiKey).admin();
+    endpoint = new ServerEndpoint("proxy", server, true);
+    RunConfig config =
+        new RunConfig(
+            new ServerProgram(List.of()), 0, MESSAGES_PER_SECOND, USERS, SEED, 0, List.of(), out);
+    harness = new RunHarness(config, Pace.LIGHT, server, apiKey, List.of(endpoint, endpoint));
+  }
+
+  public EventLog journal() {
+    return harness.journal();
+  }
+
+  public void start() throws InterruptedException {
+    harness.start();
+  }
+
+  /** Waits until new messages are delivered and the API responds. Returns false on timeout. */
+  public boolean awaitDelivery() {
+    return harness.canaries().awaitRecovery(Duration.ofMinutes(1)).isPresent();
+  }
+
+  /** Connects new users who are in no room. */
+  public void openIdleConnections(int count) {
+    List<NewUser> users =
+        Stream.generate(
+                () -> new NewUser("idle-" + UUID.randomUUID().toString().substring(24), null))
+            .limit(count)
+            .toList();
+    List<String> ids = admin.createUsers(users).stream().map(User::userId).toList();
+    for (UserToken token : admin.createTokens(ids, Duration.ofDays(1))) {
+      SimulatedUser user = new SimulatedUser(nextIdleUser++, token.userId(), token.accessToken());
+      SimulatedDevice device =
+          new SimulatedDevice(harness.context(), user, "idle", List.of(endpoint));
+      idleDevices.add(device);
+      device.start();
+    }
+  }
+
+  public void closeIdleConnections(int count) {
+    List<SimulatedDevice> closing = idleDevices.subList(0, count);
+    closing.forEach(SimulatedDevice::stop);
+    closing.clear();
+  }
+
+  /**
+   * Stops the workloads and asserts that every guarantee was exercised and held.
+   *
+   * @param jdbcUrl the database, which must admit the user postgres without a password
+   * @param bucket the directory that holds the objects of the S3 bucket
+   */
+  public void assertGuarantees(String jdbcUrl, Path bucket, Consumer<String> report)
+      throws InterruptedException {
+    PostgresTextScanner database = new PostgresTextScanner(jdbcUrl, "postgres", "");
+    RunResult result =
+        harness.finish(List.of(), new LocalFileStorageInspector(database, bucket), List.of());
+    VerdictFormatter.format(result.verdicts(), harness.log()).forEach(report);
+    report.accept(result.summary(SEED));
+    assertThat(result.passed()).as(result.summary(SEED)).isTrue();
+    assertThat(result.verdicts()).allMatch(verdict -> verdict.checked() > 0, "was exercised");
+  }
+
+  @Override
+  public void close() {
+    closeIdleConnections(idleDevices.size());
+    harness.close();
+  }
+}

@@ -1,0 +1,10 @@
+# Adapts the manual's my-values.yaml to the test cluster. The chart of release 2 must accept these values too.
+image: {repository: kodama, pullPolicy: Never}
+httpRoute: {enabled: false}
+files:
+  s3: {bucket: kodama-files, endpoint: "http://kodama-s3:9000"}
+settings:
+  # The final check waits for the removal of deleted files.
+  files.removed-ttl: 5s
+  # Release 2 would otherwise read the variable KODAMA_MAIL_PORT of the Service kodama-mail.
+  mail.port: 587
