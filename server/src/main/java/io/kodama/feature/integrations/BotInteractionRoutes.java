@@ -43,6 +43,8 @@ import io.kodama.model.Placement;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.telemetry.Meter;
+import io.kodama.platform.telemetry.Metrics;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +64,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BotInteractionRoutes implements Routes {
 
+  private enum Outcome {
+    RESPONDED,
+    FAILED,
+    BUSY
+  }
+
+  private static final Meter.Counters CALLS =
+      new Meter.Counters(
+          "kodama.bot.calls",
+          "Calls to bots for slash commands and buttons, by outcome",
+          "outcome",
+          Outcome.class);
+
   private static final String COMMANDS_PATH = "/rooms/:room_id/commands";
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
@@ -75,6 +90,7 @@ public final class BotInteractionRoutes implements Routes {
   private final MessageSubmitter submitter;
   private final MessageChangeService changes;
   private final ApiRateLimits limits;
+  private final Metrics metrics;
   private final InstantSource clock;
 
   public BotInteractionRoutes(
@@ -86,6 +102,7 @@ public final class BotInteractionRoutes implements Routes {
       MessageSubmitter submitter,
       MessageChangeService changes,
       ApiRateLimits limits,
+      Metrics metrics,
       InstantSource clock) {
     this.bots = bots;
     this.webhooks = webhooks;
@@ -98,6 +115,8 @@ public final class BotInteractionRoutes implements Routes {
     this.changes = changes;
     this.limits = limits;
     this.clock = clock;
+    this.metrics = metrics;
+    metrics.register(CALLS);
   }
 
   @Override
@@ -338,7 +357,14 @@ public final class BotInteractionRoutes implements Routes {
       throw botFailed("The bot has no callback URL.");
     }
     byte[] payload = ApiJson.write(new BotRequest(type, clock.instant(), data));
-    return switch (botClient.invoke(endpoint, caller.userId().value(), payload)) {
+    CallResult result = botClient.invoke(endpoint, caller.userId().value(), payload);
+    metrics.increment(
+        switch (result) {
+          case CallResult.Responded _ -> Outcome.RESPONDED;
+          case CallResult.Failed _ -> Outcome.FAILED;
+          case CallResult.Busy _ -> Outcome.BUSY;
+        });
+    return switch (result) {
       case CallResult.Responded(String body) -> parseResponse(body);
       case CallResult.Failed(String reason) -> throw botFailed(reason);
       case CallResult.Busy() ->

@@ -15,6 +15,7 @@ import io.kodama.feature.integrations.incoming.WebhookSenderResolver;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookDispatcher;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
+import io.kodama.feature.integrations.outgoing.WebhookOutcome;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
@@ -56,11 +57,15 @@ public final class IntegrationsFeature implements Feature {
   @Override
   public void start() {
     core.accessTokens().addVerifier(bots());
+    core.metrics().register(WebhookOutcome.ATTEMPTS); // exposed by every process
     if (core.hasRole(ServerRole.PUSH)) {
       OutgoingWebhookDispatcher dispatcher =
           new OutgoingWebhookDispatcher(
               new OutgoingWebhookDispatcher.Ports(
-                  outgoingWebhooks(), core.stores().messages(), core.stores().changes()),
+                  outgoingWebhooks(),
+                  core.stores().messages(),
+                  core.stores().changes(),
+                  core.metrics()),
               new BoundedHttpClient(),
               new EgressPolicy(core.config().get(OutboundSettings.ALLOWED_NETWORKS)),
               core.clock());
@@ -82,6 +87,7 @@ public final class IntegrationsFeature implements Feature {
             api.access(),
             api.messageSubmitter(),
             api.urls(),
+            core.metrics(),
             core.clock()));
     api.add(new OutgoingWebhookRoutes(outgoingWebhooks(), api.access(), core.ids(), core.clock()));
     api.add(new BotRoutes(bots, stores.rooms(), api.membershipPublisher(), core.clock()));
@@ -95,6 +101,7 @@ public final class IntegrationsFeature implements Feature {
             api.messageSubmitter(),
             api.messageChanges(),
             api.limits(),
+            core.metrics(),
             core.clock()));
   }
 

@@ -177,7 +177,7 @@ public final class ApiFixture {
   private final PasswordHasher hasher = TestPasswords.fastHasher();
   private final AtomicInteger names = new AtomicInteger();
   private final OpenApiValidator description = new OpenApiValidator();
-  private final Metrics metrics = new Metrics();
+  public final Metrics metrics = new Metrics();
   private final Vertx vertx = Vertx.vertx();
   private final ExecutorService virtualThreads = Executors.newVirtualThreadPerTaskExecutor();
   public final ChatDatabase database = TestPostgres.migrated();

@@ -175,6 +175,44 @@ class BotsIT {
   }
 
   @Test
+  void shouldCountBotCallsByOutcome() {
+    createBot("/");
+
+    assertIncrements("kodama_bot_calls_total{outcome=\"responded\"}", () -> runCommand(ann));
+    status = 500;
+    assertIncrements("kodama_bot_calls_total{outcome=\"failed\"}", () -> runCommand(ann));
+  }
+
+  @Test
+  void shouldCountIncomingWebhookRequestsByOutcome() {
+    String url = ann.post(path + "/webhooks", Map.of("name", "Alarms")).text("url");
+    String webhook = url.substring(url.indexOf("/webhooks/"));
+
+    assertIncrements(
+        "kodama_webhooks_incoming_total{outcome=\"accepted\"}",
+        () -> ann.post(webhook, Map.of("text", "Disk full")));
+    assertIncrements(
+        "kodama_webhooks_incoming_total{outcome=\"rejected\"}",
+        () -> ann.post(webhook, Map.of("text", "")));
+  }
+
+  /** Other tests share the counters, so the increment can be more than one. */
+  private void assertIncrements(String series, Runnable action) {
+    double before = count(series);
+    action.run();
+    assertThat(count(series)).as(series).isGreaterThan(before);
+  }
+
+  private double count(String series) {
+    return api.metrics
+        .scrape()
+        .lines()
+        .filter(line -> line.startsWith(series))
+        .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+        .sum();
+  }
+
+  @Test
   void shouldPostPublicCommandResponseToRoom() {
     ApiUser bot = createBot("/");
     responseBody =

@@ -43,6 +43,7 @@ final class AllMetrics {
       metrics.registerPartitions(AllMetrics.class, any -> 0);
       Arrays.stream(ConsumerName.values())
           .forEach(name -> metrics.registerConsumerLag(name, AllMetrics.class, any -> 0));
+      metrics.registerJobFailures("NAME");
       declaredMeters().forEach(meter -> expose(metrics, meter));
       Arrays.stream(PushStage.values()).forEach(hop -> hop.record(metrics, PushKind.WEBPUSH, 1));
 

@@ -37,12 +37,13 @@ class ReleasedMetricsTest {
         found.computeIfAbsent(family, name -> new TreeSet<>()).add(words[3]);
       } else if (!line.startsWith("#")) {
         TreeSet<String> lines = found.computeIfAbsent(family, name -> new TreeSet<>());
-        boolean isKodamaMetric = family.startsWith("kodama_");
+        boolean hasEnumLabels =
+            family.startsWith("kodama_") && !family.equals("kodama_job_failures_total");
         LABEL
             .matcher(line)
             .results()
             .filter(label -> !label.group(1).equals("le"))
-            .forEach(label -> lines.add(isKodamaMetric ? label.group() : label.group(1)));
+            .forEach(label -> lines.add(hasEnumLabels ? label.group() : label.group(1)));
       }
     }
     SortedMap<String, List<String>> metrics = new TreeMap<>();

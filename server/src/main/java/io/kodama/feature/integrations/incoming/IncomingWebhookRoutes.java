@@ -28,6 +28,8 @@ import io.kodama.platform.slack.EmojiNames;
 import io.kodama.platform.slack.SlackButton;
 import io.kodama.platform.slack.SlackMentionResolver;
 import io.kodama.platform.slack.SlackMessageConverter;
+import io.kodama.platform.telemetry.Meter;
+import io.kodama.platform.telemetry.Metrics;
 import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -41,6 +43,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IncomingWebhookRoutes implements Routes {
 
+  private enum Outcome {
+    ACCEPTED,
+    REJECTED
+  }
+
+  private static final Meter.Counters REQUESTS =
+      new Meter.Counters(
+          "kodama.webhooks.incoming",
+          "Requests to incoming webhooks, by outcome",
+          "outcome",
+          Outcome.class);
+
   private final IncomingWebhookService webhooks;
 
   private final WebhookSenderResolver senders;
@@ -49,6 +63,7 @@ public final class IncomingWebhookRoutes implements Routes {
 
   private final MessageSubmitter submitter;
   private final PublicUrls links;
+  private final Metrics metrics;
 
   public IncomingWebhookRoutes(
       CoreStores stores,
@@ -57,6 +72,7 @@ public final class IncomingWebhookRoutes implements Routes {
       RoomAccess access,
       MessageSubmitter submitter,
       PublicUrls links,
+      Metrics metrics,
       InstantSource clock) {
     this.webhooks = webhooks;
 
@@ -66,6 +82,8 @@ public final class IncomingWebhookRoutes implements Routes {
 
     this.submitter = submitter;
     this.links = links;
+    this.metrics = metrics;
+    metrics.register(REQUESTS);
   }
 
   @Override
@@ -158,6 +176,17 @@ public final class IncomingWebhookRoutes implements Routes {
   }
 
   private ApiResponse receive(ApiRequest request) {
+    try {
+      ApiResponse response = postMessage(request);
+      metrics.increment(Outcome.ACCEPTED);
+      return response;
+    } catch (RuntimeException e) {
+      metrics.increment(Outcome.REJECTED);
+      throw e;
+    }
+  }
+
+  private ApiResponse postMessage(ApiRequest request) {
     IncomingWebhook webhook =
         webhooks
             .find(request.path().getOrDefault("secret", ""))

@@ -8,6 +8,7 @@ import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.WebhookClient;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.PollingWorkerPool;
+import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -35,9 +36,12 @@ public final class OutgoingWebhookDispatcher implements AutoCloseable {
   /** Maximum number of delivery runs that use the database concurrently. */
   private static final int MAX_DB_CONNECTIONS = 4;
 
-  /** The stores that deliveries read and update. */
+  /** The stores and metrics that deliveries read and update. */
   public record Ports(
-      OutgoingWebhookStore webhooks, MessageStore messages, MessageChangeStore changes) {}
+      OutgoingWebhookStore webhooks,
+      MessageStore messages,
+      MessageChangeStore changes,
+      Metrics metrics) {}
 
   private final Ports ports;
   private final WebhookClient client;

@@ -144,6 +144,7 @@ final class WebhookDeliveryRun {
             advance(next);
           } else {
             nextRunAt = later(nextRunAt, clock.instant().plus(RETRY_POLICY.delay(attempts)));
+            ports.metrics().increment(WebhookOutcome.POSTPONED);
             webhooks.recordFailedAttempt(task.id(), failure);
           }
         });
@@ -167,11 +168,14 @@ final class WebhookDeliveryRun {
     }
     switch (post(event)) {
       case Result.Accepted _ -> {
+        ports.metrics().increment(WebhookOutcome.DELIVERED);
         onSuccess.run();
         return true;
       }
-      case Result.Rejected(var response) when response.statusCode() == HTTP_GONE ->
-          webhooks.disable(task, BoundedHttpClient.describe(response));
+      case Result.Rejected(var response) when response.statusCode() == HTTP_GONE -> {
+        ports.metrics().increment(WebhookOutcome.GONE);
+        webhooks.disable(task, BoundedHttpClient.describe(response));
+      }
       case Result.Rejected(var response) -> {
         Instant now = clock.instant();
         nextRunAt = now.plus(BoundedHttpClient.retryAfter(response, now).orElse(Duration.ZERO));
@@ -195,6 +199,7 @@ final class WebhookDeliveryRun {
     Instant now = clock.instant();
     FailedDelivery failedDelivery =
         new FailedDelivery(event.message().seq(), event.rev(), now, failure, false);
+    ports.metrics().increment(WebhookOutcome.SKIPPED);
     webhooks.addFailedDelivery(task.id(), failedDelivery, now.minus(FAILURE_RETENTION));
   }
 

@@ -30,6 +30,7 @@ import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.StandardWebhook;
 import io.kodama.platform.outbound.TestWebhookReceiver;
+import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -56,6 +57,7 @@ class OutgoingWebhookDeliveryIT {
 
   @AutoClose private final ChatDatabase database = TestPostgres.migrated();
   @AutoClose private final TestWebhookReceiver receiver = new TestWebhookReceiver();
+  @AutoClose private final Metrics metrics = new Metrics();
 
   private final OutgoingWebhookStore webhooks = new OutgoingWebhookStore(database);
   private final RoomStore rooms = new PostgresRoomStore(database);
@@ -63,7 +65,7 @@ class OutgoingWebhookDeliveryIT {
   private final MessageChangeStore changes = new PostgresMessageChangeStore(database);
   private final OutgoingWebhookDispatcher dispatcher =
       new OutgoingWebhookDispatcher(
-          new OutgoingWebhookDispatcher.Ports(webhooks, messages, changes),
+          new OutgoingWebhookDispatcher.Ports(webhooks, messages, changes, metrics),
           new BoundedHttpClient(Duration.ofMinutes(5)),
           new EgressPolicy(List.of(IpNetwork.parse("127.0.0.1"))),
           () -> now);
@@ -239,6 +241,28 @@ class OutgoingWebhookDeliveryIT {
     receiver.respondWith(HOOK, 204);
     deliverAfter(Duration.ofSeconds(5));
     assertThat(received()).containsExactly("one", "one", "one");
+  }
+
+  @Test
+  void shouldCountEachAttemptByOutcome() throws Exception {
+    metrics.register(WebhookOutcome.ATTEMPTS);
+    add(room, ann, HOOK);
+    send("delivered");
+    deliver();
+    receiver.respondWith(HOOK, 500);
+    send("postponed, then skipped");
+    deliver();
+    deliverAfter(Duration.ofDays(2));
+    receiver.respondWith(HOOK, 410);
+    send("gone");
+    deliver();
+
+    assertThat(metrics.scrape().lines())
+        .contains(
+            "kodama_webhooks_outgoing_total{outcome=\"delivered\"} 1.0",
+            "kodama_webhooks_outgoing_total{outcome=\"postponed\"} 1.0",
+            "kodama_webhooks_outgoing_total{outcome=\"skipped\"} 1.0",
+            "kodama_webhooks_outgoing_total{outcome=\"gone\"} 1.0");
   }
 
   private void respondWithRetryAfter(String value) {
