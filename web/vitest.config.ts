@@ -70,6 +70,7 @@ export default defineConfig({
           setupFiles: ["test/fake/setup.ts"],
         },
       },
+      { test: { ...COMMON, name: "grafana", pool: "threads", include: ["grafana/*.test.ts"] } },
       app("app", { include: ["{src,test}/**/*.test.{ts,tsx}"], exclude: NEEDS_OWN_WINDOW }),
       app("app-isolated", { include: NEEDS_OWN_WINDOW, isolate: true }),
       {

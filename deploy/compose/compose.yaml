@@ -410,11 +410,14 @@ services:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=30d
+      - --web.external-url=http://localhost:${PROMETHEUS_PORT:-9090}
+      - --web.user-assets=/etc/prometheus/runbooks
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
     volumes:
       - prometheus:/prometheus
       - ../prometheus/prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ../prometheus/alerts.yml:/etc/prometheus/alerts.yml:ro
+      - ../prometheus/runbooks:/etc/prometheus/runbooks:ro
       - ./targets.yml:/etc/prometheus/targets.yml:ro
     healthcheck:
       test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1:9090/-/healthy"]

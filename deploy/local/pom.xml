@@ -43,6 +43,7 @@
           <include>postgres/roles.sql</include>
           <include>prometheus/prometheus.yml</include>
           <include>prometheus/alerts.yml</include>
+          <include>prometheus/runbooks/alerts.html</include>
           <include>rabbitmq/kodama.conf</include>
           <include>rabbitmq/rabbitmq.conf</include>
           <include>rabbitmq/rabbitmq-4.3.conf</include>

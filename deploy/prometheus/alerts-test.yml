@@ -125,3 +125,43 @@ tests:
         eval_time: 10m
         exp_samples:
           - {labels: '{alertname="PartIsDown", instance="redis-1"}', value: 1}
+
+  # The next two tests use the labels of the Helm chart's ServiceMonitor.
+  - name: no alert fires when a pod is replaced by one that starts slowly
+    interval: 15s
+    input_series:
+      - {series: 'up{job="gateway", instance="gateway-a", pod="gateway-a", namespace="chat", service="kodama-metrics", endpoint="http"}', values: '1x20 0 stale'}
+      - {series: 'up{job="gateway", instance="gateway-b", pod="gateway-b", namespace="chat", service="kodama-metrics", endpoint="http"}', values: '_x8 0x10 1x30'}
+    promql_expr_test:
+      - {expr: 'count_over_time(ALERTS{alertstate="firing"}[10m])', eval_time: 10m, exp_samples: []}
+
+  - name: the last pod of a role is deleted
+    interval: 15s
+    external_url: https://example.com/prometheus
+    input_series:
+      - {series: 'up{job="worker", instance="worker-a", pod="worker-a", namespace="chat", service="kodama-metrics", endpoint="http"}', values: '1x20 stale'}
+      - {series: 'up{job="api", instance="api-a", pod="api-a", namespace="chat", service="kodama-metrics", endpoint="http"}', values: '1x40'}
+    alert_rule_test:
+      - alertname: RoleIsGone
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: page, job: worker}
+            exp_annotations:
+              summary: All worker processes are down
+              runbook: docs/admin/alerts.md#roleisgone
+              runbook_url: https://example.com/prometheus/user/alerts.html#roleisgone
+
+  - name: an external label replaces the URL of the runbooks
+    interval: 15s
+    external_labels: {kodama_runbooks: "https://example.com/docs/admin/alerts.md"}
+    input_series:
+      - {series: 'up{job="worker", instance="worker-1"}', values: '1x20 0x20'}
+    alert_rule_test:
+      - alertname: RoleIsGone
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: page, job: worker}
+            exp_annotations:
+              summary: All worker processes are down
+              runbook: docs/admin/alerts.md#roleisgone
+              runbook_url: https://example.com/docs/admin/alerts.md#roleisgone

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A page in {@code docs/reference} that is generated from the code below a marker line. */
+/** A page that is generated below a marker line. */
 public final class GeneratedPage {
 
   private static final String MARKER =
@@ -15,9 +15,13 @@ public final class GeneratedPage {
 
   private GeneratedPage() {}
 
-  /** Asserts that the page ends with the content, after writing it if that was requested. */
+  /** Checks a page in {@code docs/reference}. */
   public static void assertCurrent(String name, String content) throws IOException {
-    Path file = Path.of("..", "docs", "reference", name);
+    assertCurrent(Path.of("..", "docs", "reference", name), content);
+  }
+
+  /** Asserts that the page ends with the content, after writing it if that was requested. */
+  public static void assertCurrent(Path file, String content) throws IOException {
     String page = Files.readString(file);
     assertThat(page).contains(MARKER);
     String expected = page.substring(0, page.indexOf(MARKER)) + MARKER + content;

@@ -10,6 +10,8 @@ import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,18 +35,22 @@ class MonitoringIT {
   private static final Path DEPLOY = Path.of("..", "deploy");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Pattern METRIC =
-      Pattern.compile("\\b(?:kodama|jvm|process|rabbitmq|pg|redis|node|probe)_[a-z0-9_]+");
+      Pattern.compile(
+          "\\b(?:kodama|jvm|process|rabbitmq|pg|redis|node|probe)_(?!runbooks)[a-z0-9_]+");
 
   /**
-   * Metrics that this cluster lacks because they require standbys, LDAP, a public TLS endpoint or a
-   * local data disk.
+   * Metrics that this cluster lacks because they require standbys, LDAP, a public TLS endpoint, a
+   * local data disk, backups or a push subscription.
    */
   private static final Set<String> UNAVAILABLE_METRICS =
       Set.of(
+          "kodama_backup_timestamp_seconds",
           "kodama_disk_free_bytes",
           "kodama_disk_total_bytes",
           "kodama_ldap_sync_failed",
+          "kodama_ldap_sync_problems",
           "kodama_ldap_sync_stopped",
+          "kodama_push_notifications_total",
           "kodama_standby_lag_seconds",
           "kodama_standby_reads_total",
           "probe_ssl_earliest_cert_expiry");
@@ -80,6 +86,33 @@ class MonitoringIT {
               query("/api/v1/label/__name__/values").forEach(name -> known.add(name.asText()));
               assertThat(known).containsAll(referenced);
             });
+  }
+
+  @Test
+  void shouldEvaluateEveryDashboardQuery() throws IOException {
+    try (Stream<Path> files = Files.list(DEPLOY.resolve("grafana/dashboards"))) {
+      for (Path file : files.toList()) {
+        for (String expression :
+            new ObjectMapper().readTree(file.toFile()).findValuesAsText("expr")) {
+          String encoded =
+              URLEncoder.encode(
+                  expression.replace("$__rate_interval", "1m"), StandardCharsets.UTF_8);
+          assertThat(query("/api/v1/query?query=" + encoded).path("resultType").asText())
+              .as(expression)
+              .isEqualTo("vector");
+        }
+      }
+    }
+  }
+
+  @Test
+  void shouldServeRunbooksAtTheExternalUrl() throws IOException {
+    String externalUrl = query("/api/v1/status/flags").path("web.external-url").asText();
+
+    try (InputStream page = URI.create(externalUrl + "/user/alerts.html").toURL().openStream()) {
+      assertThat(page)
+          .hasBinaryContent(Files.readAllBytes(DEPLOY.resolve("prometheus/runbooks/alerts.html")));
+    }
   }
 
   @Test

@@ -29,6 +29,14 @@ class MonitoringTest {
   private static final Pattern RUNBOOK = Pattern.compile("(?m)^### (\\w+)$");
   private static final Pattern RUNBOOK_LINK =
       Pattern.compile("runbook: docs/admin/alerts\\.md#(\\w+)");
+  private static final Pattern RUNBOOK_URL = Pattern.compile("runbook_url: '(.*)'");
+  private static final String RUNBOOK_PAGE =
+      "{{ or $externalLabels.kodama_runbooks (print $externalURL \"/user/alerts.html\") }}";
+  private static final Pattern HTML_ANCHOR = Pattern.compile("<h3 id=\"(\\w+)\">");
+
+  /** Captures the name of a metric without the suffix of a histogram's series. */
+  private static final Pattern METRIC =
+      Pattern.compile("\\b(kodama_(?!runbooks)\\w+?)(?:_bucket|_sum|_count)?\\b");
 
   @TempDir Path folder;
 
@@ -51,6 +59,19 @@ class MonitoringTest {
         all(ALERT, rules).stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
 
     assertThat(all(RUNBOOK_LINK, rules)).containsExactlyElementsOf(anchors);
+    assertThat(all(RUNBOOK_URL, rules))
+        .isEqualTo(anchors.stream().map(anchor -> RUNBOOK_PAGE + "#" + anchor).toList());
+    assertThat(all(HTML_ANCHOR, PROMETHEUS.resolve("runbooks/alerts.html"))).isEqualTo(anchors);
+  }
+
+  @Test
+  void shouldQueryOnlyMetricsOfTheGeneratedReference() throws IOException {
+    Set<String> used = new HashSet<>(all(METRIC, PROMETHEUS.resolve("alerts.yml")));
+    dashboards().forEach(file -> used.addAll(all(METRIC, file)));
+
+    assertThat(used)
+        .isNotEmpty()
+        .isSubsetOf(all(METRIC, RepositoryFiles.ROOT.resolve("docs/reference/metrics.md")));
   }
 
   @Test

@@ -97,6 +97,8 @@ public final class MonitoringStack {
             "prometheus",
             Map.of(),
             "--config.file=" + folder.resolve("prometheus.yml"),
+            "--web.external-url=http://127.0.0.1:" + ports.getFirst(),
+            "--web.user-assets=" + folder.resolve("runbooks"),
             "--storage.tsdb.path=" + folder.resolve("data")));
   }
 
@@ -130,6 +132,8 @@ public final class MonitoringStack {
     try {
       SystemPrograms.extractResource("prometheus/prometheus.yml", folder);
       SystemPrograms.extractResource("prometheus/alerts.yml", folder);
+      SystemPrograms.extractResource(
+          "prometheus/runbooks/alerts.html", Files.createDirectories(folder.resolve("runbooks")));
       Files.writeString(folder.resolve("targets.yml"), text);
     } catch (IOException e) {
       throw new LocalClusterException(
