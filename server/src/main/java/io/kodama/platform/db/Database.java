@@ -113,6 +113,7 @@ public class Database implements AutoCloseable {
    * @param before receives the current version if an existing schema is about to change
    */
   public void migrate(Consumer<String> before) {
+    MigrationLockTimeout lockTimeout = new MigrationLockTimeout();
     Flyway flyway =
         Flyway.configure()
             // Use separate connections, because a migration may exceed the statement timeout.
@@ -122,7 +123,7 @@ public class Database implements AutoCloseable {
                 config.password())
             .locations("classpath:db/migration")
             .ignoreMigrationPatterns("*:future")
-            .callbacks(new MigrationLockTimeout())
+            .callbacks(lockTimeout)
             .load();
     try {
       dataSource.requireSessionPooling();
@@ -136,7 +137,7 @@ public class Database implements AutoCloseable {
         if (current != null) {
           before.accept(String.valueOf(current.getVersion()));
         }
-        MigrationLockTimeout.retry(flyway::migrate);
+        lockTimeout.retry(flyway::migrate);
       }
     } catch (FlywayException | SQLException e) {
       throw new StoreUnavailableException("the schema migration failed: " + e.getMessage(), e);

@@ -2,7 +2,6 @@ package io.kodama.platform.db;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Set;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.callback.BaseCallback;
 import org.flywaydb.core.api.callback.Context;
@@ -13,14 +12,20 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits how long a migration waits for a lock. While it waits, for example behind a backup, the
  * statements of running servers queue behind it. It therefore rolls back and tries again.
+ *
+ * <p>A migration that strengthens its lock on a busy table deadlocks on almost every attempt. After
+ * a deadlock, it therefore starts by locking all tables. Not thread-safe.
  */
 final class MigrationLockTimeout extends BaseCallback {
   private static final Logger LOG = LoggerFactory.getLogger(MigrationLockTimeout.class);
   private static final Sql SET_TIMEOUT = Sql.of("set_migration_lock_timeout");
+  private static final Sql LOCK_ALL_TABLES = Sql.of("lock_all_tables");
   private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
 
-  /** A lock timeout and a deadlock. */
-  private static final Set<String> LOCK_FAILURES = Set.of("55P03", "40P01");
+  private static final String LOCK_NOT_AVAILABLE = "55P03";
+  private static final String DEADLOCK = "40P01";
+
+  private boolean deadlocked;
 
   @Override
   public boolean supports(Event event, Context context) {
@@ -30,6 +35,10 @@ final class MigrationLockTimeout extends BaseCallback {
   @Override
   public void handle(Event event, Context context) {
     try {
+      if (deadlocked) {
+        deadlocked = false;
+        LOCK_ALL_TABLES.on(context.getConnection()).run();
+      }
       SET_TIMEOUT.on(context.getConnection()).run();
     } catch (SQLException e) {
       throw new FlywayException(e);
@@ -37,13 +46,15 @@ final class MigrationLockTimeout extends BaseCallback {
   }
 
   /** Repeats the pending migrations until they get their locks. */
-  static void retry(Runnable migrations) throws InterruptedException {
+  void retry(Runnable migrations) throws InterruptedException {
     while (true) {
       try {
         migrations.run();
         return;
       } catch (FlywayException e) {
-        if (!isLockFailure(e)) {
+        String state = sqlState(e);
+        deadlocked = state.equals(DEADLOCK);
+        if (!deadlocked && !state.equals(LOCK_NOT_AVAILABLE)) {
           throw e;
         }
         LOG.warn("Another database session holds a lock that the schema migration needs; retrying");
@@ -52,12 +63,12 @@ final class MigrationLockTimeout extends BaseCallback {
     }
   }
 
-  private static boolean isLockFailure(Throwable failure) {
+  private static String sqlState(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException sql) {
-        return LOCK_FAILURES.contains(String.valueOf(sql.getSQLState()));
+        return String.valueOf(sql.getSQLState());
       }
     }
-    return false;
+    return "";
   }
 }

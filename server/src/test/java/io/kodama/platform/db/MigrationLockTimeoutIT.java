@@ -26,11 +26,7 @@ class MigrationLockTimeoutIT {
 
   @Test
   void shouldNotBlockRunningServersWhileWaitingForLongReader() throws Exception {
-    Flyway.configure()
-        .dataSource(config.url(), config.user(), config.password())
-        .target("61")
-        .load()
-        .migrate();
+    migrateTo("61");
     try (Database database = new Database(config);
         Connection backup = connect();
         Connection server = connect()) {
@@ -47,6 +43,37 @@ class MigrationLockTimeoutIT {
       migration.get(60, TimeUnit.SECONDS);
       assertThat(count(server, "SELECT count(topic) FROM rooms")).isZero();
     }
+  }
+
+  @Test
+  void shouldMigrateWhileWorkerKeepsWriting() throws Exception {
+    migrateTo("56");
+    try (Database database = new Database(config);
+        Connection worker = connect();
+        Statement sql = worker.createStatement()) {
+      CompletableFuture<Void> migration =
+          CompletableFuture.runAsync(database::migrate, Thread::startVirtualThread)
+              .orTimeout(60, TimeUnit.SECONDS);
+      while (!migration.isDone()) {
+        try {
+          // One transaction that strengthens its table lock, as a worker's does.
+          sql.execute("SELECT FROM rooms FOR UPDATE; UPDATE rooms SET last_seq = last_seq + 1");
+        } catch (SQLException e) {
+          assertThat(e.getSQLState()).as("a deadlock, which a worker retries").isEqualTo("40P01");
+        }
+      }
+
+      migration.get();
+      assertThat(count(worker, "SELECT count(slow_mode_s) FROM rooms")).isZero();
+    }
+  }
+
+  private void migrateTo(String version) {
+    Flyway.configure()
+        .dataSource(config.url(), config.user(), config.password())
+        .target(version)
+        .load()
+        .migrate();
   }
 
   private Connection connect() throws SQLException {
