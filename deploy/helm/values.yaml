@@ -184,6 +184,9 @@ probes:
 # How long a terminating pod keeps serving before SIGTERM, so that proxies can remove its endpoint.
 preStopSeconds: 5
 
+# How long a new pod warms up beside the old one during a rollout, before it must take over all of its work.
+minReadySeconds: 10
+
 networkPolicy:
   enabled: true
   # Labels of the namespaces that may reach the servers: those of the gateway or ingress controller and of Prometheus.

@@ -46,6 +46,7 @@ spec:
   # Replace one pod at a time, so that clients do not all reconnect at once.
   strategy:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  minReadySeconds: {{ hasKey .context.Values "minReadySeconds" | ternary .context.Values.minReadySeconds 10 | int }}
   selector:
     matchLabels:
       {{- include "kodama.selector" .context | nindent 6 }}

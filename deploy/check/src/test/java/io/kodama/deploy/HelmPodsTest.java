@@ -57,6 +57,13 @@ class HelmPodsTest extends HelmChartFixture {
     assertThat(probe.at("/httpGet/path").asText()).startsWith("/health/");
   }
 
+  @ParameterizedTest
+  @CsvSource({"{}, 10", "minReadySeconds: null, 10", "minReadySeconds: 0, 0"})
+  void shouldWarmUpNewPodBeforeTerminatingOldOne(String values, int seconds) {
+    assertThat(manifest(values).deployment("gateway").path("minReadySeconds").asInt(-1))
+        .isEqualTo(seconds);
+  }
+
   @Test
   void shouldExtendRolloutDeadlineWithStartupProbe() {
     assertThat(
