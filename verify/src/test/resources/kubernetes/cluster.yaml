@@ -6,5 +6,3 @@ files:
 settings:
   # The final check waits for the removal of deleted files.
   files.removed-ttl: 5s
-  # Release 2 would otherwise read the variable KODAMA_MAIL_PORT of the Service kodama-mail.
-  mail.port: 587

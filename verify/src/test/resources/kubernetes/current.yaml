@@ -1,7 +1,7 @@
 # The values that the upgrade from release 2 adds.
 image: {tag: current}
 settings:
-  mail.host: kodama-mail
+  mail.host: smtp
   mail.security: none
   mail.username: kodama
   mail.from: chat@example.org

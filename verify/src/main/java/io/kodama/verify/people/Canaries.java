@@ -83,7 +83,7 @@ public final class Canaries {
   public void start() {
     devices.forEach(SimulatedDevice::start);
     world.scheduleRepeating(
-        SEND_INTERVAL_MILLIS,
+        SEND_INTERVAL_MILLIS * world.pace().thinkTimeFactor,
         () -> {
           if (!stopped) {
             devices.forEach(device -> device.sendMessage(room));

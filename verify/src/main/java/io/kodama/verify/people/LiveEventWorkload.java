@@ -69,7 +69,7 @@ public final class LiveEventWorkload {
 
   private void run() {
     while (!stopping) {
-      if (random.nextInt(BURST_ONE_IN) == 0) {
+      if (world.pace() == Pace.FULL && random.nextInt(BURST_ONE_IN) == 0) {
         for (int i = 0; i < BURST_CONNECTIONS; i++) {
           anyDevice(largest)
               .publish(largest.number(), DeviceLiveEvents.BURST_EVENT, "", BURST_SIZE);

@@ -5,8 +5,8 @@ public enum Pace {
   FULL(1),
 
   /**
-   * An eighth of the requests and no deliberately slow consumers, for runs that measure the
-   * server's pauses on a small machine.
+   * An eighth of the requests, without floods of live events or slow consumers, for runs that
+   * measure the server's pauses on a small machine.
    */
   LIGHT(8);
 

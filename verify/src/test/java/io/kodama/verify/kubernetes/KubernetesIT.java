@@ -151,6 +151,8 @@ class KubernetesIT {
   @Order(1)
   void shouldUpgradeFromRelease2() throws Exception {
     int oldSchema = schemaVersion();
+    // With service links, this Service would set an invalid KODAMA_MAIL_PORT in every new pod.
+    cluster.run("kubectl create service clusterip kodama-mail --tcp 587");
 
     release.upgrade("current", "");
 
@@ -349,6 +351,6 @@ class KubernetesIT {
 
   private int schemaVersion() throws Exception {
     return Integer.parseInt(
-        cluster.run("psql -XAtc 'SELECT max(version::int) FROM flyway_schema_history'"));
+        cluster.run("psql -XAtc 'SELECT max(version::numeric)::int FROM flyway_schema_history'"));
   }
 }
