@@ -110,12 +110,12 @@ public record ScheduledMessageRoutes(
   }
 
   private ApiResponse edit(ApiRequest request) {
+    EditRequest edit = request.body(EditRequest.class);
     limits.checkMessageChange(request.userId());
     ScheduledMessage message = messageInPath(request);
     if (!message.isEditable()) {
       throw notEditable(message);
     }
-    EditRequest edit = request.body(EditRequest.class);
     Instant sendAt = edit.sendAt() == null ? null : parseSendAt(edit.sendAt());
     if (edit.content() != null) {
       checkContent(message, edit.content());
