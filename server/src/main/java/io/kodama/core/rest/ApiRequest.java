@@ -100,6 +100,14 @@ public record ApiRequest(
         .orElseThrow(() -> ApiException.notFound("user"));
   }
 
+  /**
+   * Returns a text key from the path. One that PostgreSQL rejects yields "", which matches nothing.
+   */
+  public String keyInPath(String name) {
+    String key = path.getOrDefault(name, "");
+    return key.contains("\0") ? "" : key;
+  }
+
   /** Returns a numeric id from the path. An invalid value yields 0, which matches nothing. */
   public long idInPath(String name) {
     return Ids.parse(path.getOrDefault(name, "")).orElse(0L);

@@ -152,7 +152,7 @@ final class EmojiRoutes implements Routes {
   private ApiResponse getImage(ApiRequest request) {
     Image image =
         store
-            .findImage(request.path().getOrDefault("picture_id", ""))
+            .findImage(request.keyInPath("picture_id"))
             .orElseThrow(() -> ApiException.notFound("emoji image"));
     byte[] bytes = new byte[image.bytes().remaining()];
     image.bytes().get(bytes);

@@ -114,7 +114,7 @@ public final class AvatarRoutes implements Routes {
         };
     byte[] bytes =
         profiles
-            .findAvatar(request.path().getOrDefault("picture_id", ""), large)
+            .findAvatar(request.keyInPath("picture_id"), large)
             .orElseThrow(() -> ApiException.notFound("avatar"));
     return new ApiResponse(200, new Bytes(Buffer.buffer(bytes), "image/jpeg"), IMAGE_HEADERS);
   }
