@@ -44,7 +44,8 @@ export function Dialog({
               event.preventDefault();
               if (location.pathname === openedAt.path && openedAt.by?.isConnected) {
                 openedAt.by.focus();
-              } else {
+              } else if (location.pathname !== openedAt.path || !opener()) {
+                // The opener's replacement keeps the focus if it has already taken it.
                 focusPage();
               }
             }}
