@@ -6,7 +6,13 @@ import { BASE, retryWhenOnline, worker } from "./scope";
 import { activateShell, installShell, serveShell } from "./shell";
 import { renewSubscription } from "./subscription";
 
-worker.addEventListener("install", (event) => event.waitUntil(installShell()));
+worker.addEventListener("install", (event) => {
+  // A closing page commits its deletions and cannot wait for this worker to pass them on.
+  (event as { addRoutes?(rule: object): Promise<void> })
+    .addRoutes?.({ condition: { requestMethod: "DELETE" }, source: "network" })
+    .catch(() => undefined);
+  event.waitUntil(installShell());
+});
 worker.addEventListener("activate", (event) => event.waitUntil(activateShell()));
 
 worker.addEventListener("fetch", (event) => {

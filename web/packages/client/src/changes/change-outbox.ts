@@ -191,8 +191,10 @@ export class ChangeOutbox implements LocalChanges {
     for (const item of undoable) {
       this.#update(item, { dueAtMs: undefined });
     }
-    // Send in parallel instead of in order, because the page may be about to unload.
-    await Promise.all([this.#pump(), ...undoable.map((item) => this.#send(item))]);
+    // Send in parallel instead of in order, because the page may be about to unload. That also
+    // closes the connection, which must not abort these requests.
+    const { signal } = this.#connection.signal.aborted ? this.#connection : new AbortController();
+    await Promise.all([this.#pump(), ...undoable.map((item) => this.#send(item, signal))]);
   }
 
   // -------------------------------------------------------------------------------------------
@@ -368,8 +370,7 @@ export class ChangeOutbox implements LocalChanges {
     this.#isRunning = false;
   }
 
-  async #send(item: Item): Promise<void> {
-    const { signal } = this.#connection;
+  async #send(item: Item, signal = this.#connection.signal): Promise<void> {
     if (signal.aborted || item.change.state !== "queued") {
       return;
     }
