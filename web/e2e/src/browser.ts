@@ -11,7 +11,7 @@ import { PASSWORD } from "./accounts.js";
 import { chromiumPath, headlessShellPath } from "./executables.js";
 import { type Credentials, createSession, storeSession } from "./sessions.js";
 
-const ARGS = [
+export const ARGS = [
   "--headless=new",
   "--no-sandbox",
   "--disable-gpu",
@@ -26,16 +26,16 @@ const ARGS = [
 const TIMEOUT_MS = 60_000;
 
 /** Starts Chromium with a fresh profile, preferring the headless shell. */
-export function launch(): Promise<Browser> {
+export function launch(extraArgs: readonly string[] = []): Promise<Browser> {
   const executablePath = headlessShellPath();
   return executablePath
-    ? chromium.launch({ executablePath, args: ARGS.slice(1) })
-    : launchFullBrowser();
+    ? chromium.launch({ executablePath, args: [...ARGS.slice(1), ...extraArgs] })
+    : launchFullBrowser(extraArgs);
 }
 
 /** Starts the full Chromium, which also supports notifications. */
-export function launchFullBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: chromiumPath(), args: ARGS });
+export function launchFullBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
+  return chromium.launch({ executablePath: chromiumPath(), args: [...ARGS, ...extraArgs] });
 }
 
 /** Starts the full Chromium with a persistent profile directory. */

@@ -7,11 +7,11 @@ import type { Credentials } from "./sessions.js";
  * Starts a browser for a test file. Returns a function that opens a page, signed in unless the user is
  * null. After each test, the pages are closed and must have logged no error.
  */
-export function visitors() {
+export function visitors(start: () => Promise<Browser> = launch, initScript?: () => void) {
   let browser: Browser;
   const opened: Visitor[] = [];
   beforeAll(async () => {
-    browser = await launch();
+    browser = await start();
   });
   afterEach(async () => {
     const errors = opened.flatMap(({ consoleErrors }) => consoleErrors);
@@ -26,6 +26,9 @@ export function visitors() {
   ): Promise<Page> => {
     const visitor = await Visitor.open(browser, options.baseURL ?? inject("url"), options);
     opened.push(visitor);
+    if (initScript) {
+      await visitor.page.context().addInitScript(initScript);
+    }
     await (user ? visitor.openSignedIn(user, path) : visitor.page.goto(path));
     return visitor.page;
   };

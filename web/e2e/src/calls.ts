@@ -1,0 +1,107 @@
+import type { Browser, Page } from "playwright-core";
+import { expect } from "vitest";
+import { button, launch, Visitor } from "./browser.js";
+import type { Credentials } from "./sessions.js";
+import { visitors } from "./visitors.js";
+import { installProbe, type PeerStats, readPeerStats } from "./webrtc-probe.js";
+
+/** Chromium flags for synthetic devices, and for calls on a machine that has only loopback. */
+export const CALL_ARGS = [
+  "--use-fake-device-for-media-stream",
+  "--use-fake-ui-for-media-stream",
+  "--auto-select-desktop-capture-source=Entire screen",
+  "--autoplay-policy=no-user-gesture-required",
+  "--allow-loopback-in-peer-connection",
+  "--disable-features=WebRtcHideLocalIpsWithMdns",
+];
+
+/** The growth of each counter that proves media. Silence has a small amount of energy too. */
+const MIN_GROWTH = { audioEnergy: 0.000_1, cameraFrames: 2, screenFrames: 2 };
+
+/** A page of any browser driver. */
+interface ProbedPage {
+  evaluate(script: () => Promise<PeerStats[]>): Promise<PeerStats[]>;
+}
+
+/** Like `visitors`, with synthetic devices and the WebRTC probe. */
+export function callers() {
+  return visitors(() => launch(CALL_ARGS), installProbe);
+}
+
+/** Opens a room with the WebRTC probe, in a browser that was started with `CALL_ARGS`. */
+export async function openCaller(
+  browser: Browser,
+  url: string,
+  user: Credentials,
+  roomId: string,
+): Promise<Visitor> {
+  const visitor = await Visitor.open(browser, url);
+  await visitor.page.context().addInitScript(installProbe);
+  await visitor.openSignedIn(user, `/r/${roomId}`);
+  return visitor;
+}
+
+export function callBar(page: Page) {
+  return page.getByRole("region", { name: "Call", exact: true });
+}
+
+export function incomingCall(page: Page) {
+  return page.getByRole("alertdialog", { name: "Incoming call" });
+}
+
+export function participant(page: Page, name: string) {
+  return callBar(page).getByRole("listitem").filter({ hasText: name });
+}
+
+export function startCall(page: Page): Promise<void> {
+  return button(page, "Start a call").click();
+}
+
+export function answerCall(page: Page): Promise<void> {
+  return button(incomingCall(page), "Answer").click();
+}
+
+export function joinCall(page: Page): Promise<void> {
+  return button(page, "Join the call").click();
+}
+
+export async function leaveCall(page: Page): Promise<void> {
+  await button(callBar(page), "Leave call").click();
+  await callBar(page).waitFor({ state: "detached" });
+}
+
+export function turnOnCamera(page: Page): Promise<void> {
+  return button(callBar(page), "Turn on camera").click();
+}
+
+export function shareScreen(page: Page): Promise<void> {
+  return button(callBar(page), "Share screen").click();
+}
+
+export function peerStats(page: ProbedPage): Promise<PeerStats[]> {
+  return page.evaluate(readPeerStats);
+}
+
+/** Waits until a counter has grown from its present value on this number of connections. */
+export async function expectMedia(
+  page: ProbedPage,
+  counter: keyof typeof MIN_GROWTH,
+  peers = 1,
+): Promise<void> {
+  const before = new Map((await peerStats(page)).map((stats) => [stats.index, stats[counter]]));
+  const hasGrown = (stats: PeerStats) =>
+    stats[counter] >= (before.get(stats.index) ?? 0) + MIN_GROWTH[counter];
+  await expect
+    .poll(() => peerStats(page), { interval: 100, timeout: 60_000 })
+    .toSatisfy(
+      (all: PeerStats[]) => all.filter(hasGrown).length === peers,
+      `${counter} from ${peers} peers`,
+    );
+}
+
+/** Returns the labels of the devices that the page is capturing. */
+export function liveTracks(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    webrtcProbe.tracks.filter((track) => track.readyState === "live").map((track) => track.label),
+  );
+}
