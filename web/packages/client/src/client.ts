@@ -1,82 +1,23 @@
 import type { KodamaApi } from "./api/kodama-api.js";
-import type { Message } from "./api/messages/types.js";
-import type { User } from "./api/users/types.js";
-import type { TokenSource } from "./auth/types.js";
-import { ChangeFeed } from "./changes/change-feed.js";
 import { ChangeOutbox, type LocalChanges } from "./changes/change-outbox.js";
-import type { StoredChange } from "./changes/types.js";
-import * as CloseCode from "./connection/close-codes.js";
-import type { FrameSender } from "./connection/connection.js";
-import { DeliveryReporter } from "./connection/delivery-reporter.js";
-import type { ErrorFrame, ServerFrame } from "./connection/frames.js";
+import type { ClientOptions } from "./client-options.js";
 import { Reconnector } from "./connection/reconnector.js";
-import { Signals } from "./connection/signals.js";
-import type {
-  ConnectionState,
-  Feature,
-  MarkedUnread,
-  RoomChange,
-  Welcome,
-} from "./connection/types.js";
-import {
-  ClosedError,
-  KodamaError,
-  ProblemError,
-  RefusedError,
-  UnauthenticatedError,
-} from "./errors.js";
+import type { ConnectionState } from "./connection/types.js";
+import { ClosedError, KodamaError, UnauthenticatedError } from "./errors.js";
 import type { KodamaEvents } from "./events.js";
+import { FrameRouter } from "./frame-router.js";
 import type { LiveEvents } from "./live-events/live-events.js";
-import { checkContent, DEFAULT_LIMITS } from "./outbox/content-limits.js";
+import { checkContent } from "./outbox/content-limits.js";
 import { Outbox } from "./outbox/outbox.js";
-import type { OutboxEntry, OutboxStore, SendOptions } from "./outbox/types.js";
+import type { OutboxEntry, SendOptions } from "./outbox/types.js";
 import { Emitter } from "./runtime/emitter.js";
 import { DEFAULT_TIMING, sleep, type Timing } from "./runtime/timing.js";
 import type { Readable } from "./runtime/types.js";
 import { Tab } from "./storage/tab.js";
-import type { Locks } from "./storage/types.js";
 import { MemoryCursors } from "./sync/memory-cursors.js";
-import { RoomStreams } from "./sync/room-streams.js";
-import type { CursorStore, StartAt } from "./sync/types.js";
+import type { CursorStore } from "./sync/types.js";
 import type { ThreadSource } from "./timeline/thread.js";
 import { Timeline } from "./timeline/timeline.js";
-
-export interface ClientOptions {
-  /** The session that supplies the user, the tokens and the HTTP API. It must be signed in. */
-  readonly session: TokenSource & { readonly api: KodamaApi; readonly user: User | undefined };
-  /** The WebSocket URL. Default: `/ws` on the session's server. */
-  readonly url?: string | undefined;
-  /** 1 to 64 of `A-Z a-z 0-9 . _ : -`. Default: one id per tab that survives reloads. */
-  readonly deviceId?: string | undefined;
-  /** The store for unsent messages. Default: IndexedDB if available, otherwise memory. */
-  readonly outbox?: OutboxStore | undefined;
-  /** The store for unsent message changes. The default is the same as for `outbox`. */
-  readonly changes?: OutboxStore<StoredChange> | undefined;
-  /** The store for each room's delivery position. Default: memory. */
-  readonly cursors?: CursorStore | undefined;
-  /** See `SessionOptions.locks`. Pass the same instance to both. */
-  readonly locks?: Locks | undefined;
-  /** Optional parts of the protocol to request; default: none. `welcome` lists the accepted ones. */
-  readonly features?: readonly Feature[] | undefined;
-  /** Default `live`. */
-  readonly startAt?: StartAt | undefined;
-  /** The maximum number of messages per room to deliver after a reconnect. Default: unlimited. */
-  readonly maxCatchUp?: number | undefined;
-  /** The maximum number of unsent messages, and separately of unsent changes. Default: 1,000. */
-  readonly maxOutbox?: number | undefined;
-  readonly webSocket?: typeof WebSocket | undefined;
-  /** Returns a number from 0 inclusive to 1 exclusive. Default: `Math.random`. */
-  readonly random?: (() => number) | undefined;
-  /** The source of `online`, `offline` and `visibilitychange` events. Default: the window. */
-  readonly wakeUps?: EventTarget | undefined;
-  /**
-   * Returns whether the user can see this client. The server sends push notifications for messages
-   * that arrive while no client is visible. Default: whether the page is visible.
-   */
-  readonly isShown?: (() => boolean) | undefined;
-  /** Overrides timeouts and intervals. Intended for tests. */
-  readonly timing?: Partial<Timing> | undefined;
-}
 
 /**
  * The WebSocket connection of one user on one device. Until `close` is called, the client
@@ -92,16 +33,10 @@ export class KodamaClient {
   readonly #tab: Tab;
   readonly #reconnector: Reconnector;
   readonly #outbox: Outbox;
-  readonly #streams: RoomStreams;
-  readonly #feed = new ChangeFeed();
   readonly #changes: ChangeOutbox;
-  readonly #signals: Signals;
-  readonly #deliveryReporter: DeliveryReporter;
+  readonly #router: FrameRouter;
   readonly #cursors: CursorStore;
   readonly #timing: Timing;
-  #live: LiveEvents | undefined;
-  #limits = DEFAULT_LIMITS;
-  #link: FrameSender | undefined;
   #initialization: Promise<string | undefined> | undefined;
   #running: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
@@ -143,9 +78,16 @@ export class KodamaClient {
       features: options.features,
       webSocket,
       wakeUps: options.wakeUps ?? globalThis,
-      onWelcome: (link, welcome) => this.#onWelcome(link, welcome),
-      onFrame: (frame) => this.#onFrame(frame),
-      onClose: (end) => this.#onDisconnect(end.code),
+      onWelcome: (link, welcome) => {
+        if (welcome.userId === this.userId) {
+          this.#router.onWelcome(link, welcome);
+        } else {
+          // A different user has signed in from another tab.
+          this.#reconnector.stop("unauthenticated");
+        }
+      },
+      onFrame: (frame) => this.#router.onFrame(frame),
+      onClose: (end) => this.#router.onDisconnect(end.code),
     });
     this.#outbox = new Outbox({
       ...common,
@@ -156,33 +98,17 @@ export class KodamaClient {
       ...common,
       api: this.api,
       maxEntries: options.maxOutbox ?? 1_000,
-      limits: () => this.#limits,
-      onMessage: (message) => this.#onMessageUpdate(message),
-      onUnread: (mark) => this.#onUnread(mark),
+      limits: () => this.#router.limits,
+      onMessage: (message) => this.#router.onMessageUpdate(message),
+      onUnread: (mark) => this.#router.onUnread(mark),
       onRejected: (change) => this.#events.emit("refused", change),
     });
-    this.#streams = new RoomStreams({
-      ...common,
-      startAt: options.startAt ?? "live",
-      maxCatchUp: options.maxCatchUp ?? Number.POSITIVE_INFINITY,
+    this.#router = new FrameRouter(options, common, {
+      events: this.#events,
+      outbox: this.#outbox,
+      changes: this.#changes,
       cursors: this.#cursors,
-      onMessage: (message) => this.#onMessage(message),
-      onGap: (gap) => {
-        this.#outbox.forgetAcked(gap.roomId);
-        this.#events.emit("gap", gap);
-      },
-      onRestored: (room) => {
-        this.#outbox.forgetAcked(room.roomId);
-        this.#signals.remove(room.roomId);
-        this.#events.emit("restored", room);
-      },
-      onStuck: (roomId) => void this.#checkRoom(roomId),
     });
-    this.#signals = new Signals({
-      ...common,
-      onTyping: (typing) => this.#events.emit("typing", typing),
-    });
-    this.#deliveryReporter = new DeliveryReporter(options.isShown ?? isPageVisible);
   }
 
   /** The connection state. */
@@ -234,7 +160,7 @@ export class KodamaClient {
   async forget(): Promise<void> {
     this.close();
     await this.#closing;
-    for (const roomId of this.#streams.rooms()) {
+    for (const roomId of this.#router.streams.rooms()) {
       this.#cursors.remove(roomId);
     }
     const { store, changes } = await this.#tab.stores();
@@ -268,10 +194,10 @@ export class KodamaClient {
       throw new ClosedError("client closed");
     }
     if (content !== "" || !(options.files?.length || options.forward)) {
-      checkContent(content, options.messageType ?? "text", this.#limits);
+      checkContent(content, options.messageType ?? "text", this.#router.limits);
     }
     const entry = this.#outbox.add(roomId, content, options);
-    this.#signals.typing(roomId, false);
+    this.#router.signals.typing(roomId, false);
     void this.#initialize();
     return entry;
   }
@@ -301,14 +227,14 @@ export class KodamaClient {
   /** Moves the user's read marker forward. Updates are coalesced and resent after a reconnect. */
   read(roomId: string, seq: number): void {
     this.#changes.cancelUnread(roomId);
-    this.#signals.read(roomId, seq);
+    this.#router.signals.read(roomId, seq);
   }
 
   /**
    * Reports typing. Call it on each keystroke: it is throttled, and expires when the calls stop.
    */
   typing(roomId: string, isTyping = true): void {
-    this.#signals.typing(roomId, isTyping);
+    this.#router.signals.typing(roomId, isTyping);
   }
 
   /**
@@ -316,7 +242,7 @@ export class KodamaClient {
    * the list is unchanged. The subscription survives reconnects.
    */
   watchPresence(userIds: readonly string[]): void {
-    this.#signals.watch(userIds);
+    this.#router.signals.watch(userIds);
   }
 
   /**
@@ -326,7 +252,7 @@ export class KodamaClient {
    * reconnects. Without the feature, or if the server does not support it, this has no effect.
    */
   focus(roomIds: readonly string[]): void {
-    this.#signals.focus(roomIds);
+    this.#router.signals.focus(roomIds);
   }
 
   /**
@@ -342,20 +268,16 @@ export class KodamaClient {
     const { api, userId, outbox } = this;
     const on = this.on.bind(this);
     const pendingChanges = this.#changes.pending;
-    return { api, userId, outbox, on, changes: this.#feed, pendingChanges };
+    return { api, userId, outbox, on, changes: this.#router.feed, pendingChanges };
   }
 
   /**
    * @internal Returns the live events. `liveEvents` supplies the factory, to allow tree shaking.
    */
   live(create: (timing: Timing, onError: (error: Error) => void) => LiveEvents): LiveEvents {
-    if (!this.#live) {
-      this.#live = create(this.#timing, (error) => this.#events.emit("error", error));
-      if (this.#link) {
-        this.#live.connected(this.#link);
-      }
-    }
-    return this.#live;
+    return this.#router.live(() =>
+      create(this.#timing, (error) => this.#events.emit("error", error)),
+    );
   }
 
   // -------------------------------------------------------------------------------------------
@@ -373,7 +295,7 @@ export class KodamaClient {
       await Promise.all([
         this.#outbox.open(store, device),
         this.#changes.open(changes, device),
-        this.#streams.open(),
+        this.#router.streams.open(),
       ]);
       this.#tab.adoptOrphans(async (owner) => {
         await Promise.all([this.#outbox.adopt(owner), this.#changes.adopt(owner)]);
@@ -392,226 +314,6 @@ export class KodamaClient {
     await Promise.race([written, sleep(this.#timing.storeWaitMs)]);
     this.#tab.close();
   }
-
-  // -------------------------------------------------------------------------------------------
-  // Incoming frames
-
-  #onWelcome(link: FrameSender, welcome: Welcome): void {
-    if (welcome.userId !== this.userId) {
-      // A different user has signed in from another tab.
-      this.#reconnector.stop("unauthenticated");
-      return;
-    }
-    const isRenewal = this.#link === link;
-    this.#link = link;
-    this.#limits = welcome.maxContent === undefined ? DEFAULT_LIMITS : welcome;
-    const { rooms, moreRooms } = welcome;
-    const known = this.#streams.rooms();
-    this.#streams.connected(link);
-    if (isRenewal) {
-      this.#streams.positions(rooms);
-    } else {
-      this.#streams.resumed(rooms);
-      this.#live?.connected(link);
-    }
-    this.#feed.connected(rooms);
-    this.#changes.connected();
-    this.#signals.connected(link, welcome);
-    this.#deliveryReporter.connected(link);
-    this.#outbox.connected(link);
-    this.#events.emit("welcome", welcome);
-    const listed = new Set(rooms.map((room) => room.roomId));
-    const unlisted = new Set(known.filter((roomId) => !listed.has(roomId)));
-    if (moreRooms) {
-      void this.#syncUnlistedRooms(link, unlisted);
-    } else {
-      this.#removeRooms(unlisted);
-    }
-  }
-
-  #onDisconnect(code: number): void {
-    this.#link = undefined;
-    if (code === CloseCode.FRAME_TOO_LARGE) {
-      this.#outbox.frameTooLarge();
-    }
-    this.#outbox.disconnected();
-    this.#changes.disconnected();
-    this.#streams.disconnected();
-    this.#signals.disconnected();
-    this.#deliveryReporter.disconnected();
-    this.#live?.disconnected();
-  }
-
-  /** Looks up the known rooms that a truncated welcome did not list. */
-  async #syncUnlistedRooms(link: FrameSender, unlisted: Set<string>): Promise<void> {
-    try {
-      let cursor: string | undefined;
-      while (unlisted.size > 0) {
-        const page = await this.api.rooms({ limit: 500, cursor });
-        if (link !== this.#link) {
-          return;
-        }
-        this.#streams.positions(page.rooms.filter((room) => unlisted.delete(room.roomId)));
-        cursor = page.nextCursor;
-        if (cursor === undefined) {
-          break;
-        }
-      }
-      this.#removeRooms(unlisted);
-    } catch (cause) {
-      // The next message in each of these rooms reveals the gap.
-      this.#events.emit("error", new KodamaError("cannot list rooms", { cause }));
-    }
-  }
-
-  /** Emits `removed` for rooms that the user left or was removed from without a `room` frame. */
-  #removeRooms(roomIds: Iterable<string>): void {
-    const known = new Set(this.#streams.rooms());
-    for (const roomId of roomIds) {
-      // Several rejected frames can report the same room.
-      if (known.has(roomId)) {
-        this.#onRoomChange({ roomId, change: "removed" });
-      }
-    }
-  }
-
-  #onFrame(frame: Exclude<ServerFrame, { type: "welcome" | "reconnect" }>): void {
-    switch (frame.type) {
-      case "message": {
-        const { type: _, ...message } = frame;
-        this.#streams.message(message);
-        break;
-      }
-      case "sync":
-        this.#feed.joined(frame.roomId, frame.rev ?? 0);
-        this.#streams.page(frame.roomId, frame.messages, frame.hasMore);
-        break;
-      case "changes":
-        this.#streams.changed(frame.roomId, frame.messages);
-        this.#feed.changed(frame);
-        for (const message of frame.messages) {
-          this.#changes.confirm(message);
-          this.#events.emit("changed", message);
-        }
-        break;
-      case "ack":
-        this.#outbox.ack(frame.clientId);
-        break;
-      case "error":
-        this.#onErrorFrame(frame);
-        break;
-      case "read": {
-        const { type: _, ...mark } = frame;
-        this.#signals.onRead(mark);
-        this.#events.emit("read", mark);
-        break;
-      }
-      case "unread": {
-        const { type: _, ...mark } = frame;
-        this.#onUnread(mark);
-        break;
-      }
-      case "state": {
-        const { type: _, ...change } = frame;
-        this.#events.emit("state", change);
-        break;
-      }
-      case "sidebar":
-        this.#events.emit("sidebar", { rev: frame.rev });
-        break;
-      case "typing":
-        this.#signals.onTyping(frame);
-        break;
-      case "presence": {
-        const { type: _, ...presence } = frame;
-        this.#events.emit("presence", presence);
-        break;
-      }
-      case "people":
-        this.#events.emit("people", frame.users);
-        break;
-      case "event": {
-        const { type: _, ...event } = frame;
-        this.#live?.onEvent(event);
-        break;
-      }
-      case "room": {
-        const { type: _, ...change } = frame;
-        this.#onRoomChange(change);
-        break;
-      }
-      case "pong":
-        break;
-    }
-  }
-
-  #onUnread(mark: MarkedUnread): void {
-    this.#signals.onUnread(mark);
-    this.#events.emit("unread", mark);
-  }
-
-  /** Publishes the state of a message from an HTTP response. */
-  #onMessageUpdate(message: Message): void {
-    this.#feed.updated(message);
-    this.#events.emit("changed", message);
-  }
-
-  #onMessage(message: Message): void {
-    this.#signals.onMessage(message);
-    this.#events.emit("message", message);
-    // Confirm last, so that a view always finds the message in the timeline or in the outbox.
-    if (message.userId === this.userId) {
-      this.#outbox.confirm(message);
-    } else {
-      this.#deliveryReporter.received(message);
-    }
-  }
-
-  #onErrorFrame(frame: ErrorFrame): void {
-    const { clientId } = frame;
-    if (clientId !== undefined) {
-      this.#outbox.onError({ ...frame, clientId });
-      return;
-    }
-    if (this.#live?.onError(frame)) {
-      return;
-    }
-    this.#streams.onError(frame);
-    this.#signals.onError(frame);
-    const cause = new RefusedError(frame.code, frame.message);
-    this.#events.emit("error", new KodamaError(`server error ${cause.message}`, { cause }));
-  }
-
-  #onRoomChange(change: RoomChange): void {
-    const { roomId, lastSeq } = change;
-    if (change.change === "removed" || change.change === "deleted") {
-      this.#streams.remove(roomId);
-      this.#signals.remove(roomId);
-      this.#outbox.forgetAcked(roomId);
-    } else if (change.change === "added" && lastSeq !== undefined) {
-      this.#streams.positions([{ roomId, lastSeq }]);
-    }
-    this.#events.emit("room", change);
-  }
-
-  /** Checks whether the user still has access to a room whose history cannot be synced. */
-  async #checkRoom(roomId: string): Promise<void> {
-    try {
-      await this.api.room(roomId);
-    } catch (error) {
-      // Check the error code, not the status: a proxy without an upstream can also return 404.
-      if (
-        error instanceof ProblemError &&
-        (error.code === "not_found" || error.code === "not_allowed")
-      ) {
-        this.#removeRooms([roomId]);
-      }
-    }
-  }
-}
-
-function isPageVisible(): boolean {
-  return globalThis.document?.visibilityState !== "hidden";
 }
 
 function webSocketUrl(baseUrl: string): string {

@@ -51,7 +51,8 @@ export type * from "./browser-globals.js";
 export type { LocalChanges } from "./changes/change-outbox.js";
 export { withChanges } from "./changes/pending-change.js";
 export type * from "./changes/types.js";
-export { type ClientOptions, KodamaClient } from "./client.js";
+export { KodamaClient } from "./client.js";
+export type { ClientOptions } from "./client-options.js";
 export type * from "./connection/types.js";
 export * from "./deprecated.js";
 export {

@@ -1,0 +1,46 @@
+import type { KodamaApi } from "./api/kodama-api.js";
+import type { User } from "./api/users/types.js";
+import type { TokenSource } from "./auth/types.js";
+import type { StoredChange } from "./changes/types.js";
+import type { Feature } from "./connection/types.js";
+import type { OutboxStore } from "./outbox/types.js";
+import type { Timing } from "./runtime/timing.js";
+import type { Locks } from "./storage/types.js";
+import type { CursorStore, StartAt } from "./sync/types.js";
+
+export interface ClientOptions {
+  /** The session that supplies the user, the tokens and the HTTP API. It must be signed in. */
+  readonly session: TokenSource & { readonly api: KodamaApi; readonly user: User | undefined };
+  /** The WebSocket URL. Default: `/ws` on the session's server. */
+  readonly url?: string | undefined;
+  /** 1 to 64 of `A-Z a-z 0-9 . _ : -`. Default: one id per tab that survives reloads. */
+  readonly deviceId?: string | undefined;
+  /** The store for unsent messages. Default: IndexedDB if available, otherwise memory. */
+  readonly outbox?: OutboxStore | undefined;
+  /** The store for unsent message changes. The default is the same as for `outbox`. */
+  readonly changes?: OutboxStore<StoredChange> | undefined;
+  /** The store for each room's delivery position. Default: memory. */
+  readonly cursors?: CursorStore | undefined;
+  /** See `SessionOptions.locks`. Pass the same instance to both. */
+  readonly locks?: Locks | undefined;
+  /** Optional parts of the protocol to request; default: none. `welcome` lists the accepted ones. */
+  readonly features?: readonly Feature[] | undefined;
+  /** Default `live`. */
+  readonly startAt?: StartAt | undefined;
+  /** The maximum number of messages per room to deliver after a reconnect. Default: unlimited. */
+  readonly maxCatchUp?: number | undefined;
+  /** The maximum number of unsent messages, and separately of unsent changes. Default: 1,000. */
+  readonly maxOutbox?: number | undefined;
+  readonly webSocket?: typeof WebSocket | undefined;
+  /** Returns a number from 0 inclusive to 1 exclusive. Default: `Math.random`. */
+  readonly random?: (() => number) | undefined;
+  /** The source of `online`, `offline` and `visibilitychange` events. Default: the window. */
+  readonly wakeUps?: EventTarget | undefined;
+  /**
+   * Returns whether the user can see this client. The server sends push notifications for messages
+   * that arrive while no client is visible. Default: whether the page is visible.
+   */
+  readonly isShown?: (() => boolean) | undefined;
+  /** Overrides timeouts and intervals. Intended for tests. */
+  readonly timing?: Partial<Timing> | undefined;
+}
