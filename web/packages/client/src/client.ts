@@ -1,4 +1,5 @@
 import type { KodamaApi } from "./api/kodama-api.js";
+import type { RoomCall } from "./calls/types.js";
 import { ChangeOutbox, type LocalChanges } from "./changes/change-outbox.js";
 import type { ClientOptions } from "./client-options.js";
 import { Reconnector } from "./connection/reconnector.js";
@@ -7,7 +8,7 @@ import { ClosedError, KodamaError, UnauthenticatedError } from "./errors.js";
 import type { KodamaEvents } from "./events.js";
 import { FrameRouter } from "./frame-router.js";
 import type { LiveEvents } from "./live-events/live-events.js";
-import { checkContent } from "./outbox/content-limits.js";
+import { checkContent, checkSignal } from "./outbox/content-limits.js";
 import { Outbox } from "./outbox/outbox.js";
 import type { OutboxEntry, SendOptions } from "./outbox/types.js";
 import { Emitter } from "./runtime/emitter.js";
@@ -121,6 +122,11 @@ export class KodamaClient {
     return this.#outbox.entries;
   }
 
+  /** The calls in progress, by room id. Requires the feature `calls`. Empty while disconnected. */
+  get calls(): Readable<ReadonlyMap<string, RoomCall>> {
+    return this.#router.calls;
+  }
+
   /** Optimistic edits, deletions, reactions, pins and other actions on messages. */
   get changes(): LocalChanges {
     return this.#changes;
@@ -176,7 +182,7 @@ export class KodamaClient {
     await Promise.race([this.#outbox.settled, sleep(this.#timing.storeWaitMs)]);
   }
 
-  /** Skips the remaining backoff delay and reconnects. */
+  /** Skips the remaining backoff delay. If connected, pings the server to detect a dead socket. */
   reconnectNow(): void {
     this.#reconnector.reconnectNow();
   }
@@ -253,6 +259,17 @@ export class KodamaClient {
    */
   focus(roomIds: readonly string[]): void {
     this.#router.signals.focus(roomIds);
+  }
+
+  /**
+   * Sends a JSON value to the session `to` in a call that this connection has joined. Signals are
+   * not queued or resent: returns false if the client is disconnected or its send buffer is full.
+   *
+   * @throws RefusedError if `data` exceeds 64 KiB
+   */
+  signal(callId: string, to: string, data: unknown): boolean {
+    checkSignal(data);
+    return this.#router.link?.send({ type: "signal", callId, to, data }) ?? false;
   }
 
   /**

@@ -1,5 +1,6 @@
 import type { Message } from "./api/messages/types.js";
 import type { User, UserPresence } from "./api/users/types.js";
+import type { CallSignal, RoomCall, SignalRefusal } from "./calls/types.js";
 import type { PendingChange } from "./changes/types.js";
 import type {
   MarkedUnread,
@@ -45,6 +46,15 @@ export interface KodamaEvents {
   /** Updated user profiles. After a reconnect, fetch the displayed users again. */
   people: readonly User[];
   room: RoomChange;
+  /**
+   * A call started, changed or ended. Requires the feature `calls`. Calls in progress are repeated
+   * after a reconnect, but an end while disconnected is not. See `KodamaClient.calls`.
+   */
+  call: RoomCall;
+  /** The signals of one sender arrive in order, at most once. */
+  signal: CallSignal;
+  /** The server rejected a signal from this client. */
+  signalRefused: SignalRefusal;
   /** Emitted after each connect and resume. */
   welcome: Welcome;
   /** The new state of an outbox entry, after each change. */

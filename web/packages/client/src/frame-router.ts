@@ -1,5 +1,6 @@
 import type { KodamaApi } from "./api/kodama-api.js";
 import type { Message } from "./api/messages/types.js";
+import { CurrentCalls } from "./calls/current-calls.js";
 import { ChangeFeed } from "./changes/change-feed.js";
 import type { ChangeOutbox } from "./changes/change-outbox.js";
 import type { ClientOptions } from "./client-options.js";
@@ -40,6 +41,9 @@ export class FrameRouter {
   readonly streams: RoomStreams;
   readonly signals: Signals;
   readonly feed = new ChangeFeed();
+  readonly calls = new CurrentCalls();
+  /** The open connection, from its welcome until it closes. */
+  link: FrameSender | undefined;
   /** The content limits of the last welcome. */
   limits = DEFAULT_LIMITS;
   readonly #api: KodamaApi;
@@ -49,7 +53,6 @@ export class FrameRouter {
   readonly #changes: ChangeOutbox;
   readonly #deliveryReporter: DeliveryReporter;
   #live: LiveEvents | undefined;
-  #link: FrameSender | undefined;
 
   constructor(options: ClientOptions, common: CommonOptions, components: ClientComponents) {
     this.#api = options.session.api;
@@ -85,16 +88,16 @@ export class FrameRouter {
   live(create: () => LiveEvents): LiveEvents {
     if (!this.#live) {
       this.#live = create();
-      if (this.#link) {
-        this.#live.connected(this.#link);
+      if (this.link) {
+        this.#live.connected(this.link);
       }
     }
     return this.#live;
   }
 
   onWelcome(link: FrameSender, welcome: Welcome): void {
-    const isRenewal = this.#link === link;
-    this.#link = link;
+    const isRenewal = this.link === link;
+    this.link = link;
     this.limits = welcome.maxContent === undefined ? DEFAULT_LIMITS : welcome;
     const { rooms, moreRooms } = welcome;
     const known = this.streams.rooms();
@@ -121,7 +124,7 @@ export class FrameRouter {
   }
 
   onDisconnect(code: number): void {
-    this.#link = undefined;
+    this.link = undefined;
     if (code === CloseCode.FRAME_TOO_LARGE) {
       this.#outbox.frameTooLarge();
     }
@@ -131,6 +134,7 @@ export class FrameRouter {
     this.signals.disconnected();
     this.#deliveryReporter.disconnected();
     this.#live?.disconnected();
+    this.calls.clear();
   }
 
   /** Looks up the known rooms that a truncated welcome did not list. */
@@ -139,7 +143,7 @@ export class FrameRouter {
       let cursor: string | undefined;
       while (unlisted.size > 0) {
         const page = await this.#api.rooms({ limit: 500, cursor });
-        if (link !== this.#link) {
+        if (link !== this.link) {
           return;
         }
         this.streams.positions(page.rooms.filter((room) => unlisted.delete(room.roomId)));
@@ -231,6 +235,17 @@ export class FrameRouter {
         this.#onRoomChange(change);
         break;
       }
+      case "call": {
+        const { type: _, ...call } = frame;
+        this.calls.update(call);
+        this.#events.emit("call", call);
+        break;
+      }
+      case "signal": {
+        const { type: _, ...signal } = frame;
+        this.#events.emit("signal", signal);
+        break;
+      }
       case "pong":
         break;
     }
@@ -259,9 +274,13 @@ export class FrameRouter {
   }
 
   #onErrorFrame(frame: ErrorFrame): void {
-    const { clientId } = frame;
+    const { clientId, callId } = frame;
     if (clientId !== undefined) {
       this.#outbox.onError({ ...frame, clientId });
+      return;
+    }
+    if (callId !== undefined) {
+      this.#events.emit("signalRefused", { ...frame, callId });
       return;
     }
     if (this.#live?.onError(frame)) {
@@ -278,6 +297,7 @@ export class FrameRouter {
     if (change.change === "removed" || change.change === "deleted") {
       this.streams.remove(roomId);
       this.signals.remove(roomId);
+      this.calls.remove(roomId);
       this.#outbox.forgetAcked(roomId);
     } else if (change.change === "added" && lastSeq !== undefined) {
       this.streams.positions([{ roomId, lastSeq }]);

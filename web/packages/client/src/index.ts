@@ -10,6 +10,8 @@ export { AdminApi } from "./api/admin/admin-api.js";
 export type * from "./api/admin/types.js";
 export { FilesApi } from "./api/attachments/files-api.js";
 export type * from "./api/attachments/types.js";
+export { CallsApi } from "./api/calls/calls-api.js";
+export type * from "./api/calls/types.js";
 export type * from "./api/compliance/types.js";
 export { EmojiApi } from "./api/emoji/emoji-api.js";
 export type * from "./api/emoji/types.js";
@@ -48,6 +50,7 @@ export { TokenSession, type TokenSessionOptions } from "./auth/token-session.js"
 export { IndexedDbTokenStore, MemoryTokenStore } from "./auth/token-store.js";
 export type * from "./auth/types.js";
 export type * from "./browser-globals.js";
+export type * from "./calls/types.js";
 export type { LocalChanges } from "./changes/change-outbox.js";
 export { withChanges } from "./changes/pending-change.js";
 export type * from "./changes/types.js";

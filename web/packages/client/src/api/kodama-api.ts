@@ -5,6 +5,7 @@ import { AdminApi } from "./admin/admin-api.js";
 import type { Stats } from "./admin/types.js";
 import { ApiBase, applyMixins } from "./api-base.js";
 import { FilesApi } from "./attachments/files-api.js";
+import { CallsApi } from "./calls/calls-api.js";
 import { ComplianceMethods } from "./compliance/methods.js";
 import { EmojiApi } from "./emoji/emoji-api.js";
 import { GroupsApi } from "./groups/groups-api.js";
@@ -84,6 +85,8 @@ export class KodamaApi extends ApiBase {
   readonly moderation: ModerationApi;
   /** Scheduled messages. */
   readonly scheduled: ScheduledApi;
+  /** Voice and video calls. */
+  readonly calls: CallsApi;
 
   constructor(options: ApiOptions = {}) {
     const baseUrl = options.baseUrl ?? globalThis.location?.origin ?? "";
@@ -106,6 +109,7 @@ export class KodamaApi extends ApiBase {
     this.groups = new GroupsApi(http);
     this.moderation = new ModerationApi(http);
     this.scheduled = new ScheduledApi(http);
+    this.calls = new CallsApi(http);
   }
 
   /** Returns server statistics. For administrators. */

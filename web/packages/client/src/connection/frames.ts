@@ -1,5 +1,6 @@
 import type { ChangePage, Message, Placement, SendExtras } from "../api/messages/types.js";
 import type { User, UserPresence } from "../api/users/types.js";
+import type { CallSignal, RoomCall } from "../calls/types.js";
 import { fromWire, toWire } from "../http/json.js";
 import type { Keep, LiveEvent } from "../live-events/types.js";
 import type { OutboxEntry } from "../outbox/types.js";
@@ -40,6 +41,7 @@ export type ClientFrame =
   | { type: "focus"; roomIds: readonly string[] }
   | { type: "watch"; roomIds: readonly string[] }
   | { type: "event"; roomId: string; name: string; data: unknown; keep?: Keep }
+  | { type: "signal"; callId: string; to: string; data: unknown }
   | { type: "ping" };
 
 /** A frame from the server, with camelCase keys. */
@@ -60,6 +62,8 @@ export type ServerFrame =
   | { type: "people"; users: readonly User[] }
   | ({ type: "event" } & LiveEvent)
   | ({ type: "room" } & RoomChange)
+  | ({ type: "call" } & RoomCall)
+  | ({ type: "signal" } & CallSignal)
   | { type: "reconnect"; afterMs: number }
   | { type: "pong" }
   | ErrorFrame;
@@ -74,6 +78,8 @@ export interface ErrorFrame {
   readonly roomId?: string;
   /** The name of the rejected live event. */
   readonly name?: string;
+  /** The call of the rejected signal. */
+  readonly callId?: string;
   readonly retryAfterMs?: number;
 }
 
@@ -160,6 +166,8 @@ const VALIDATORS = new Map<string, (frame: Fields) => boolean>([
   ["people", (f) => Array.isArray(f["users"]) && f["users"].every(isUser)],
   ["event", (f) => text(f["roomId"], f["name"])],
   ["room", (f) => text(f["roomId"], f["change"])],
+  ["call", (f) => text(f["roomId"], f["callId"], f["state"]) && Array.isArray(f["participants"])],
+  ["signal", (f) => text(f["callId"], f["from"])],
   ["reconnect", (f) => isCount(f["afterMs"])],
   ["pong", () => true],
   ["error", (f) => text(f["code"])],

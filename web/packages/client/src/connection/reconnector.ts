@@ -103,8 +103,9 @@ export class Reconnector {
     this.#endWait?.();
   }
 
-  /** Skips the current backoff delay, if any. */
+  /** Skips the current backoff delay, or pings the server if a connection is open. */
   reconnectNow(): void {
+    this.#connection?.probe();
     this.#endWait?.();
   }
 

@@ -171,8 +171,8 @@ export class HttpClient {
         // Authentication uses only the header. Never send cookies.
         credentials: "omit",
         cache: "no-store",
-        // Complete a deletion even if the user leaves the page.
-        keepalive: method === "DELETE",
+        // Deleting and leaving must complete even if the page closes.
+        keepalive: method === "DELETE" || path.endsWith("/leave"),
         signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
       });
     } catch (cause) {

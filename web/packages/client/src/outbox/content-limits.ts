@@ -6,6 +6,8 @@ export type ContentLimits = Pick<Welcome, "maxContent" | "maxContentOther">;
 /** The limits that apply until a welcome reports the server's. */
 export const DEFAULT_LIMITS: ContentLimits = { maxContent: 4_000 };
 
+const MAX_SIGNAL_BYTES = 65_536;
+
 /**
  * Validates a message against the server's rules.
  *
@@ -30,6 +32,17 @@ export function checkContent(content: string, messageType: string, limits: Conte
   }
   if (!/^[a-z0-9][a-z0-9_.-]{0,31}$/.test(messageType)) {
     throw new RefusedError("bad_request", "messageType must be 1 to 32 of a-z 0-9 _ . -");
+  }
+}
+
+/**
+ * Validates the size of a call signal. An oversized frame would close the connection.
+ *
+ * @throws RefusedError if the server would reject it
+ */
+export function checkSignal(data: unknown): void {
+  if (new TextEncoder().encode(JSON.stringify(data)).length > MAX_SIGNAL_BYTES) {
+    throw new RefusedError("too_large", `data exceeds ${MAX_SIGNAL_BYTES} bytes`);
   }
 }
 

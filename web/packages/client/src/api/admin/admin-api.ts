@@ -4,6 +4,7 @@ import type { CallOptions } from "../../http/types.js";
 import type { NewEvent } from "../../live-events/types.js";
 import { ApiBase, applyMixins } from "../api-base.js";
 import type { StoredFiles } from "../attachments/types.js";
+import type { IceServer } from "../calls/types.js";
 import { AdminComplianceMethods } from "../compliance/admin-methods.js";
 import { AdminGroupsApi } from "../groups/admin-groups-api.js";
 import { AdminImportExportMethods } from "../importexport/admin-methods.js";
@@ -52,6 +53,11 @@ export class AdminApi extends ApiBase {
   /** Returns the storage used by all files on the server. */
   files(options?: CallOptions): Promise<StoredFiles> {
     return this.http.get("/admin/files", options);
+  }
+
+  /** Returns the STUN and TURN servers with new credentials, for testing them. */
+  callRelay(options?: CallOptions): Promise<{ readonly iceServers: IceServer[] }> {
+    return this.http.get("/admin/calls/relay", options);
   }
 
   /** Returns a user's 20 newest delivery reports, optionally of one room or one of its messages. */

@@ -29,6 +29,8 @@ export interface EditableSettings {
   readonly blockedWords?: readonly string[];
   /** Whether the server fetches link previews. Older servers omit the field. */
   readonly linkPreviews?: boolean;
+  /** The URL of external meetings, in which `{id}` becomes a random id. `""` removes it. */
+  readonly meetingUrlTemplate?: string;
 }
 
 export interface ServerSettings extends EditableSettings {

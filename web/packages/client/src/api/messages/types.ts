@@ -1,4 +1,5 @@
 import type { Attachment } from "../attachments/types.js";
+import type { CallSummary } from "../calls/types.js";
 import type { Confirmations, NewPoll, Poll } from "../polls/types.js";
 import type { User } from "../users/types.js";
 
@@ -64,6 +65,8 @@ export interface Message extends Placement {
   readonly forwarded?: Forwarded;
   /** Up to three link previews. The server adds them in a later change. */
   readonly links?: readonly LinkPreview[];
+  /** Present if the server posted this message at the end of a call. */
+  readonly call?: CallSummary;
 }
 
 /** A copy of a forwarded message. `userId`, `roomId` and `seq` are present only from a channel. */

@@ -61,6 +61,8 @@ export interface ServerInfo extends Pick<ServerSettings, "name" | "registration"
   readonly email?: boolean;
   /** The email domains that can register with `askToJoin`; absent if no address is required. */
   readonly emailDomains?: readonly string[];
+  /** Whether users can start meetings on an external service. */
+  readonly meetings?: boolean;
 }
 
 /** The WebAuthn options for creating or using a passkey. */

@@ -1,0 +1,25 @@
+import type { Call } from "../api/calls/types.js";
+import type { Refusal } from "../connection/types.js";
+
+/** The state of a call in one of the user's rooms. */
+export interface RoomCall extends Call {
+  readonly roomId: string;
+  /** `ringing` until a second user joins. A call in a channel starts as `active`. */
+  readonly state: "ringing" | "active" | "ended";
+  /** Whether this device should ring. */
+  readonly ring?: boolean;
+}
+
+/** A signalling message from another participant, such as an SDP offer or an ICE candidate. */
+export interface CallSignal {
+  readonly callId: string;
+  /** The sender's session id. */
+  readonly from: string;
+  /** Any JSON value. The server does not validate it, and its keys are not converted. */
+  readonly data: unknown;
+}
+
+/** A rejected signal. `not_found` means that the sender or the recipient is not in the call. */
+export interface SignalRefusal extends Refusal {
+  readonly callId: string;
+}
