@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     themselves be replies
  * @param fileIds the files requested by the sender, which may be gone
  * @param buttons the buttons shown below it
- * @param extras its poll, confirmation request and forwarded message
+ * @param extras its poll, confirmation request, forwarded message or call summary
  * @param imported whether it comes from an import, which bypasses the ingest log and fetches no
  *     link previews
  * @param keepsThreadUnread whether a reply leaves its sender's read marker in the thread unchanged

@@ -36,6 +36,9 @@ public record Message(
   /** The type of a message that has only files. */
   public static final String FILE_TYPE = "file";
 
+  /** The type of the message that records an ended call. Clients may also send it. */
+  public static final String CALL_TYPE = "call";
+
   /** The type of a deleted message, whose content is removed for all users. */
   public static final String DELETED_TYPE = "deleted";
 

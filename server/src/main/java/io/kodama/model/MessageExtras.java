@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param confirmations null unless the author asked for confirmation
  * @param links the link previews, in text order
  * @param linksRemoved whether the author has removed the link previews permanently
+ * @param call null unless the server posted the message at the end of a call
  */
 public record MessageExtras(
     List<GroupMention> groupMentions,
@@ -19,16 +20,18 @@ public record MessageExtras(
     @Nullable Confirmations confirmations,
     @Nullable Forwarded forwarded,
     List<Link> links,
-    boolean linksRemoved) {
+    boolean linksRemoved,
+    @Nullable Call call) {
   public static final MessageExtras NONE =
-      new MessageExtras(List.of(), null, null, null, List.of(), false);
+      new MessageExtras(List.of(), null, null, null, List.of(), false, null);
 
   public boolean isEmpty() {
     return groupMentions.isEmpty()
         && !acceptsResponses()
         && forwarded == null
         && links.isEmpty()
-        && !linksRemoved;
+        && !linksRemoved
+        && call == null;
   }
 
   /** Returns true for a poll or a confirmation request. */
@@ -48,27 +51,48 @@ public record MessageExtras(
   }
 
   public MessageExtras withGroupMentions(List<GroupMention> mentions) {
-    return new MessageExtras(mentions, poll, confirmations, forwarded, links, linksRemoved);
+    return new MessageExtras(mentions, poll, confirmations, forwarded, links, linksRemoved, call);
   }
 
   public MessageExtras withPoll(@Nullable Poll value) {
-    return new MessageExtras(groupMentions, value, confirmations, forwarded, links, linksRemoved);
+    return new MessageExtras(
+        groupMentions, value, confirmations, forwarded, links, linksRemoved, call);
   }
 
   public MessageExtras withConfirmations(@Nullable Confirmations value) {
-    return new MessageExtras(groupMentions, poll, value, forwarded, links, linksRemoved);
+    return new MessageExtras(groupMentions, poll, value, forwarded, links, linksRemoved, call);
   }
 
   public MessageExtras withForwarded(@Nullable Forwarded value) {
-    return new MessageExtras(groupMentions, poll, confirmations, value, links, linksRemoved);
+    return new MessageExtras(groupMentions, poll, confirmations, value, links, linksRemoved, call);
   }
 
   public MessageExtras withLinks(List<Link> value) {
-    return new MessageExtras(groupMentions, poll, confirmations, forwarded, value, linksRemoved);
+    return new MessageExtras(
+        groupMentions, poll, confirmations, forwarded, value, linksRemoved, call);
   }
 
   public MessageExtras withLinksRemoved() {
-    return new MessageExtras(groupMentions, poll, confirmations, forwarded, List.of(), true);
+    return new MessageExtras(groupMentions, poll, confirmations, forwarded, List.of(), true, call);
+  }
+
+  public MessageExtras withCall(@Nullable Call value) {
+    return new MessageExtras(
+        groupMentions, poll, confirmations, forwarded, links, linksRemoved, value);
+  }
+
+  /**
+   * The summary of an ended call.
+   *
+   * @param userIds the users who joined, including the starter; only the first 1,000 are kept
+   * @param missed whether only the starter joined
+   */
+  public record Call(long durationSeconds, List<UserId> userIds, boolean missed) {
+    private static final int MAX_USERS = 1_000;
+
+    public Call {
+      userIds = userIds.stream().distinct().limit(MAX_USERS).toList();
+    }
   }
 
   /**

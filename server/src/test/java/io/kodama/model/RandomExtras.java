@@ -43,6 +43,9 @@ public final class RandomExtras {
         random.nextBoolean()
             ? List.of()
             : List.of(new Link("u", text, null, "s", null), new Link("v", null, text, null, "/i")),
-        random.nextBoolean());
+        random.nextBoolean(),
+        random.nextBoolean()
+            ? null
+            : new MessageExtras.Call(random.nextInt(100_000), List.of(new UserId(id)), full));
   }
 }

@@ -2,6 +2,7 @@ package io.kodama.core.protocol;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.Call;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.GroupMention;
 import io.kodama.model.MessageExtras.Link;
@@ -32,6 +33,17 @@ final class MessageExtrasFields {
     if (!extras.links().isEmpty()) {
       writeLinks(json, extras.links());
     }
+    if (extras.call() != null) {
+      writeCall(json, extras.call());
+    }
+  }
+
+  private static void writeCall(JsonGenerator json, Call call) throws IOException {
+    json.writeObjectFieldStart("call");
+    json.writeNumberField("duration_s", call.durationSeconds());
+    MessageJson.writeUsers(json, call.userIds());
+    writeFlag(json, "missed", call.missed());
+    json.writeEndObject();
   }
 
   private static void writeGroupMentions(JsonGenerator json, List<GroupMention> mentions)

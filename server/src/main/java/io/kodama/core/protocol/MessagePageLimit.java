@@ -21,6 +21,7 @@ public final class MessagePageLimit {
   private static final int MENTION_BYTES = 60;
   private static final int BUTTON_BYTES = 200;
   private static final int EXTRA_ITEM_BYTES = 200;
+  private static final int USER_ID_BYTES = 22;
 
   private MessagePageLimit() {}
 
@@ -62,6 +63,9 @@ public final class MessagePageLimit {
       for (Attachment file : extras.forwarded().files()) {
         bytes += EXTRA_ITEM_BYTES + size(file.name());
       }
+    }
+    if (extras.call() != null) {
+      bytes += EXTRA_ITEM_BYTES + USER_ID_BYTES * extras.call().userIds().size();
     }
     for (MessageExtras.Link link : extras.links()) {
       bytes +=

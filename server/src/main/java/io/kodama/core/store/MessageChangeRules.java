@@ -81,7 +81,7 @@ public final class MessageChangeRules {
 
   private static Verdict edit(
       Message message, ChangeRequest request, Change.Edit edit, List<Mention> mentions) {
-    if (!message.userId().equals(request.userId())) {
+    if (!message.userId().equals(request.userId()) || message.extras().call() != null) {
       return rejected(RejectionReason.NOT_ALLOWED);
     }
     if (message.isDeleted()) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.Call;
 import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.GroupMention;
@@ -16,6 +17,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.Json;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The stored form of {@link MessageExtras}. Names and positions may be added but never changed. */
@@ -56,7 +58,15 @@ public final class MessageExtrasJson {
     if (extras.linksRemoved()) {
       json.put("links_removed", true);
     }
+    if (extras.call() != null) {
+      write(json.putObject("call"), extras.call());
+    }
     return json.toString();
+  }
+
+  private static void write(ObjectNode json, Call call) {
+    json.put("seconds", call.durationSeconds()).put("missed", call.missed());
+    call.userIds().forEach(user -> json.withArrayProperty("users").add(user.value()));
   }
 
   private static void write(ObjectNode json, Poll poll) {
@@ -111,7 +121,8 @@ public final class MessageExtrasJson {
               : null,
           json.has("forwarded") ? forwarded(json.path("forwarded")) : null,
           json.path("links").valueStream().map(MessageExtrasJson::link).toList(),
-          json.path("links_removed").booleanValue());
+          json.path("links_removed").booleanValue(),
+          json.has("call") ? call(json.path("call")) : null);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("The stored extras of a message are not valid JSON", e);
     }
@@ -132,10 +143,18 @@ public final class MessageExtrasJson {
 
   private static Poll.Option option(JsonNode json) {
     return new Poll.Option(
-        json.path(0).asText(),
-        json.path(1).longValue(),
-        json.path(2).valueStream().map(id -> new UserId(id.longValue())).toList(),
-        null);
+        json.path(0).asText(), json.path(1).longValue(), users(json.path(2)), null);
+  }
+
+  private static Call call(JsonNode json) {
+    return new Call(
+        json.path("seconds").longValue(),
+        users(json.path("users")),
+        json.path("missed").booleanValue());
+  }
+
+  private static List<UserId> users(JsonNode json) {
+    return json.valueStream().map(id -> new UserId(id.longValue())).toList();
   }
 
   private static Forwarded forwarded(JsonNode json) {
