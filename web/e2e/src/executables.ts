@@ -49,11 +49,30 @@ export function slapdPath(): string {
   return find("slapd", [...PATH, "/usr/sbin"]) ?? "slapd";
 }
 
-type Program = "caddy" | "mosquitto" | "nginx" | "postgresql" | "rabbitmq" | "redis" | "slapd";
+export function firefoxPath(): string {
+  return find("firefox-esr") ?? "firefox-esr";
+}
 
-/** Skips the test if `MISSING_PROGRAMS`, a space-separated list, names one of the programs. */
-export function skipIfMissing(context: TestContext, ...programs: Program[]): void {
+type Program =
+  | "caddy"
+  | "coturn"
+  | "firefox"
+  | "mosquitto"
+  | "namespaces"
+  | "nginx"
+  | "postgresql"
+  | "rabbitmq"
+  | "redis"
+  | "slapd";
+
+/** Returns those of the programs that `MISSING_PROGRAMS`, a space-separated list, names. */
+export function missingPrograms(...programs: Program[]): Program[] {
   const listed = (process.env["MISSING_PROGRAMS"] ?? "").split(/\s+/);
-  const missing = programs.filter((program) => listed.includes(program));
+  return programs.filter((program) => listed.includes(program));
+}
+
+/** Skips the test if one of the programs is missing. */
+export function skipIfMissing(context: TestContext, ...programs: Program[]): void {
+  const missing = missingPrograms(...programs);
   context.skip(missing.length > 0, `not installed: ${missing.join(", ")}`);
 }

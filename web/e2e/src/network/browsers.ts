@@ -1,0 +1,13 @@
+import { type Browser, chromium } from "playwright-core";
+import { ARGS } from "../browser.js";
+import { CALL_ARGS } from "../calls.js";
+import { chromiumPath, headlessShellPath } from "../executables.js";
+import type { Host } from "./host.js";
+
+/** Starts Chromium on a host, with a fake microphone and camera. */
+export async function launchChromium(host: Host): Promise<Browser> {
+  return chromium.launch({
+    executablePath: await host.launcher(headlessShellPath() ?? chromiumPath()),
+    args: [...ARGS, ...CALL_ARGS].filter((flag) => !/^--(headless|allow-loopback)/.test(flag)),
+  });
+}
