@@ -25,8 +25,11 @@ export class CallsApi extends ApiBase {
     return this.http.post(`${roomPath(roomId)}/call/leave`, toWire({ sessionId }), options);
   }
 
-  /** Stops the ringing on all of the user's devices. The user can still join. */
-  decline(roomId: string, options?: CallOptions): Promise<void> {
-    return this.http.post(`${roomPath(roomId)}/call/decline`, undefined, options);
+  /**
+   * Stops the ringing on all of the user's devices. The user can still join. With `callId`, a later
+   * call in the room is not affected.
+   */
+  decline(roomId: string, callId?: string, options?: CallOptions): Promise<void> {
+    return this.http.post(`${roomPath(roomId)}/call/decline`, toWire({ callId }), options);
   }
 }
