@@ -470,12 +470,19 @@ class RedisPresenceIT extends PresenceContractTest {
 
       Map<String, String> expected = new TreeMap<>();
       truth.forEach((device, s) -> expected.put(device, s.connectionId() + " " + s.gatewayId()));
-      ManualTime.repeatUntil(
-          () -> advance(Duration.ofMinutes(1)), () -> registered().equals(expected));
       long users = truth.values().stream().map(Session::userId).distinct().count();
-      eventually(() -> get(gateways.getFirst().onlineUsers()) == users);
+      // Replaced leases must be cleaned up before the next round can delete their only index.
+      await()
+          .until(
+              () -> {
+                advance(Duration.ofMinutes(1));
+                time.awaitReplies();
+                return registered().equals(expected)
+                    && get(gateways.getFirst().onlineUsers()) == users
+                    && leases() == 2
+                    && keys("kodama:presence:lease:*").size() == 2;
+              });
     }
-    eventually(() -> leases() == 2 && keys("kodama:presence:lease:*").size() == 2);
   }
 
   private void connectAndDisconnect(
