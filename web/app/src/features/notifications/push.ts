@@ -1,4 +1,5 @@
 import type { KodamaApi } from "@kodama/client";
+import { type CallAnswer, takeCallAnswer } from "../../browser/callAnswer";
 import { navigate, parseRoute } from "../../browser/router";
 import { readStorage, WORKER_CACHE, writeStorage } from "../../browser/storage";
 import type { Language } from "../../i18n/i18n";
@@ -87,6 +88,18 @@ export function handleNotificationClicks(): void {
       navigate(parseRoute(path));
     }
   });
+}
+
+/**
+ * Calls the listener when the user chooses Answer on a notification, including the one that opened
+ * this page. Returns a function that removes the listener.
+ */
+export function onCallAnswered(listener: (call: CallAnswer) => void): () => void {
+  const check = () => void takeCallAnswer().then((call) => call && listener(call));
+  const workers = globalThis.navigator?.serviceWorker;
+  workers?.addEventListener("message", check);
+  check();
+  return () => workers?.removeEventListener("message", check);
 }
 
 async function registration(): Promise<ServiceWorkerRegistration | undefined> {
