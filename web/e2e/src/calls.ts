@@ -1,4 +1,4 @@
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { expect } from "vitest";
 import { button, launch, Visitor } from "./browser.js";
 import type { Credentials } from "./sessions.js";
@@ -18,6 +18,11 @@ export const CALL_ARGS = [
 /** The growth of each counter that proves media. Silence has a small amount of energy too. */
 const MIN_GROWTH = { audioEnergy: 0.000_1, cameraFrames: 2, screenFrames: 2 };
 
+/** A page of any browser driver. */
+interface ProbedPage {
+  evaluate(script: () => Promise<PeerStats[]>): Promise<PeerStats[]>;
+}
+
 /** Like `visitors`, with synthetic devices and the WebRTC probe. */
 export function callers() {
   return visitors(() => launch(CALL_ARGS), installProbe);
@@ -29,9 +34,8 @@ export async function openCaller(
   url: string,
   user: Credentials,
   roomId: string,
-  options: BrowserContextOptions = {},
 ): Promise<Visitor> {
-  const visitor = await Visitor.open(browser, url, options);
+  const visitor = await Visitor.open(browser, url);
   await visitor.page.context().addInitScript(installProbe);
   await visitor.openSignedIn(user, `/r/${roomId}`);
   return visitor;
@@ -74,13 +78,13 @@ export function shareScreen(page: Page): Promise<void> {
   return button(callBar(page), "Share screen").click();
 }
 
-export function peerStats(page: Page): Promise<PeerStats[]> {
+export function peerStats(page: ProbedPage): Promise<PeerStats[]> {
   return page.evaluate(readPeerStats);
 }
 
 /** Waits until a counter has grown from its present value on this number of connections. */
 export async function expectMedia(
-  page: Page,
+  page: ProbedPage,
   counter: keyof typeof MIN_GROWTH,
   peers = 1,
 ): Promise<void> {
