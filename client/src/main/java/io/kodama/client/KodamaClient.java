@@ -1,8 +1,6 @@
 package io.kodama.client;
 
 import io.kodama.client.frame.ClientFrame;
-import io.kodama.client.frame.ErrorCode;
-import io.kodama.client.frame.ForwardSource;
 import io.kodama.client.frame.Keep;
 import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.NewPost;
@@ -35,59 +33,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KodamaClient implements AutoCloseable {
 
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
-
   /** Exceeds a page of 200 messages of 4,000 characters with worst-case escaping. */
   private static final int MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 
-  private static final int MAX_PRESENCE_USERS = 1_000;
-  private static final int MAX_NAME_LENGTH = 64;
-
-  /** Maximum length of an event's JSON data, in characters. The server's limit is lower. */
-  private static final int MAX_EVENT_DATA_LENGTH = 64 * 1024;
-
+  private final ClientSettings settings;
+  private final ClientRuntime runtime;
   private final OutboundQueue outbound;
-  private final ChangeQueue changeQueue;
-  private final TimelineRegistry timelines;
-  private final boolean changesEnabled;
-  private final boolean focusEnabled;
-  private final ConnectionLoop loop;
-  private final Thread thread;
-  private final TimeSource time;
 
-  private KodamaClient(ClientSettings settings, Builder builder) {
-    this.outbound = new OutboundQueue(builder.outbox, settings.limits(), settings.random());
-    this.changeQueue =
-        new ChangeQueue(builder.changeStore, settings.limits().maxPending(), settings.random());
-    this.timelines = new TimelineRegistry(changeQueue, settings.random());
-    this.changesEnabled = settings.changes();
-    this.focusEnabled = settings.features().contains(RoomFocus.FEATURE);
-    this.time = settings.time();
-    ListenerDispatcher dispatcher = new ListenerDispatcher(builder.listener);
-    MessageSequencer sequencer =
-        new MessageSequencer(
-            settings.start(),
-            settings.limits().maxAhead(),
-            builder.cursors,
-            outbound.history()::requestSync);
-    ChangeTracker changeTracker =
-        new ChangeTracker(
-            settings.changes(),
-            sequencer.storedRoomIds(),
-            builder.cursors,
-            room -> Math.min(builder.firstKept.applyAsLong(room), timelines.firstRetainedSeq(room)),
-            settings.random());
-    RoomEventDispatcher roomEvents =
-        new RoomEventDispatcher(
-            sequencer,
-            changeTracker,
-            changeQueue,
-            timelines,
-            builder.cursors,
-            outbound,
-            dispatcher);
-    this.loop = new ConnectionLoop(settings, outbound, roomEvents, dispatcher);
-    this.thread = Thread.ofVirtual().name("kodama-client-" + settings.deviceId()).unstarted(loop);
+  private KodamaClient(ClientSettings settings, ClientRuntime runtime) {
+    this.runtime = runtime;
+    this.outbound = runtime.outbound();
+    this.settings = settings;
   }
 
   /**
@@ -125,35 +81,10 @@ public final class KodamaClient implements AutoCloseable {
 
   /** Sends a message with options, such as a reply, a thread or no notification. */
   public CompletionStage<Ack> send(NewPost post) {
-    RefusedException rejection = validate(post);
+    RefusedException rejection = RequestValidator.validate(post, runtime.loop().maxContent());
     return rejection == null
         ? outbound.messages().send(post)
         : CompletableFuture.failedStage(rejection);
-  }
-
-  /**
-   * Checks for errors that the server could not report per message. An oversized frame would close
-   * this connection and every later one, and a lone surrogate would arrive altered.
-   */
-  private @Nullable RefusedException validate(String content) {
-    if (content.codePointCount(0, content.length()) > loop.maxContent()) {
-      return new RefusedException(
-          ErrorCode.TOO_LARGE, "content is longer than " + loop.maxContent() + " characters");
-    }
-    if (content.codePoints().anyMatch(c -> c >= 0xD800 && c <= 0xDFFF)) {
-      return new RefusedException(ErrorCode.BAD_REQUEST, "content contains an unpaired surrogate");
-    }
-    return null;
-  }
-
-  private @Nullable RefusedException validate(NewPost post) {
-    ForwardSource source = post.forward();
-    if (post.roomId().length() > MAX_NAME_LENGTH
-        || (source != null && source.roomId().length() > MAX_NAME_LENGTH)
-        || post.messageType().length() > MAX_NAME_LENGTH) {
-      return new RefusedException(ErrorCode.BAD_REQUEST, "the room ID or message type is too long");
-    }
-    return validate(post.content());
   }
 
   /**
@@ -165,12 +96,13 @@ public final class KodamaClient implements AutoCloseable {
    *     described for {@link #send}.
    */
   public CompletionStage<Void> change(Change change) {
-    RefusedException rejection = validate(change.text());
+    RefusedException rejection =
+        RequestValidator.validate(change.text(), runtime.loop().maxContent());
     if (rejection != null) {
       return CompletableFuture.failedStage(rejection);
     }
-    CompletionStage<Void> applied = changeQueue.add(change);
-    timelines.update(change.roomId(), List.of());
+    CompletionStage<Void> applied = runtime.changeQueue().add(change);
+    runtime.timelines().update(change.roomId(), List.of());
     return applied;
   }
 
@@ -183,10 +115,10 @@ public final class KodamaClient implements AutoCloseable {
    *     changes enabled}
    */
   public Timeline timeline(String roomId, Runnable listener) {
-    if (!changesEnabled) {
+    if (!settings.changes()) {
       throw new IllegalStateException("A timeline requires a client that was built with changes()");
     }
-    return timelines.open(roomId, listener);
+    return runtime.timelines().open(roomId, listener);
   }
 
   /** Returns the number of sent messages that are not yet acked. */
@@ -204,10 +136,7 @@ public final class KodamaClient implements AutoCloseable {
    *     or the exception that stopped the client
    */
   public CompletionStage<ServerFrame.SyncPage> history(String roomId, long afterSeq, int limit) {
-    if (afterSeq < 0 || limit < 1 || limit > PendingSyncs.MAX_PAGE_SIZE) {
-      throw new IllegalArgumentException(
-          "afterSeq must be at least 0 and limit 1 to 200, but got " + afterSeq + " and " + limit);
-    }
+    RequestValidator.checkPage(afterSeq, limit);
     return outbound.history().request(roomId, afterSeq, limit);
   }
 
@@ -230,10 +159,7 @@ public final class KodamaClient implements AutoCloseable {
    * @param userIds at most 1,000
    */
   public void watchPresence(List<String> userIds) {
-    if (userIds.size() > MAX_PRESENCE_USERS) {
-      throw new IllegalArgumentException(
-          "At most 1,000 users can be watched, but got " + userIds.size());
-    }
+    RequestValidator.checkPresence(userIds);
     List<String> copy = List.copyOf(userIds);
     outbound.updateSignals(signals -> signals.watchPresence(copy));
   }
@@ -249,15 +175,11 @@ public final class KodamaClient implements AutoCloseable {
    * @throws IllegalStateException unless the client was built with {@link Builder#focus}
    */
   public void focus(List<String> roomIds) {
-    if (!focusEnabled) {
+    if (!settings.features().contains(RoomFocus.FEATURE)) {
       throw new IllegalStateException("Focus requires a client that was built with focus()");
     }
     List<String> copy = List.copyOf(roomIds);
-    if (copy.size() > RoomFocus.MAX_ROOMS) {
-      throw new IllegalArgumentException(
-          "At most 10 rooms can be in focus, but got " + copy.size());
-    }
-    copy.forEach(KodamaClient::checkName);
+    RequestValidator.checkFocus(copy);
     outbound.updateFocus(focus -> focus.set(copy));
   }
 
@@ -269,7 +191,7 @@ public final class KodamaClient implements AutoCloseable {
    * @throws IllegalStateException if more than 100 rooms would be watched
    */
   public Watch watch(String roomId, LiveEventListener listener) {
-    checkName(roomId);
+    RequestValidator.checkName(roomId);
     Watch watch =
         new Watch(
             roomId,
@@ -299,32 +221,20 @@ public final class KodamaClient implements AutoCloseable {
    * @throws IllegalArgumentException if the data is not JSON or is far too long
    */
   public boolean sendEvent(String roomId, String name, String data, @Nullable Keep keep) {
-    checkName(roomId);
-    checkName(name);
     ClientFrame.Event event = new ClientFrame.Event(roomId, name, data, keep);
-    if (event.data().length() > MAX_EVENT_DATA_LENGTH) {
-      throw new IllegalArgumentException(
-          "The event data is too large: " + event.data().length() + " characters");
-    }
+    RequestValidator.checkEvent(event);
     return outbound.sendEvent(event);
   }
 
-  /** Rejects long names, because an oversized frame would close the connection. */
-  private static void checkName(String name) {
-    if (name.length() > MAX_NAME_LENGTH) {
-      throw new IllegalArgumentException("The room ID or event name is too long: " + name);
-    }
-  }
-
   public ConnectionState state() {
-    return loop.state();
+    return runtime.loop().state();
   }
 
   /**
    * Returns a stage that completes with the welcome once connected, or fails if the client stops.
    */
   public CompletionStage<ServerFrame.Welcome> online() {
-    return loop.online().minimalCompletionStage();
+    return runtime.loop().online().minimalCompletionStage();
   }
 
   /**
@@ -333,17 +243,7 @@ public final class KodamaClient implements AutoCloseable {
    */
   @Override
   public void close() {
-    loop.close();
-    if (Thread.currentThread() != thread) {
-      try {
-        if (!thread.join(time.realTime(CLOSE_TIMEOUT))) {
-          loop.abort();
-          thread.join(time.realTime(CLOSE_TIMEOUT));
-        }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    runtime.close();
   }
 
   /** Configures a client. Every setting has a default. Not thread-safe. */
@@ -563,9 +463,10 @@ public final class KodamaClient implements AutoCloseable {
               limits,
               random,
               time);
-      KodamaClient client = new KodamaClient(settings, this);
-      client.thread.start();
-      return client;
+      ClientRuntime runtime =
+          new ClientRuntime(settings, listener, outbox, changeStore, cursors, firstKept);
+      runtime.start();
+      return new KodamaClient(settings, runtime);
     }
   }
 }
