@@ -1,11 +1,13 @@
 package io.kodama.client;
 
+import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.FrameHandler;
 import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.MarkedUnread;
 import io.kodama.client.frame.Post;
 import io.kodama.client.frame.PostPage;
+import io.kodama.client.frame.RoomCall;
 import io.kodama.client.frame.ServerFrame;
 import java.time.Duration;
 import java.util.List;
@@ -88,6 +90,7 @@ final class InboundHandler implements FrameHandler {
     switch (change.change()) {
       case "removed", "deleted" -> {
         roomEvents.onRoomLeft(change.roomId());
+        outbound.calls().onRoomLeft(change.roomId());
         outbound.updateSignals(signals -> signals.clearRoom(change.roomId()));
         outbound.withSubscriptions(rooms -> rooms.onRoomLeft(change.roomId()));
       }
@@ -112,6 +115,23 @@ final class InboundHandler implements FrameHandler {
   @Override
   public void onSidebar(long rev) {
     dispatcher.dispatch(listener -> listener.onSidebar(rev));
+  }
+
+  @Override
+  public void onCall(RoomCall call) {
+    outbound.calls().onCall(call);
+    dispatcher.dispatch(listener -> listener.onCall(call));
+  }
+
+  @Override
+  public void onSignal(CallSignal signal) {
+    dispatcher.dispatch(listener -> listener.onSignal(signal));
+  }
+
+  @Override
+  public void onSignalRefused(String callId, @Nullable String to, ServerFrame.Refusal rejection) {
+    RefusedException reason = Rejections.toException(rejection);
+    dispatcher.dispatch(listener -> listener.onSignalRefused(callId, to, reason));
   }
 
   @Override

@@ -226,6 +226,18 @@ public final class KodamaClient implements AutoCloseable {
     return outbound.sendEvent(event);
   }
 
+  /**
+   * Returns the calls in progress and their signalling.
+   *
+   * @throws IllegalStateException unless the client was built with {@link Builder#calls}
+   */
+  public Calls calls() {
+    if (!settings.features().contains(Calls.FEATURE)) {
+      throw new IllegalStateException("Calls require a client that was built with calls()");
+    }
+    return outbound.calls();
+  }
+
   public ConnectionState state() {
     return runtime.loop().state();
   }
@@ -334,6 +346,12 @@ public final class KodamaClient implements AutoCloseable {
     /** Enables {@link KodamaListener#onSidebar}. */
     public Builder sidebar() {
       features.add("sidebar");
+      return this;
+    }
+
+    /** Enables {@link KodamaClient#calls} and {@link KodamaListener#onCall}. */
+    public Builder calls() {
+      features.add(Calls.FEATURE);
       return this;
     }
 

@@ -1,11 +1,14 @@
 package io.kodama.client;
 
+import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.MarkedUnread;
 import io.kodama.client.frame.Message;
 import io.kodama.client.frame.Post;
+import io.kodama.client.frame.RoomCall;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.http.ProblemException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receives a client's events.
@@ -63,6 +66,22 @@ public interface KodamaListener {
    * KodamaClient.Builder#sidebar}. Not repeated after a reconnect.
    */
   default void onSidebar(long rev) {}
+
+  /**
+   * Called when a call starts, changes or ends. Requires {@link KodamaClient.Builder#calls}. Calls
+   * in progress are repeated after a reconnect, but an end while disconnected is not. See {@link
+   * Calls#current}.
+   */
+  default void onCall(RoomCall call) {}
+
+  /** Called with the signals of each sender in order, at most once. */
+  default void onSignal(CallSignal signal) {}
+
+  /**
+   * Called when the server rejects a {@link Calls#signal}. {@code NOT_FOUND} means that this
+   * connection or the session {@code to} is not in the call.
+   */
+  default void onSignalRefused(String callId, @Nullable String to, RefusedException reason) {}
 
   default void onTyping(ServerFrame.Typing typing) {}
 

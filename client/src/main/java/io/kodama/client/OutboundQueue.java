@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects all outgoing frames and decides which one is written next. One {@link OutboundLock}
  * guards {@link Outbox}, {@link PendingSyncs}, {@link SignalQueue}, {@link RoomFocus}, {@link
- * DeliveryReceipts}, {@link LiveEventSubscriptions} and {@link LiveEventQueue}. Frames whose
- * response completes a future are queued through {@link #messages} and {@link #history}.
+ * Calls}, {@link DeliveryReceipts}, {@link LiveEventSubscriptions} and {@link LiveEventQueue}.
+ * Frames whose response completes a future are queued through {@link #messages} and {@link
+ * #history}.
  *
  * <p>Callers enqueue from any thread, the connection's writer {@linkplain #take takes} frames, and
  * the client thread reports responses.
@@ -31,6 +32,7 @@ final class OutboundQueue {
   private final DeliveryReceipts receipts = new DeliveryReceipts();
   private final LiveEventSubscriptions subscriptions = new LiveEventSubscriptions();
   private final LiveEventQueue events = new LiveEventQueue();
+  private final Calls calls = new Calls(lock);
   private final MessageSender messages;
   private final HistoryRequester history;
   private @Nullable OutboundFrame hello;
@@ -49,6 +51,10 @@ final class OutboundQueue {
 
   HistoryRequester history() {
     return history;
+  }
+
+  Calls calls() {
+    return calls;
   }
 
   // --- signals and live events
@@ -120,6 +126,7 @@ final class OutboundQueue {
           lock.setConnected(true);
           signals.onConnected(welcome);
           focus.onConnected(features);
+          calls.onConnected(features);
           subscriptions.onConnected();
           events.onConnected();
         });
@@ -141,6 +148,7 @@ final class OutboundQueue {
               signals.onDisconnected();
               receipts.onDisconnected();
               events.onDisconnected();
+              calls.onDisconnected();
               return history.onDisconnected(responseTimedOut);
             });
     failRequests.run();
@@ -219,6 +227,10 @@ final class OutboundQueue {
     NewPost message = outbox.next(now);
     if (message != null) {
       return codec -> codec.encodePost(message);
+    }
+    OutboundFrame callSignal = calls.next();
+    if (callSignal != null) {
+      return callSignal;
     }
     ClientFrame event = events.next(now);
     if (event != null) {

@@ -77,7 +77,7 @@ final class RequestValidator {
   /** Rejects long names, because an oversized frame would close the connection. */
   static void checkName(String name) {
     if (name.length() > MAX_NAME_LENGTH) {
-      throw new IllegalArgumentException("The room ID or event name is too long: " + name);
+      throw new IllegalArgumentException("The ID or event name is too long: " + name);
     }
   }
 }

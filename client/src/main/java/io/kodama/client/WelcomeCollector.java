@@ -1,11 +1,13 @@
 package io.kodama.client;
 
+import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.FrameHandler;
 import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.MarkedUnread;
 import io.kodama.client.frame.Post;
 import io.kodama.client.frame.PostPage;
+import io.kodama.client.frame.RoomCall;
 import io.kodama.client.frame.ServerFrame;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +104,16 @@ final class WelcomeCollector implements FrameHandler {
   @Override
   public void onEvent(LiveEvent event) {
     buffered.add(handler -> handler.onEvent(event));
+  }
+
+  @Override
+  public void onCall(RoomCall call) {
+    buffered.add(handler -> handler.onCall(call));
+  }
+
+  @Override
+  public void onSignal(CallSignal signal) {
+    buffered.add(handler -> handler.onSignal(signal));
   }
 
   @Override

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 public final class FrameCodec {
 
   private static final JsonFactory JSON = new JsonFactory();
+  private static final int MAX_SIGNAL_BYTES = 64 * 1024;
 
   /** Encodes a frame as a JSON string. */
   public String encode(ClientFrame frame) {
@@ -66,6 +67,29 @@ public final class FrameCodec {
           for (Map.Entry<String, Object> option : post.options().entrySet()) {
             write(option.getKey(), option.getValue(), out);
           }
+        });
+  }
+
+  /**
+   * Encodes a {@code signal} frame for the session {@code to}.
+   *
+   * @throws IllegalArgumentException unless the data is one JSON value of at most 64 KiB of UTF-8
+   */
+  public byte[] encodeSignal(String callId, String to, String data) {
+    String json = JsonText.compact(data);
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(json)) {
+      throw new IllegalArgumentException("The signal data contains an unpaired surrogate");
+    }
+    if (json.getBytes(StandardCharsets.UTF_8).length > MAX_SIGNAL_BYTES) {
+      throw new IllegalArgumentException("The signal data is larger than 64 KiB");
+    }
+    return encode(
+        out -> {
+          out.writeStringField("type", "signal");
+          out.writeStringField("call_id", callId);
+          out.writeStringField("to", to);
+          out.writeFieldName("data");
+          out.writeRawValue(json);
         });
   }
 

@@ -19,7 +19,7 @@ final class FrameFields {
   enum ParseMode {
     /** The fields of release 1. */
     PLAIN,
-    /** Also message changes and live events, whose data is kept as JSON text. */
+    /** Also message changes, calls and live events. The field {@code data} is kept as JSON text. */
     POSTS
   }
 
@@ -29,13 +29,21 @@ final class FrameFields {
 
   private record IntList(List<Integer> all) {}
 
-  /** The message fields that hold arrays of objects. */
+  /** The fields of messages and calls that hold arrays of objects. */
   private static final Set<String> OBJECT_ARRAY_FIELDS =
-      Set.of("reactions", "mentions", "group_mentions", "files", "buttons", "options", "links");
+      Set.of(
+          "reactions",
+          "mentions",
+          "group_mentions",
+          "files",
+          "buttons",
+          "options",
+          "links",
+          "participants");
 
   /** The message fields that hold objects. */
   private static final Set<String> OBJECT_FIELDS =
-      Set.of("replies", "poll", "confirmations", "forwarded");
+      Set.of("replies", "poll", "confirmations", "forwarded", "call");
 
   private final ParseMode mode;
   private final Map<String, Object> values = new HashMap<>();

@@ -44,6 +44,15 @@ public interface FrameHandler {
 
   default void onEvent(LiveEvent event) {}
 
+  default void onCall(RoomCall call) {}
+
+  default void onSignal(CallSignal signal) {}
+
+  /** Called for an error that rejects a signal. By default, it calls {@link #onOther}. */
+  default void onSignalRefused(String callId, @Nullable String to, ServerFrame.Refusal rejection) {
+    onOther(rejection);
+  }
+
   /** Called for any other frame. */
   default void onOther(ServerFrame frame) {}
 }

@@ -50,8 +50,36 @@ final class FrameReader {
               new MarkedUnread(in.text("room_id"), in.number("read_seq"), in.number("unread")));
       case "sidebar" -> handler.onSidebar(in.number("rev"));
       case "event" -> handler.onEvent(event(in));
+      case "call" -> handler.onCall(call(in));
+      case "signal" ->
+          handler.onSignal(
+              new CallSignal(in.text("call_id"), in.text("from"), in.textOr("data", "null")));
+      case "error" -> dispatchError(in, handler);
       default -> handler.onOther(toFrame(in));
     }
+  }
+
+  private static void dispatchError(FrameFields in, FrameHandler handler) {
+    String callId = in.textOrNull("call_id");
+    if (callId == null) {
+      handler.onOther(error(in));
+    } else {
+      handler.onSignalRefused(callId, in.textOrNull("to"), error(in));
+    }
+  }
+
+  private static RoomCall call(FrameFields in) {
+    return new RoomCall(
+        in.text("room_id"),
+        in.text("call_id"),
+        in.text("state"),
+        in.objects("participants").stream().map(FrameReader::participant).toList(),
+        in.flag("ring"),
+        in.textOrNull("meeting_url"));
+  }
+
+  private static CallParticipant participant(FrameFields in) {
+    return new CallParticipant(in.text("session_id"), in.text("user_id"));
   }
 
   private static LiveEvent event(FrameFields in) {
@@ -107,7 +135,7 @@ final class FrameReader {
     return revs;
   }
 
-  private static ServerFrame error(FrameFields in) {
+  private static ServerFrame.Refusal error(FrameFields in) {
     String word = in.text("code");
     return new ServerFrame.Refusal(
         ErrorCode.of(word),
@@ -174,6 +202,7 @@ final class FrameReader {
         .confirmations(confirmations(in.objectOrNull("confirmations")))
         .forwarded(forwarded(in.objectOrNull("forwarded")))
         .links(in.objects("links").stream().map(FrameReader::link).toList())
+        .call(callSummary(in.objectOrNull("call")))
         .build();
   }
 
@@ -206,6 +235,12 @@ final class FrameReader {
             in.textOrNull("user_id"),
             in.textOrNull("room_id"),
             in.numberOrNull("seq"));
+  }
+
+  private static @Nullable CallSummary callSummary(@Nullable FrameFields in) {
+    return in == null
+        ? null
+        : new CallSummary(in.number("duration_s"), in.texts("user_ids"), in.flag("missed"));
   }
 
   private static LinkPreview link(FrameFields in) {

@@ -45,7 +45,8 @@ public final class Post {
       @Nullable Poll poll,
       @Nullable Confirmations confirmations,
       @Nullable Forwarded forwarded,
-      List<LinkPreview> links) {}
+      List<LinkPreview> links,
+      @Nullable CallSummary call) {}
 
   private final State state;
 
@@ -78,6 +79,7 @@ public final class Post {
     builder.confirmations = state.confirmations;
     builder.forwarded = state.forwarded;
     builder.links = state.links;
+    builder.call = state.call;
     return builder;
   }
 
@@ -183,6 +185,11 @@ public final class Post {
     return state.links;
   }
 
+  /** Returns the outcome of a call if the server posted this message at its end, or null. */
+  public @Nullable CallSummary call() {
+    return state.call;
+  }
+
   /**
    * Returns the newer of this state and another state of the same message. If the newer state omits
    * whether a reaction, vote or confirmation is the user's own, the previous value is kept.
@@ -248,6 +255,7 @@ public final class Post {
     private @Nullable Confirmations confirmations;
     private @Nullable Forwarded forwarded;
     private List<LinkPreview> links = List.of();
+    private @Nullable CallSummary call;
 
     private Builder(Message message) {
       this.message = message;
@@ -344,6 +352,11 @@ public final class Post {
       return this;
     }
 
+    public Builder call(@Nullable CallSummary summary) {
+      this.call = summary;
+      return this;
+    }
+
     public Post build() {
       return new Post(
           new State(
@@ -364,7 +377,8 @@ public final class Post {
               poll,
               confirmations,
               forwarded,
-              links));
+              links,
+              call));
     }
   }
 }

@@ -75,6 +75,7 @@ final class PostJson {
       writeConfirmations(post.confirmations(), out);
       writeForwarded(post.forwarded(), out);
       writeLinks(post.links(), out);
+      writeCall(post.call(), out);
       out.writeEndObject();
     }
 
@@ -229,6 +230,18 @@ final class PostJson {
         out.writeEndObject();
       }
       out.writeEndArray();
+    }
+
+    private static void writeCall(@Nullable CallSummary call, JsonGenerator out)
+        throws IOException {
+      if (call == null) {
+        return;
+      }
+      out.writeObjectFieldStart("call");
+      out.writeNumberField("duration_s", call.durationS());
+      writeUsers(call.userIds(), out);
+      writeFlag("missed", call.missed(), out);
+      out.writeEndObject();
     }
 
     private static void writeFlag(String name, boolean value, JsonGenerator out)

@@ -3,6 +3,7 @@ package io.kodama.client.http;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,6 +186,25 @@ public final class AdminApi {
     transport.call("PATCH", "/admin/settings", new PreviewSetting(enabled));
   }
 
+  /** Returns the URL template of external meetings, or an empty string if there is none. */
+  public String meetingUrlTemplate() {
+    MeetingSetting setting = transport.call("GET", "/admin/settings", null, MeetingSetting.class);
+    return Objects.requireNonNullElse(setting.meetingUrlTemplate(), "");
+  }
+
+  /**
+   * Sets the URL of external meetings, in which <code>{id}</code> becomes a random ID. An empty
+   * string removes it.
+   */
+  public void setMeetingUrlTemplate(String template) {
+    transport.call("PATCH", "/admin/settings", new MeetingSetting(template));
+  }
+
+  /** Returns the STUN and TURN servers with new credentials, for testing them. */
+  public List<IceServer> callRelay() {
+    return transport.call("GET", "/admin/calls/relay", null, RelayResponse.class).iceServers();
+  }
+
   /** Returns a user's 20 newest delivery reports, optionally of one room or one of its messages. */
   public List<MessageDelivery> deliveries(
       String userId, @Nullable String roomId, @Nullable Long seq) {
@@ -196,6 +216,10 @@ public final class AdminApi {
   }
 
   private record PreviewSetting(boolean linkPreviews) {}
+
+  private record MeetingSetting(@Nullable String meetingUrlTemplate) {}
+
+  private record RelayResponse(List<IceServer> iceServers) {}
 
   private record DeliveriesResponse(List<MessageDelivery> deliveries) {}
 

@@ -104,6 +104,11 @@ public final class KodamaApi {
     return new ModerationApi(transport);
   }
 
+  /** Returns the API for voice and video calls. */
+  public CallApi calls() {
+    return new CallApi(transport);
+  }
+
   /** Returns the API for scheduled messages and reminders. */
   public ScheduledApi scheduled() {
     return new ScheduledApi(transport);
