@@ -22,4 +22,6 @@ export interface CallSignal {
 /** A rejected signal. `not_found` means that the sender or the recipient is not in the call. */
 export interface SignalRefusal extends Refusal {
   readonly callId: string;
+  /** The recipient's session id. */
+  readonly to?: string;
 }

@@ -78,8 +78,9 @@ export interface ErrorFrame {
   readonly roomId?: string;
   /** The name of the rejected live event. */
   readonly name?: string;
-  /** The call of the rejected signal. */
+  /** The call and the recipient of the rejected signal. */
   readonly callId?: string;
+  readonly to?: string;
   readonly retryAfterMs?: number;
 }
 

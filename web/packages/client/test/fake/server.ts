@@ -412,6 +412,7 @@ export class FakeServer {
         break;
       }
       case "delivered":
+      case "signal":
       case "focus":
       case "typing":
         break;
