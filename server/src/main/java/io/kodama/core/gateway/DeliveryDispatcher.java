@@ -5,9 +5,11 @@ import io.kodama.core.delivery.DeliveryInbox.Receiver;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
+import io.kodama.core.gateway.socket.GatewayErrors;
 import io.kodama.core.intake.QueueDelayAdmissionControl;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.protocol.CloseCode;
+import io.kodama.core.protocol.ProtocolFeature;
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.core.rules.SendingRules;
@@ -83,8 +85,7 @@ public final class DeliveryDispatcher implements Receiver {
           .shard()
           .execute(
               () -> {
-                if (connection.isSubscribed(room)
-                    && (connection.wantsChanges() || !requiresChanges)) {
+                if (connection.isMember(room) && (connection.wantsChanges() || !requiresChanges)) {
                   connection.send(frame);
                 }
               });
@@ -100,9 +101,12 @@ public final class DeliveryDispatcher implements Receiver {
   public void onStateChange(StateChange change) {
     for (GatewayConnection connection : connections.ofUser(change.userId())) {
       if (change.topic() == StateChange.Topic.SIDEBAR) {
-        connection.sendSidebar(change.rev());
+        connection.sendIfRequested(
+            ProtocolFeature.SIDEBAR, () -> ServerFrames.sidebar(change.rev()));
       } else {
-        connection.sendState(change.topic(), change.roomId());
+        connection.sendIfRequested(
+            ProtocolFeature.STATE,
+            () -> ServerFrames.state(change.topic().wireName(), change.roomId()));
       }
     }
   }

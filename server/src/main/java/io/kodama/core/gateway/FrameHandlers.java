@@ -44,6 +44,12 @@ record FrameHandlers(
           connection.reject(
               frame, ErrorCode.BAD_REQUEST, "List focus in the features of hello first.", null);
       case ClientFrame.Focus focus -> connection.subscriptions().focus(focus.roomIds());
+      case ClientFrame.WatchPresence watched when watched.userIds().size() > config.maxWatched() ->
+          connection.reject(
+              frame,
+              ErrorCode.BAD_REQUEST,
+              "A connection can watch at most " + config.maxWatched() + " users.",
+              null);
       case ClientFrame.WatchPresence watched -> connection.watchPresence(watched);
       case ClientFrame.Watch watched -> connection.live().watch(watched);
       case ClientFrame.Event _ when !handshake.mayWrite(identity) ->

@@ -209,7 +209,9 @@ public final class Gateway implements AutoCloseable {
             .limit(count)
             .toList();
     for (int i = 0; i < oldest.size(); i++) {
-      oldest.get(i).requestMove(period.multipliedBy(i).dividedBy(oldest.size()));
+      GatewayConnection connection = oldest.get(i);
+      Duration delay = period.multipliedBy(i).dividedBy(oldest.size());
+      connection.requestMove(task -> connection.shard().executeAfter(delay, task));
     }
     return oldest.size();
   }

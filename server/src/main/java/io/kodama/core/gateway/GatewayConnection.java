@@ -1,6 +1,5 @@
 package io.kodama.core.gateway;
 
-import io.kodama.core.delivery.StateChange;
 import io.kodama.core.gateway.ConnectionState.AwaitingHello;
 import io.kodama.core.gateway.ConnectionState.Closing;
 import io.kodama.core.gateway.ConnectionState.Identity;
@@ -8,36 +7,31 @@ import io.kodama.core.gateway.ConnectionState.Joining;
 import io.kodama.core.gateway.ConnectionState.Open;
 import io.kodama.core.gateway.live.LiveConnection;
 import io.kodama.core.gateway.live.LiveSession;
-import io.kodama.core.gateway.socket.IdleTimer;
-import io.kodama.core.gateway.socket.WebSocketConnection;
-import io.kodama.core.gateway.socket.WriteQueue;
+import io.kodama.core.gateway.socket.ProtocolConnection;
 import io.kodama.core.intake.SubmissionQueue;
 import io.kodama.core.protocol.ClientFrame;
-import io.kodama.core.protocol.ClientFrameParser;
 import io.kodama.core.protocol.CloseCode;
 import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.protocol.ProtocolFeature;
 import io.kodama.core.protocol.ServerFrames;
-import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client connection: its state machine ({@link ConnectionState}), subscriptions and draining.
- * {@link WebSocketConnection} implements the transport, and {@link FrameHandlers} routes the frames
- * of an open connection. All methods run on its event loop, and other threads submit work with
- * {@link LoopShard#execute}.
+ * One client connection: its state machine ({@link ConnectionState}) and subscriptions. {@link
+ * ProtocolConnection} implements the transport and draining, and {@link FrameHandlers} routes the
+ * frames of an open connection. All methods run on its event loop, and other threads submit work
+ * with {@link LoopShard#execute}.
  */
-public final class GatewayConnection extends WebSocketConnection implements LiveConnection {
+public final class GatewayConnection extends ProtocolConnection implements LiveConnection {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatewayConnection.class);
 
@@ -49,47 +43,20 @@ public final class GatewayConnection extends WebSocketConnection implements Live
 
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
-  /** The progress of draining this connection. */
-  private enum DrainState {
-    NO,
-    ASKED,
-    /**
-     * The connection closes as soon as all its messages are acknowledged, and may not send new
-     * ones.
-     */
-    FINISHING
-  }
-
   private final LoopShard shard;
   private final FrameHandlers handlers;
   private final ConnectionRateLimits rateLimits;
   private final RoomSubscriptions subscriptions;
   private final SubmissionQueue sendQueue;
 
-  private ConnectionState state;
+  private volatile ConnectionState state;
   private int index;
-  private boolean wantsChanges;
-  private boolean wantsProfileChanges;
-
-  /** Set by the first {@code hello}. */
-  private volatile List<ProtocolFeature> features = List.of();
-
-  private DrainState drainState = DrainState.NO;
-  private volatile boolean movable;
-
-  /** The number of received messages that are not acknowledged yet. */
-  private int unacknowledged;
-
   private @Nullable HistoryQueue history;
   private @Nullable PresenceSubscription watch;
   private @Nullable LiveSession live;
 
   GatewayConnection(long id, Channel channel, LoopShard shard, FrameHandlers handlers) {
-    super(
-        id,
-        channel,
-        new WriteQueue(handlers.config().outboxBytes()),
-        new IdleTimer(handlers.config().heartbeat(), shard.tickPeriod(), id));
+    super(id, channel, handlers.config(), shard.tickPeriod(), handlers.metrics());
     this.shard = shard;
     this.handlers = handlers;
     this.rateLimits = new ConnectionRateLimits(handlers.config());
@@ -132,11 +99,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   // --- inbound frames
 
   @Override
-  protected void onText(byte[] text) {
-    handle(ClientFrameParser.parse(text));
-  }
-
-  private void handle(ClientFrame frame) {
+  protected void handle(ClientFrame frame) {
     switch (state) {
       case AwaitingHello _ -> {
         if (frame instanceof ClientFrame.Hello hello) {
@@ -187,17 +150,7 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   }
 
   void watchPresence(ClientFrame.WatchPresence frame) {
-    int maxWatched = handlers.config().maxWatched();
-    if (frame.userIds().size() > maxWatched) {
-      reject(
-          frame,
-          ErrorCode.BAD_REQUEST,
-          "A connection can watch at most " + maxWatched + " users.",
-          null);
-      return;
-    }
-    PresenceSubscription previous = watch;
-    watch = handlers.watches().replace(this, previous, frame.userIds());
+    watch = handlers.watches().replace(this, watch, frame.userIds());
   }
 
   // The methods that live events need. Valid only while the connection is open.
@@ -224,18 +177,6 @@ public final class GatewayConnection extends WebSocketConnection implements Live
     return subscriptions.has(room);
   }
 
-  @Override
-  public void reject(
-      ClientFrame.Live frame,
-      String room,
-      ErrorCode code,
-      String message,
-      @Nullable Duration retryAfter) {
-    String name = frame instanceof ClientFrame.Event event ? event.name() : null;
-    sendError(
-        code, message, new ErrorSubject(null, room.isEmpty() ? null : room, name), retryAfter);
-  }
-
   /** Unsubscribes from a room that the user has left. Returns false if it was not subscribed. */
   boolean leaveRoom(RoomId room) {
     if (live != null) {
@@ -254,26 +195,10 @@ public final class GatewayConnection extends WebSocketConnection implements Live
         });
   }
 
-  /** Responds to a frame with an error that identifies the frame's subject. */
-  void reject(ClientFrame frame, ErrorCode code, String message, @Nullable Duration retryAfter) {
-    sendError(code, message, GatewayErrors.subject(frame), retryAfter);
-  }
-
-  void sendError(
-      ErrorCode code, String message, ErrorSubject subject, @Nullable Duration retryAfter) {
-    handlers.metrics().recordRejected(GatewayErrors.metric(code));
-    send(ServerFrames.error(code, message, subject, retryAfter));
-  }
-
   // --- joining and rooms
 
   private void join(ClientFrame.Hello hello) {
-    if (hello.batch()) {
-      mergeFrames();
-    }
-    wantsChanges = hello.changes();
-    wantsProfileChanges = hello.people();
-    features = hello.features();
+    acceptOptions(hello);
     state = new Joining(System.nanoTime() + JOIN_TIMEOUT.toNanos());
     handlers.handshake().start(this, hello);
   }
@@ -313,11 +238,10 @@ public final class GatewayConnection extends WebSocketConnection implements Live
     }
     channel().config().setAutoRead(true);
     state = new Open(joined.identity());
-    movable = true;
     joined.rooms().forEach(room -> subscriptions.subscribe(room.feed(), room.stored()));
     send(
         ServerFrames.welcome(
-            handlers.handshake().buildWelcome(joined, subscriptions::initialHead, features)));
+            handlers.handshake().buildWelcome(joined, subscriptions::initialHead, features())));
     joining.changes().forEach(Runnable::run);
     joining.earlyFrames().forEach(Runnable::run);
     return true;
@@ -339,25 +263,6 @@ public final class GatewayConnection extends WebSocketConnection implements Live
     return sendQueue;
   }
 
-  /** Returns whether the client subscribed to message changes. */
-  boolean wantsChanges() {
-    return wantsChanges;
-  }
-
-  /** Returns the accepted features. Thread-safe. */
-  List<ProtocolFeature> features() {
-    return features;
-  }
-
-  /** Returns whether the client observes only the rooms of its {@code focus} frames. */
-  boolean usesFocus() {
-    return features.contains(ProtocolFeature.FOCUS);
-  }
-
-  boolean isSubscribed(RoomId room) {
-    return subscriptions.has(room);
-  }
-
   /** Returns the room subscriptions, which exist from {@link #open} until closing. */
   RoomSubscriptions subscriptions() {
     return subscriptions;
@@ -365,25 +270,12 @@ public final class GatewayConnection extends WebSocketConnection implements Live
 
   // --- outbound frames
 
-  boolean wantsProfileChanges() {
-    return wantsProfileChanges && state instanceof Open;
-  }
-
   /**
-   * Sends a {@code state} frame if the client requested them. Thread-safe. It is not needed before
-   * the welcome, because the client fetches its state afterwards.
+   * Sends a frame if the client requested its feature. Thread-safe. Does nothing before the
+   * welcome, because the client fetches its state afterwards.
    */
-  void sendState(StateChange.Topic topic, @Nullable RoomId room) {
-    sendIfRequested(ProtocolFeature.STATE, () -> ServerFrames.state(topic.wireName(), room));
-  }
-
-  /** Like {@link #sendState}, for a {@code sidebar} frame. */
-  void sendSidebar(long rev) {
-    sendIfRequested(ProtocolFeature.SIDEBAR, () -> ServerFrames.sidebar(rev));
-  }
-
-  private void sendIfRequested(ProtocolFeature feature, Supplier<byte[]> frame) {
-    if (features.contains(feature)) {
+  void sendIfRequested(ProtocolFeature feature, Supplier<byte[]> frame) {
+    if (features().contains(feature)) {
       shard.execute(
           () -> {
             if (state instanceof Open) {
@@ -393,23 +285,12 @@ public final class GatewayConnection extends WebSocketConnection implements Live
     }
   }
 
-  /** Returns whether the write queue has space for a large response. */
-  boolean hasWriteCapacity() {
-    return outboxBytes() <= handlers.config().outboxBytes() / 4;
-  }
-
   /**
    * Returns whether queued frames may wait for a paced flush. They must not fill the write queue,
    * or hold back live events, which are written only to an idle connection.
    */
   boolean canWaitForFlush() {
     return live == null && outboxBytes() <= handlers.config().outboxBytes() / 16;
-  }
-
-  void flushIfQueued() {
-    if (outboxBytes() > 0) {
-      flush();
-    }
   }
 
   @Override
@@ -459,72 +340,6 @@ public final class GatewayConnection extends WebSocketConnection implements Live
 
   // --- closing
 
-  @Override
-  protected int unacknowledged() {
-    return unacknowledged;
-  }
-
-  /** Records that a message from the client was submitted to the ingest log. */
-  void onSubmitted() {
-    unacknowledged++;
-    updateBackpressure();
-  }
-
-  /** Records that a submitted message was acknowledged or rejected. */
-  void onAcknowledged() {
-    unacknowledged--;
-    updateBackpressure();
-    if (isFinishing()) {
-      closeWhenAcknowledged();
-    }
-  }
-
-  /**
-   * Asks the client to reconnect after a delay. Returns false if it was already asked or is not
-   * open.
-   */
-  boolean requestReconnect(Duration after) {
-    if (drainState != DrainState.NO || !(state instanceof Open)) {
-      return false;
-    }
-    drainState = DrainState.ASKED;
-    send(ServerFrames.reconnect(after));
-    return true;
-  }
-
-  /** Returns whether the connection is open and was not yet asked to move. Thread-safe. */
-  boolean isMovable() {
-    return movable;
-  }
-
-  /**
-   * Asks the client to reconnect for rebalancing, without closing the connection. The delay elapses
-   * on the server, so a client that disconnects as soon as it is asked does not spend it offline.
-   * Thread-safe.
-   */
-  void requestMove(Duration delay) {
-    movable = false;
-    shard.executeAfter(
-        delay,
-        () -> {
-          if (drainState == DrainState.NO && state instanceof Open) {
-            send(ServerFrames.reconnect(Duration.ZERO));
-          }
-        });
-  }
-
-  void closeWhenAcknowledged() {
-    drainState = DrainState.FINISHING;
-    if (unacknowledged == 0) {
-      close(CloseCode.RESTARTING);
-    }
-  }
-
-  /** Returns whether the connection only waits for its last acks and accepts no new messages. */
-  boolean isFinishing() {
-    return drainState == DrainState.FINISHING;
-  }
-
   /** Returns whether the client has not sent {@code hello} yet. */
   boolean isAwaitingHello() {
     return state instanceof AwaitingHello;
@@ -548,7 +363,6 @@ public final class GatewayConnection extends WebSocketConnection implements Live
   /** Releases everything that the connection holds. The socket may stay open a little longer. */
   private void release(Duration closeTimeout) {
     ConnectionState previous = state;
-    movable = false;
     state = new Closing(System.nanoTime() + closeTimeout.toNanos());
     channel().config().setAutoRead(true);
     subscriptions.unsubscribeAll();

@@ -1,6 +1,8 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.delivery.StateChange;
+import io.kodama.core.protocol.ProtocolFeature;
+import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore;
@@ -116,7 +118,9 @@ public final class GatewayReconciler implements AutoCloseable {
     for (UserId user : connections.users()) {
       for (GatewayConnection connection : connections.ofUser(user)) {
         compareMember(user, connection);
-        connection.sendState(StateChange.Topic.ALL, null);
+        connection.sendIfRequested(
+            ProtocolFeature.STATE,
+            () -> ServerFrames.state(StateChange.Topic.ALL.wireName(), null));
       }
     }
   }

@@ -51,7 +51,7 @@ final class HistoryQueue {
       ClientFrame.Question request = queue.remove();
       RoomId room = request.roomId().orElse(null);
       ConnectionState.Identity identity = connection.identity();
-      if (room == null || identity == null || !connection.isSubscribed(room)) {
+      if (room == null || identity == null || !connection.isMember(room)) {
         rejectNotMember(request);
       } else {
         reading = true;
@@ -72,7 +72,7 @@ final class HistoryQueue {
       return;
     }
     switch (result) {
-      case HistoryReader.Result.Page(byte[] frame) when connection.isSubscribed(room) ->
+      case HistoryReader.Result.Page(byte[] frame) when connection.isMember(room) ->
           connection.send(frame);
       case HistoryReader.Result.Page _ ->
           rejectNotMember(request); // removed from the room during the read

@@ -1,6 +1,7 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.gateway.ConnectionState.Identity;
+import io.kodama.core.gateway.socket.GatewayErrors;
 import io.kodama.core.intake.Intake;
 import io.kodama.core.intake.MessageAuthor;
 import io.kodama.core.intake.MessageSubmission;
@@ -50,7 +51,7 @@ public final class SendFrameHandler {
 
     @Override
     public boolean isMemberOf(RoomId room) {
-      return connection.isSubscribed(room);
+      return connection.isMember(room);
     }
 
     @Override

@@ -74,7 +74,7 @@ final class SignalHandler {
   /** Runs on the event loop. */
   void typing(GatewayConnection connection, Identity identity, ClientFrame.Typing typing) {
     RoomId room = typing.roomId().orElse(null);
-    if (room == null || !connection.isSubscribed(room)) {
+    if (room == null || !connection.isMember(room)) {
       connection.reject(typing, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
       return;
     }
@@ -86,7 +86,7 @@ final class SignalHandler {
   /** Runs on the event loop. */
   void read(GatewayConnection connection, Identity identity, ClientFrame.Read read) {
     RoomId room = read.roomId().orElse(null);
-    if (room == null || !connection.isSubscribed(room)) {
+    if (room == null || !connection.isMember(room)) {
       connection.reject(read, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
     } else if (pending.size() >= MAX_PENDING) {
       connection.reject(
@@ -103,7 +103,7 @@ final class SignalHandler {
   /** Runs on the event loop. */
   void delivered(GatewayConnection connection, Identity identity, ClientFrame.Delivered delivered) {
     RoomId room = delivered.roomId().orElse(null);
-    if (room == null || !connection.isSubscribed(room)) {
+    if (room == null || !connection.isMember(room)) {
       connection.reject(
           delivered, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
       return;

@@ -53,7 +53,9 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
     this.backpressure = new Backpressure(channel);
   }
 
-  /** Returns whether the client has been welcomed and the connection is not closing. */
+  /**
+   * Returns whether the client has been welcomed and the connection is not closing. Thread-safe.
+   */
   protected abstract boolean isOpen();
 
   /** Returns whether the connection is closing, in which case input and output are discarded. */
@@ -179,6 +181,12 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
       }
     }
     onFlushed();
+  }
+
+  public final void flushIfQueued() {
+    if (outboxBytes() > 0) {
+      flush();
+    }
   }
 
   /** Pauses or resumes reading. Call after {@link #unacknowledged} has changed. */

@@ -1,4 +1,4 @@
-package io.kodama.core.gateway;
+package io.kodama.core.gateway.socket;
 
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.protocol.ClientFrame;
@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Maps rejections to protocol error codes and metric labels. */
-final class GatewayErrors {
+public final class GatewayErrors {
 
   private GatewayErrors() {}
 
-  static ErrorCode code(Reason reason) {
+  public static ErrorCode code(Reason reason) {
     return switch (reason) {
       case NOT_MEMBER -> ErrorCode.NOT_MEMBER;
       case BLOCKED, ADMINS_ONLY, UPGRADING -> ErrorCode.NOT_ALLOWED;

@@ -1,0 +1,199 @@
+package io.kodama.core.gateway.socket;
+
+import io.kodama.core.protocol.ClientFrame;
+import io.kodama.core.protocol.ClientFrameParser;
+import io.kodama.core.protocol.CloseCode;
+import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.protocol.ProtocolFeature;
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.protocol.ServerFrames.ErrorSubject;
+import io.kodama.platform.config.GatewayConfig;
+import io.kodama.platform.telemetry.Metrics;
+import io.netty.channel.Channel;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of the chat protocol that depends on neither the user nor their rooms: parsing, the
+ * options of {@code hello}, error frames and draining. Confined to the channel's event loop unless
+ * stated otherwise.
+ */
+public abstract class ProtocolConnection extends WebSocketConnection {
+
+  /** The progress of draining this connection. */
+  private enum DrainState {
+    NO,
+    ASKED,
+    /**
+     * The connection closes as soon as all its messages are acknowledged, and may not send new
+     * ones.
+     */
+    FINISHING
+  }
+
+  private final GatewayConfig config;
+  private final Metrics metrics;
+  private boolean wantsChanges;
+  private boolean wantsProfileChanges;
+
+  /** Set by the first {@code hello}. */
+  private volatile List<ProtocolFeature> features = List.of();
+
+  private DrainState drainState = DrainState.NO;
+  private volatile boolean askedToMove;
+
+  /** The number of received messages that are not acknowledged yet. */
+  private int unacknowledged;
+
+  protected ProtocolConnection(
+      long id, Channel channel, GatewayConfig config, Duration tickPeriod, Metrics metrics) {
+    super(
+        id,
+        channel,
+        new WriteQueue(config.outboxBytes()),
+        new IdleTimer(config.heartbeat(), tickPeriod, id));
+    this.config = config;
+    this.metrics = metrics;
+  }
+
+  /** Handles a frame from the client. */
+  protected abstract void handle(ClientFrame frame);
+
+  @Override
+  protected final void onText(byte[] text) {
+    handle(ClientFrameParser.parse(text));
+  }
+
+  // --- options
+
+  /** Applies the options of the first {@code hello}. */
+  protected final void acceptOptions(ClientFrame.Hello hello) {
+    if (hello.batch()) {
+      mergeFrames();
+    }
+    wantsChanges = hello.changes();
+    wantsProfileChanges = hello.people();
+    features = hello.features();
+  }
+
+  /** Returns whether the client subscribed to message changes. */
+  public final boolean wantsChanges() {
+    return wantsChanges;
+  }
+
+  /** Returns the accepted features. Thread-safe. */
+  public final List<ProtocolFeature> features() {
+    return features;
+  }
+
+  /** Returns whether the client observes only the rooms of its {@code focus} frames. */
+  public final boolean usesFocus() {
+    return features.contains(ProtocolFeature.FOCUS);
+  }
+
+  public final boolean wantsProfileChanges() {
+    return wantsProfileChanges && isOpen();
+  }
+
+  // --- responses
+
+  /** Returns whether the write queue has space for a large response. */
+  public final boolean hasWriteCapacity() {
+    return outboxBytes() <= config.outboxBytes() / 4;
+  }
+
+  /** Responds to a frame about live events with an error about one of its rooms. */
+  public final void reject(
+      ClientFrame.Live frame,
+      String room,
+      ErrorCode code,
+      String message,
+      @Nullable Duration retryAfter) {
+    String name = frame instanceof ClientFrame.Event event ? event.name() : null;
+    sendError(
+        code, message, new ErrorSubject(null, room.isEmpty() ? null : room, name), retryAfter);
+  }
+
+  /** Responds to a frame with an error that identifies the frame's subject. */
+  public final void reject(
+      ClientFrame frame, ErrorCode code, String message, @Nullable Duration retryAfter) {
+    sendError(code, message, GatewayErrors.subject(frame), retryAfter);
+  }
+
+  public final void sendError(
+      ErrorCode code, String message, ErrorSubject subject, @Nullable Duration retryAfter) {
+    metrics.recordRejected(GatewayErrors.metric(code));
+    send(ServerFrames.error(code, message, subject, retryAfter));
+  }
+
+  // --- draining
+
+  @Override
+  protected int unacknowledged() {
+    return unacknowledged;
+  }
+
+  /** Records that a message from the client was submitted to the ingest log. */
+  public final void onSubmitted() {
+    unacknowledged++;
+    updateBackpressure();
+  }
+
+  /** Records that a submitted message was acknowledged or rejected. */
+  public final void onAcknowledged() {
+    unacknowledged--;
+    updateBackpressure();
+    if (isFinishing()) {
+      closeWhenAcknowledged();
+    }
+  }
+
+  /**
+   * Asks the client to reconnect after a delay. Returns false if it was already asked or is not
+   * open.
+   */
+  public final boolean requestReconnect(Duration after) {
+    if (drainState != DrainState.NO || !isOpen()) {
+      return false;
+    }
+    drainState = DrainState.ASKED;
+    send(ServerFrames.reconnect(after));
+    return true;
+  }
+
+  /** Returns whether the connection is open and was not yet asked to move. Thread-safe. */
+  public final boolean isMovable() {
+    return !askedToMove && isOpen();
+  }
+
+  /**
+   * Asks the client to reconnect for rebalancing, without closing the connection. The delay elapses
+   * on the server, so a client that disconnects as soon as it is asked does not spend it offline.
+   * Thread-safe.
+   *
+   * @param delayed runs a task on the event loop after the delay
+   */
+  public final void requestMove(Executor delayed) {
+    askedToMove = true;
+    delayed.execute(
+        () -> {
+          if (drainState == DrainState.NO && isOpen()) {
+            send(ServerFrames.reconnect(Duration.ZERO));
+          }
+        });
+  }
+
+  public final void closeWhenAcknowledged() {
+    drainState = DrainState.FINISHING;
+    if (unacknowledged == 0) {
+      close(CloseCode.RESTARTING);
+    }
+  }
+
+  /** Returns whether the connection only waits for its last acks and accepts no new messages. */
+  public final boolean isFinishing() {
+    return drainState == DrainState.FINISHING;
+  }
+}
