@@ -6,6 +6,7 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.model.Message;
+import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
 import java.time.Duration;
 import java.time.Instant;

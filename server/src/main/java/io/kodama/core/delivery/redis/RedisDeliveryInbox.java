@@ -4,6 +4,7 @@ import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.HintQueue;
 import io.kodama.model.RoomId;
 import io.kodama.platform.redis.LuaScript;
+import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -16,6 +16,7 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.model.RoomId;
 import io.kodama.platform.redis.ManualTime;
+import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
 import io.kodama.platform.redis.RedisDeadlines;
 import io.kodama.testing.Program;

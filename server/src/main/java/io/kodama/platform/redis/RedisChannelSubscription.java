@@ -1,6 +1,5 @@
-package io.kodama.core.delivery.redis;
+package io.kodama.platform.redis;
 
-import io.kodama.platform.redis.RedisClients;
 import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.RedisException;
@@ -25,7 +24,7 @@ public final class RedisChannelSubscription implements AutoCloseable {
   private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(3);
 
   /** Receives messages and subscription state changes. */
-  interface Listener {
+  public interface Listener {
 
     void onMessage(String channel, byte[] message);
 
@@ -46,7 +45,7 @@ public final class RedisChannelSubscription implements AutoCloseable {
   private volatile boolean closed;
 
   /** Blocks until connected, like {@link RedisClients#openPubSubConnection}, and subscribes. */
-  RedisChannelSubscription(RedisClients redis, Listener listener, String... channels) {
+  public RedisChannelSubscription(RedisClients redis, Listener listener, String... channels) {
     this.redis = redis;
     this.channels = channels.clone();
     this.listener = listener;
@@ -86,26 +85,26 @@ public final class RedisChannelSubscription implements AutoCloseable {
     subscribe(fresh);
   }
 
-  boolean isConfirmed() {
+  public boolean isConfirmed() {
     return confirmed.get();
   }
 
   /** Repairs an unconfirmed subscription. Called periodically. */
-  void repair() {
+  public void repair() {
     StatefulRedisPubSubConnection<String, byte[]> current = connection;
     if (closed || confirmed.get() || !current.isOpen()) {
       return;
     }
     boolean hasTimedOut = redis.nanoTime() - brokenSinceNanos > CONFIRMATION_TIMEOUT.toNanos();
     if (hasTimedOut && replacing.compareAndSet(false, true)) {
-      Thread.ofVirtual().name("delivery-reconnect").start(this::replaceConnection);
+      Thread.ofVirtual().name("redis-resubscribe").start(this::replaceConnection);
     } else {
       subscribe(current);
     }
   }
 
   /** Marks the subscription as lost, even if it was confirmed. */
-  void markBroken() {
+  public void markBroken() {
     if (confirmed.compareAndSet(true, false)) {
       brokenSinceNanos = redis.nanoTime();
       listener.onBroken();
