@@ -3,6 +3,8 @@ package io.kodama.app;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.balance.redis.RedisWorkerRegistry;
+import io.kodama.core.call.CallBus;
+import io.kodama.core.call.redis.RedisCallBus;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.redis.RedisDelivery;
@@ -63,6 +65,7 @@ final class ClusterComposition implements ServerPorts {
   private final LazyResource<RedisDeliveryInbox> inbox = new LazyResource<>(this::openInbox);
   private final LazyResource<RedisPresence> presence = new LazyResource<>(this::openPresence);
   private final LazyResource<RedisLiveEventBus> live = new LazyResource<>(this::openLive);
+  private final LazyResource<RedisCallBus> calls = new LazyResource<>(this::openCalls);
   private final LazyResource<RedisDeliveryReceipts> receipts =
       new LazyResource<>(this::openReceipts);
   private final LazyResource<RabbitIngestLog> log = new LazyResource<>(this::openLog);
@@ -225,6 +228,19 @@ final class ClusterComposition implements ServerPorts {
                     config.get(LiveSettings.GROUP).keptNames(),
                     config.get(LiveSettings.GROUP).keptBytes()));
     lifecycle.onStop("live events", opened::close);
+    return opened;
+  }
+
+  @Override
+  public CallBus calls() throws StartupException {
+    return calls.get();
+  }
+
+  private RedisCallBus openCalls() throws StartupException {
+    RedisCallBus opened =
+        ExternalService.connect(
+            "Redis", config.redisUrl(), "redis.url", () -> new RedisCallBus(redis, instance));
+    lifecycle.onStop("the call bus", opened::close);
     return opened;
   }
 

@@ -4,6 +4,8 @@ import io.kodama.app.backup.PreUpgradeBackup;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.balance.memory.SingleWorkerRegistry;
+import io.kodama.core.call.CallBus;
+import io.kodama.core.call.memory.MemoryCallBus;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.memory.MemoryDelivery;
@@ -59,6 +61,7 @@ final class EmbeddedComposition implements ServerPorts {
   private final MemoryDelivery delivery;
   private final MemoryPresence presence;
   private final MemoryLiveEventBus live;
+  private final MemoryCallBus calls = new MemoryCallBus();
   private final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(System::nanoTime);
   private final MemoryRateLimiter limiter = new MemoryRateLimiter(System::nanoTime);
   private final SingleWorkerRegistry workerRegistry = new SingleWorkerRegistry();
@@ -192,6 +195,11 @@ final class EmbeddedComposition implements ServerPorts {
   @Override
   public LiveEventBus live() {
     return live;
+  }
+
+  @Override
+  public CallBus calls() {
+    return calls;
   }
 
   @Override

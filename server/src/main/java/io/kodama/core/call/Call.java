@@ -49,6 +49,11 @@ public record Call(
 
   /** Returns the next version of this call, in which it has ended. */
   public Call ended() {
-    return new Call(id, roomId, version + 1, State.ENDED, List.of(), Set.of(), meetingUrl);
+    return endedAt(version + 1);
+  }
+
+  /** Returns this call as ended in the given version. */
+  public Call endedAt(long lastVersion) {
+    return new Call(id, roomId, lastVersion, State.ENDED, List.of(), Set.of(), meetingUrl);
   }
 }

@@ -1,6 +1,7 @@
 package io.kodama.core.call;
 
 import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -27,10 +28,11 @@ public interface CallBus {
   CompletionStage<Void> publish(Call call);
 
   /**
-   * Sends a frame to a session, or drops it if the session is gone. Frames from one thread to one
-   * session keep their order. Completes exceptionally if the bus is unavailable or overloaded.
+   * Sends a frame to a session, or drops it if the session is gone or has left the room. Frames
+   * from one thread to one session keep their order. Completes exceptionally if the bus is
+   * unavailable or overloaded.
    */
-  CompletionStage<Void> sendSignal(String sessionId, byte[] frame);
+  CompletionStage<Void> sendSignal(RoomId room, String sessionId, byte[] frame);
 
   /** Registers the gateway of this process, once. */
   void listen(Listener gateway);
@@ -44,6 +46,6 @@ public interface CallBus {
     /** Completes when the version is applied. Concurrent changes may arrive in any order. */
     CompletionStage<Void> onChange(Call call);
 
-    void onSignal(String sessionId, byte[] frame);
+    void onSignal(RoomId room, String sessionId, byte[] frame);
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.core.feature;
 
+import io.kodama.core.call.CallBus;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.live.LiveEventBus;
@@ -21,6 +22,8 @@ public interface Adapters {
   Presence presence() throws StartupException;
 
   LiveEventBus live() throws StartupException;
+
+  CallBus calls() throws StartupException;
 
   DeliveryReceipts receipts() throws StartupException;
 

@@ -90,9 +90,12 @@ public interface Presence extends AutoCloseable {
    */
   record Session(UserId userId, DeviceId deviceId, String gatewayId, long connectionId) {
 
+    /** Separates the gateway from the connection in {@link #id}. */
+    public static final char ID_SEPARATOR = ':';
+
     /** Returns the public id of the session. */
     public String id() {
-      return gatewayId + ":" + connectionId;
+      return gatewayId + ID_SEPARATOR + connectionId;
     }
   }
 

@@ -14,6 +14,8 @@ import io.kodama.core.auth.SignInOrigin;
 import io.kodama.core.auth.SigningKeys;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.balance.memory.SingleWorkerRegistry;
+import io.kodama.core.call.CallBus;
+import io.kodama.core.call.memory.MemoryCallBus;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.memory.MemoryDelivery;
 import io.kodama.core.feature.Adapters;
@@ -202,6 +204,7 @@ public final class ApiFixture {
   public final ApiKeyService apiKeys =
       new ApiKeyService(tokenStore, Optional.of(CONFIGURED_KEY), CLOCK);
   public final ApiKeyMonitor apiKeyWatch = new ApiKeyMonitor(tokenStore);
+  public final MemoryCallBus calls = new MemoryCallBus();
   public final MemoryLiveEventBus live =
       new MemoryLiveEventBus(1_000, 256 * 1024, System::nanoTime);
   public final MemoryPresence presence =
@@ -418,6 +421,7 @@ public final class ApiFixture {
             delivery,
             presence,
             live,
+            calls,
             new MemoryDeliveryReceipts(System::nanoTime),
             new MemoryRateLimiter(options.rateLimitNanos)),
         tokens,
@@ -456,6 +460,7 @@ public final class ApiFixture {
       Delivery delivery,
       Presence presence,
       LiveEventBus live,
+      CallBus calls,
       DeliveryReceipts receipts,
       RateLimiter limiter)
       implements Adapters {}

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.kodama.core.call.Call;
 import io.kodama.core.call.CallBus;
 import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -29,10 +30,10 @@ public final class MemoryCallBus implements CallBus {
   }
 
   @Override
-  public CompletionStage<Void> sendSignal(String sessionId, byte[] frame) {
+  public CompletionStage<Void> sendSignal(RoomId room, String sessionId, byte[] frame) {
     Listener gateway = listener;
     if (gateway != null) {
-      gateway.onSignal(sessionId, frame);
+      gateway.onSignal(room, sessionId, frame);
     }
     return completedFuture(null);
   }

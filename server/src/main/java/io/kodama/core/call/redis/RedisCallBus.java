@@ -1,0 +1,223 @@
+package io.kodama.core.call.redis;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.kodama.core.call.Call;
+import io.kodama.core.call.CallBus;
+import io.kodama.core.presence.Presence.Session;
+import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.redis.RedisChannelSubscription;
+import io.kodama.platform.redis.RedisClients;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The call bus on Redis pub/sub. It has no keys, so Redis has no data to lose. Its channels are:
+ *
+ * <ul>
+ *   <li>{@code kodama:calls:all}: changes, for every gateway
+ *   <li>{@code kodama:calls:to:INSTANCE}: signals and session lookups, for one gateway
+ *   <li>{@code kodama:calls:re:INSTANCE}: replies, for the process that sent a change or a lookup
+ * </ul>
+ *
+ * <p>A request waits for as many replies as {@code PUBLISH} counted subscribers. A gateway that was
+ * killed, or whose release has no calls, therefore delays nothing.
+ */
+public final class RedisCallBus implements CallBus, AutoCloseable {
+
+  private static final String ALL = "kodama:calls:all";
+  private static final String TO = "kodama:calls:to:";
+  private static final String REPLIES = "kodama:calls:re:";
+
+  /** Signals fail while this many bytes of them are waiting for Redis. */
+  private static final int MAX_UNCONFIRMED_BYTES = 16 << 20;
+
+  private static final Duration REPAIR_PERIOD = Duration.ofSeconds(1);
+  private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofSeconds(30);
+
+  private final RedisClients redis;
+  private final String instance;
+  private final Future<?> repairTask;
+  private final List<RedisChannelSubscription> subscriptions = new CopyOnWriteArrayList<>();
+  private final Semaphore signalBytes = new Semaphore(MAX_UNCONFIRMED_BYTES);
+  private final AtomicLong lastRequest = new AtomicLong();
+
+  /** One entry for each waiting caller, for at most the command timeout. */
+  private final Map<Long, PendingRequest> pending = new ConcurrentHashMap<>();
+
+  private volatile @Nullable Listener listener;
+
+  /**
+   * Blocks until replies can be received.
+   *
+   * @param instance the name of this process, which is also the id of its gateway
+   */
+  public RedisCallBus(RedisClients redis, String instance) {
+    this.redis = redis;
+    this.instance = instance;
+    this.repairTask =
+        redis.every(REPAIR_PERIOD, () -> subscriptions.forEach(RedisChannelSubscription::repair));
+    subscribe(this::onReply, REPLIES + instance);
+  }
+
+  @Override
+  public void listen(Listener gateway) {
+    listener = gateway;
+    subscribe(message -> dispatch(gateway, message), ALL, TO + instance);
+  }
+
+  @Override
+  public CompletionStage<Optional<DeviceId>> findDevice(UserId user, String sessionId) {
+    return request(
+            TO + gatewayOf(sessionId),
+            replyTo -> new BusMessage.FindDevice(replyTo, user.value(), sessionId))
+        .thenApply(
+            replies ->
+                replies.stream().findFirst().map(BusMessage.Reply::deviceId).map(DeviceId::new));
+  }
+
+  @Override
+  public CompletionStage<Void> publish(Call call) {
+    return request(ALL, replyTo -> new BusMessage.Change(replyTo, call)).handle((_, _) -> null);
+  }
+
+  @Override
+  public CompletionStage<Void> sendSignal(RoomId room, String sessionId, byte[] frame) {
+    String gateway = gatewayOf(sessionId);
+    Listener local = listener;
+    if (local != null && gateway.equals(instance)) {
+      local.onSignal(room, sessionId, frame);
+      return completedFuture(null);
+    }
+    if (!signalBytes.tryAcquire(frame.length)) {
+      return failedFuture(new RejectedExecutionException("too many signals are waiting for Redis"));
+    }
+    return send(TO + gateway, new BusMessage.Signal(room.value(), sessionId, frame))
+        .whenComplete((_, _) -> signalBytes.release(frame.length))
+        .thenAccept(_ -> {});
+  }
+
+  private static String gatewayOf(String sessionId) {
+    return sessionId.substring(0, Math.max(0, sessionId.lastIndexOf(Session.ID_SEPARATOR)));
+  }
+
+  private CompletableFuture<List<BusMessage.Reply>> request(
+      String channel, Function<BusMessage.ReplyTo, BusMessage> message) {
+    long id = lastRequest.incrementAndGet();
+    PendingRequest request = new PendingRequest();
+    pending.put(id, request);
+    return send(channel, message.apply(new BusMessage.ReplyTo(instance, id)))
+        .thenCompose(request::expect)
+        .orTimeout(redis.commandTimeout().toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete((_, _) -> pending.remove(id));
+  }
+
+  /** Publishes a message, and returns the number of subscribers. */
+  private CompletableFuture<Long> send(String channel, BusMessage message) {
+    return redis.send(commands -> commands.publish(channel, message.encode()));
+  }
+
+  private void dispatch(Listener gateway, BusMessage message) {
+    switch (message) {
+      case BusMessage.Change(var replyTo, Call call) ->
+          gateway.onChange(call).thenRun(() -> reply(replyTo, null));
+      case BusMessage.FindDevice(var replyTo, long user, String sessionId) ->
+          reply(
+              replyTo,
+              gateway.findDevice(new UserId(user), sessionId).map(DeviceId::value).orElse(null));
+      case BusMessage.Signal(long room, String sessionId, byte[] frame) ->
+          gateway.onSignal(new RoomId(room), sessionId, frame);
+      case BusMessage.Reply _ -> {}
+    }
+  }
+
+  private void reply(BusMessage.ReplyTo to, @Nullable String deviceId) {
+    send(REPLIES + to.instance(), new BusMessage.Reply(to.request(), deviceId));
+  }
+
+  private void onReply(BusMessage message) {
+    if (message instanceof BusMessage.Reply reply) {
+      PendingRequest request = pending.get(reply.request());
+      if (request != null) {
+        request.add(reply);
+      }
+    }
+  }
+
+  /** Waits for the confirmation. If it takes too long, the repair task continues to subscribe. */
+  private void subscribe(Consumer<BusMessage> handler, String... channels) {
+    Receiver receiver = new Receiver(handler, new CompletableFuture<>());
+    subscriptions.add(new RedisChannelSubscription(redis, receiver, channels));
+    receiver
+        .confirmed()
+        .completeOnTimeout(null, SUBSCRIBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  @Override
+  public void close() {
+    repairTask.cancel(false);
+    subscriptions.forEach(RedisChannelSubscription::close);
+  }
+
+  private record Receiver(Consumer<BusMessage> handler, CompletableFuture<Void> confirmed)
+      implements RedisChannelSubscription.Listener {
+
+    @Override
+    public void onMessage(String channel, byte[] message) {
+      BusMessage.decode(message).ifPresent(handler);
+    }
+
+    @Override
+    public void onConfirmed() {
+      confirmed.complete(null);
+    }
+
+    @Override
+    public void onBroken() {
+      // Requests time out, and gateways find missed changes in the database.
+    }
+  }
+
+  /** Collects the replies to a request, which may arrive before their number is known. */
+  private static final class PendingRequest {
+    private final List<BusMessage.Reply> replies = new ArrayList<>();
+    private final CompletableFuture<List<BusMessage.Reply>> result = new CompletableFuture<>();
+    private long expected = Long.MAX_VALUE;
+
+    synchronized CompletableFuture<List<BusMessage.Reply>> expect(long count) {
+      expected = count;
+      completeIfDone();
+      return result;
+    }
+
+    synchronized void add(BusMessage.Reply reply) {
+      replies.add(reply);
+      completeIfDone();
+    }
+
+    private void completeIfDone() {
+      if (replies.size() >= expected) {
+        result.complete(List.copyOf(replies));
+      }
+    }
+  }
+}
