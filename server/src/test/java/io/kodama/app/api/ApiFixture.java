@@ -186,7 +186,7 @@ public final class ApiFixture {
   private final IdGenerator ids = new IdGenerator(NodeNumber.fixed(1), CLOCK);
   private final TokenStore tokenStore = new TokenStore(database);
   private final MemoryDelivery delivery = new MemoryDelivery("test");
-  private final MemoryIngestLog ingest =
+  public final MemoryIngestLog ingest =
       new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
   private final AccountService accounts;
   private final CredentialRegistry credentials;
