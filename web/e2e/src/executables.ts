@@ -49,10 +49,6 @@ export function slapdPath(): string {
   return find("slapd", [...PATH, "/usr/sbin"]) ?? "slapd";
 }
 
-export function firefoxPath(): string {
-  return find("firefox-esr") ?? "firefox-esr";
-}
-
 type Program =
   | "caddy"
   | "coturn"

@@ -25,6 +25,11 @@ export const NO_DRAIN = "--gateway.drain=0s";
 /** The API key of every server that the tests start. */
 export const API_KEY = "a key for the browser tests";
 
+/** The secret that every server shares with coturn. It has no effect without TURN URLs. */
+export const TURN_SECRET = "a-turn-secret-for-the-browser-tests";
+
+const SECRETS = { KODAMA_API_KEY: API_KEY, KODAMA_CALLS_TURN_SECRET: TURN_SECRET };
+
 /** A single-process Kodama server on a free port, with its data in a temporary directory. */
 export class KodamaServer {
   readonly url: string;
@@ -72,7 +77,7 @@ export class KodamaServer {
         ...["-jar", JAR, "run", "--port", String(this.#port), "--http.host", "127.0.0.1"],
         ...["--data", this.dataDirectory, ...LIMITS, NO_DRAIN, ...flags],
       ],
-      { stdio: ["ignore", log.fd, log.fd], env: { ...process.env, KODAMA_API_KEY: API_KEY } },
+      { stdio: ["ignore", log.fd, log.fd], env: { ...process.env, ...SECRETS } },
     );
     this.#process = started;
     await log.close();

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { TURN_SECRET } from "../server.js";
 import type { Host } from "./host.js";
 import { type Network, PUBLIC_PREFIX } from "./network.js";
 
@@ -6,14 +7,10 @@ const START_SCRIPT = join(import.meta.dirname, "../../../../deploy/coturn/start.
 
 export const RELAY_ADDRESS = `${PUBLIC_PREFIX}.2`;
 export const RELAY_PORT = 3478;
-export const RELAY_SECRET = "a-turn-secret-for-the-browser-tests";
 const RELAY_URL = `turn:${RELAY_ADDRESS}:${RELAY_PORT}`;
 
 /** The flags that make a Kodama server use the relay. */
-export const RELAY_FLAGS = [
-  `--calls.turn-urls=${RELAY_URL}?transport=udp,${RELAY_URL}?transport=tcp`,
-  `--calls.turn-secret=${RELAY_SECRET}`,
-];
+export const RELAY_FLAGS = [`--calls.turn-urls=${RELAY_URL},${RELAY_URL}?transport=tcp`];
 
 export interface CoturnOptions {
   readonly secret?: string;
@@ -28,12 +25,11 @@ export interface CoturnOptions {
  * with that host or the network.
  */
 export async function startCoturn(network: Network, options: CoturnOptions = {}): Promise<Host> {
-  const { secret = RELAY_SECRET, flags = [], behindNat } = options;
+  const { secret = TURN_SECRET, flags = [], behindNat } = options;
   const host = behindNat
     ? await addHostBehindNat(network)
     : await network.addPublicHost(RELAY_ADDRESS);
-  const variables = [`KODAMA_CALLS_TURN_SECRET=${secret}`, `TMPDIR=${host.folder}`];
-  await host.serve(RELAY_PORT, "env", ...variables, START_SCRIPT, ...flags);
+  await host.serve(RELAY_PORT, "env", `KODAMA_CALLS_TURN_SECRET=${secret}`, START_SCRIPT, ...flags);
   // coturn opens its listeners one after another, starting with the loopback address.
   await host.run(`
     for protocol in tcp udp; do

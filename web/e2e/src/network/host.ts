@@ -57,7 +57,8 @@ export class Host {
 
   /** Starts a server and waits until it has bound the TCP or UDP port. It stops with the host. */
   async serve(port: number, ...command: string[]): Promise<void> {
-    const log = recordOutput(this.#track(spawn("env", [...this.enter, ...command], { env })));
+    const options = { env: { ...env, HOME: this.folder, TMPDIR: this.folder } };
+    const log = recordOutput(this.#track(spawn("env", [...this.enter, ...command], options)));
     await vi.waitFor(async () => {
       if (!(await this.run(`ss --no-header --numeric --listening --tcp --udp sport = ${port}`))) {
         throw new Error(`No server is listening on port ${port}:\n${log()}`);
@@ -90,7 +91,7 @@ export class Host {
         return once(child, "exit");
       }),
     );
-    await rm(this.folder, { recursive: true, force: true });
+    await rm(this.folder, { recursive: true, force: true, maxRetries: 20 });
   }
 
   /** Has a child process open a socket and pass it back. A socket stays in its first namespace. */

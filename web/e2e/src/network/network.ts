@@ -19,7 +19,6 @@ export interface LanOptions {
 /** A private network with one computer, behind a router that drops unsolicited packets. */
 export interface Lan {
   readonly computer: Host;
-  readonly publicAddress: string;
   /** Makes the router drop the protocol's packets. */
   block(protocol: "udp" | "tcp"): Promise<void>;
   /** Forwards a TCP and UDP port of the public address to the computer. */
@@ -114,7 +113,6 @@ export class Network {
     };
     return {
       computer,
-      publicAddress,
       block: (protocol) => addRule(`forward ip protocol ${protocol} drop`),
       forward: (port) => addRule(`prerouting iifname wan th dport ${port} dnat to 192.168.${id}.2`),
     };

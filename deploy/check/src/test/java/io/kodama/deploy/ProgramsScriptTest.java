@@ -177,6 +177,14 @@ class ProgramsScriptTest {
   }
 
   @Test
+  void shouldNotStartNewCoturnAtBoot() throws Exception {
+    createScript("bin/update-rc.d", "echo \"$*\" >>\"$PROGRAMS_ROOT/apt.log\"");
+    output("install", "coturn");
+    assertThat(aptCalls())
+        .endsWith("101 install -y --no-install-recommends coturn", "coturn disable");
+  }
+
+  @Test
   void shouldInstallTheOtherPackagesIfOneFails() throws Exception {
     aptGet("case $* in *redis-server*) exit 100 ;; esac");
 

@@ -1,0 +1,108 @@
+import { on, once } from "node:events";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { vi } from "vitest";
+import WebSocket from "ws";
+import type { Host } from "./host.js";
+
+const PORT = 9222;
+const TIMEOUT_MS = 60_000;
+/** Synthetic devices without a prompt. The autoplay policy and ICE keep their defaults. */
+const PREFERENCES = `
+user_pref("media.navigator.streams.fake", true);
+user_pref("media.navigator.permission.disabled", true);
+`;
+
+type ScriptResult =
+  | { type: "success"; result: { value: string } }
+  | { type: "exception"; exceptionDetails: { text: string } };
+
+/**
+ * One tab of Firefox ESR, controlled by WebDriver BiDi. Playwright sends commands that Firefox ESR
+ * does not know, and Puppeteer requires Node 22.
+ */
+export class Firefox {
+  readonly #socket: WebSocket;
+  #context = "";
+  #lastId = 0;
+
+  private constructor(socket: WebSocket) {
+    this.#socket = socket;
+  }
+
+  /** Starts Firefox with a fresh profile. It stops with the host. */
+  static async launch(host: Host): Promise<Firefox> {
+    await writeFile(join(host.folder, "user.js"), PREFERENCES);
+    await host.serve(
+      PORT,
+      ...["firefox-esr", "--headless", "--profile", host.folder, `--remote-debugging-port=${PORT}`],
+    );
+    // The port opens before the BiDi endpoint exists.
+    const socket = await vi.waitFor(async () => {
+      const connection = await host.connect(PORT);
+      const opening = new WebSocket(`ws://127.0.0.1:${PORT}/session`, {
+        createConnection: () => connection,
+      });
+      await once(opening, "open");
+      return opening;
+    }, TIMEOUT_MS);
+    const firefox = new Firefox(socket);
+    await firefox.#send("session.new", { capabilities: {} });
+    const tab = await firefox.#send<{ context: string }>("browsingContext.create", { type: "tab" });
+    firefox.#context = tab.context;
+    return firefox;
+  }
+
+  async goto(url: string): Promise<void> {
+    await this.#send("browsingContext.navigate", { context: this.#context, url, wait: "complete" });
+  }
+
+  /** Runs a self-contained function in the page. Its argument and result must be JSON values. */
+  async evaluate<A, R>(script: (argument: A) => R, argument?: A): Promise<Awaited<R>> {
+    const outcome = await this.#send<ScriptResult>("script.callFunction", {
+      functionDeclaration: `async () => JSON.stringify([await (${script})(${JSON.stringify(argument)})])`,
+      target: { context: this.#context },
+      awaitPromise: true,
+    });
+    if (outcome.type === "exception") {
+      throw new Error(outcome.exceptionDetails.text);
+    }
+    return JSON.parse(outcome.result.value)[0];
+  }
+
+  /** Waits for an enabled button with this accessible name, and activates it as a user gesture. */
+  async click(name: string): Promise<void> {
+    await vi.waitFor(async () => {
+      const { nodes } = await this.#send<{ nodes: object[] }>("browsingContext.locateNodes", {
+        context: this.#context,
+        locator: { type: "accessibility", value: { role: "button", name } },
+      });
+      const outcome = await this.#send<ScriptResult>("script.callFunction", {
+        functionDeclaration: "(...all) => all.find((b) => b.isConnected && !b.disabled).click()",
+        arguments: nodes,
+        target: { context: this.#context },
+        awaitPromise: false,
+        userActivation: true,
+      });
+      if (outcome.type === "exception") {
+        throw new Error(`Firefox shows no enabled button "${name}"`);
+      }
+    }, TIMEOUT_MS);
+  }
+
+  async #send<T>(method: string, params: object): Promise<T> {
+    const id = ++this.#lastId;
+    this.#socket.send(JSON.stringify({ id, method, params }));
+    const options = { close: ["close"], signal: AbortSignal.timeout(TIMEOUT_MS) };
+    for await (const [data] of on(this.#socket, "message", options)) {
+      const response = JSON.parse(String(data));
+      if (response.id === id) {
+        if (response.type === "error") {
+          throw new Error(`${method} failed: ${response.error}: ${response.message}`);
+        }
+        return response.result;
+      }
+    }
+    throw new Error(`Firefox closed the connection during ${method}`);
+  }
+}
