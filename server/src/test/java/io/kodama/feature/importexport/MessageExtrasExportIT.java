@@ -12,6 +12,7 @@ import io.kodama.feature.importexport.imports.TestZips;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.Call;
 import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the export and import of polls, confirmations, forwards and link previews. */
+/** Tests the export and import of polls, confirmations, forwards, link previews and calls. */
 @Tag("system")
 class MessageExtrasExportIT {
 
@@ -106,6 +107,21 @@ class MessageExtrasExportIT {
     }
   }
 
+  @Test
+  void shouldExportAndImportCallParticipants() throws Exception {
+    room = team.room(RoomType.GROUP, "calls", List.of(ann));
+    send("Missed call", MessageExtras.NONE.withCall(new Call(7, List.of(ann), true)));
+    assertThat(TestZips.read(team.export(OutputFormat.HTML, Scope.ROOMS)).toString())
+        .contains("Call participants");
+    try (TestTeam to = new TestTeam(folder)) {
+      to.importFrom(team.export(OutputFormat.KODAMA, Scope.SERVER));
+
+      RoomId copy = new ExportStore(to.stores.database()).findRoomsByNameOrId("calls").getFirst();
+      Message message = to.messages(copy).getFirst();
+      assertThat(message.extras().call()).isEqualTo(new Call(7, List.of(message.userId()), true));
+    }
+  }
+
   private static boolean hasLinkJobs(TestTeam target) {
     return target
         .stores
@@ -159,12 +175,13 @@ class MessageExtrasExportIT {
         {"type":"message","message":{"room":"old","seq":1,"author":"1","time":1000,"text":"a"}}
         {"type":"message","message":{"room":"old","seq":2,"author":"1","time":2000,"text":"b","poll":{"options":[]}}}
         {"type":"message","message":{"room":"old","seq":3,"author":"1","time":3000,"text":"c","links":[{"url":"javascript:x"}]}}
+        {"type":"message","message":{"room":"old","seq":4,"author":"1","time":4000,"text":"d","call":{"duration_s":-1}}}
         """;
 
     ImportReport report = team.importFrom(Files.writeString(folder.resolve("kodama.jsonl"), lines));
 
-    assertThat(report.count(ImportReport.Kind.OTHER, ImportReport.Result.LEFT_OUT)).isEqualTo(2);
+    assertThat(report.count(ImportReport.Kind.OTHER, ImportReport.Result.LEFT_OUT)).isEqualTo(3);
     RoomId old = new ExportStore(team.stores.database()).findRoomsByNameOrId("old").getFirst();
-    assertThat(team.messages(old)).hasSize(3).allMatch(message -> message.extras().isEmpty());
+    assertThat(team.messages(old)).hasSize(4).allMatch(message -> message.extras().isEmpty());
   }
 }

@@ -46,6 +46,11 @@ record ExtrasBlock(String title, String body, List<String> items) {
               users);
       blocks.add(new ExtrasBlock("Confirmation requested", "", List.of(total)));
     }
+    if (extras.call() != null) {
+      List<String> names =
+          extras.call().userIds().stream().map(user -> users.get(user).displayName()).toList();
+      blocks.add(new ExtrasBlock("Call participants", "", names));
+    }
     for (Link link : extras.links()) {
       String description = link.description();
       blocks.add(

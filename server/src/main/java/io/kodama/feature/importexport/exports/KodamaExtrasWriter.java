@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes a message's files, poll, confirmations, forward and link previews in the Kodama format.
+ * Writes a message's files, poll, confirmations, forward, link previews and call summary in the
+ * Kodama format.
  */
 record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
 
@@ -34,6 +35,13 @@ record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
     }
     if (!extras.links().isEmpty()) {
       line.put("links", extras.links().stream().map(KodamaExtrasWriter::link).toList());
+    }
+    MessageExtras.Call call = extras.call();
+    if (call != null) {
+      List<String> joined = call.userIds().stream().map(this::id).toList();
+      line.put(
+          "call",
+          Map.of("duration_s", call.durationSeconds(), "users", joined, "missed", call.missed()));
     }
     if (extras.linksRemoved()) {
       line.put("links_removed", true);

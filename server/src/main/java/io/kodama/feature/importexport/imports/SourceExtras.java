@@ -11,21 +11,25 @@ import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The poll, confirmations, forward and link previews of a message in a Kodama export. Users, rooms
- * and messages have their source ids. Counts include the responses whose users are not listed.
+ * The poll, confirmations, forward, link previews and call summary of a message in a Kodama export.
+ * Users, rooms and messages have their source ids. Counts include the responses whose users are not
+ * listed.
  */
 public record SourceExtras(
     @Nullable SourcePoll poll,
     @Nullable SourceConfirmations confirmations,
     @Nullable SourceForward forward,
     List<Link> links,
-    boolean linksRemoved) {
+    boolean linksRemoved,
+    @Nullable SourceCall call) {
 
-  public static final SourceExtras NONE = new SourceExtras(null, null, null, List.of(), false);
+  public static final SourceExtras NONE =
+      new SourceExtras(null, null, null, List.of(), false, null);
 
   /**
    * @param votes oldest first
@@ -42,6 +46,8 @@ public record SourceExtras(
   public record SourceVote(String user, Set<Integer> options) {}
 
   public record SourceConfirmations(long count, List<String> users) {}
+
+  public record SourceCall(long durationSeconds, List<String> users, boolean missed) {}
 
   /** The last three components are null unless the original message is in a channel. */
   public record SourceForward(
@@ -84,6 +90,12 @@ public record SourceExtras(
       Instant time = Instant.ofEpochMilli(forward.atMillis());
       extras =
           extras.withForwarded(new Forwarded(time, forward.text(), storedFiles, user, null, null));
+    }
+    if (call != null) {
+      List<UserId> users =
+          call.users().stream().map(accounts::userId).filter(Objects::nonNull).toList();
+      extras =
+          extras.withCall(new MessageExtras.Call(call.durationSeconds(), users, call.missed()));
     }
     return extras;
   }

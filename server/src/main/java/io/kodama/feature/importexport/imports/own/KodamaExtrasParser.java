@@ -3,6 +3,7 @@ package io.kodama.feature.importexport.imports.own;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.feature.importexport.imports.MentionPlaceholders;
 import io.kodama.feature.importexport.imports.SourceExtras;
+import io.kodama.feature.importexport.imports.SourceExtras.SourceCall;
 import io.kodama.feature.importexport.imports.SourceExtras.SourceConfirmations;
 import io.kodama.feature.importexport.imports.SourceExtras.SourceForward;
 import io.kodama.feature.importexport.imports.SourceExtras.SourceOption;
@@ -23,7 +24,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the poll, confirmations, forward and link previews of an exported message. */
+/**
+ * Reads the poll, confirmations, forward, link previews and call summary of an exported message.
+ */
 final class KodamaExtrasParser {
 
   private static final int MAX_LINKS = 3;
@@ -44,7 +47,8 @@ final class KodamaExtrasParser {
         message.hasNonNull("confirmations") ? confirmations(message.path("confirmations")) : null,
         message.hasNonNull("forwarded") ? forward(message.path("forwarded"), files) : null,
         message.path("links").valueStream().map(KodamaExtrasParser::link).toList(),
-        message.path("links_removed").asBoolean());
+        message.path("links_removed").asBoolean(),
+        message.hasNonNull("call") ? call(message.path("call")) : null);
   }
 
   private static SourcePoll poll(JsonNode poll) {
@@ -74,6 +78,13 @@ final class KodamaExtrasParser {
   private static SourceConfirmations confirmations(JsonNode value) {
     return new SourceConfirmations(
         count(value), value.path("users").valueStream().map(KodamaSource::id).distinct().toList());
+  }
+
+  private static SourceCall call(JsonNode call) {
+    return new SourceCall(
+        KodamaExportFields.number(call.path("duration_s"), 0, Integer.MAX_VALUE).orElse(0L),
+        call.path("users").valueStream().map(KodamaSource::id).toList(),
+        call.path("missed").asBoolean());
   }
 
   private static long count(JsonNode parent) {

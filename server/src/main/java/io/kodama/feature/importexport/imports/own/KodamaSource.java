@@ -192,7 +192,8 @@ public final class KodamaSource implements ImportSource {
       sink.skipped(
           ImportReport.Kind.OTHER,
           SkipReason.BROKEN,
-          "the poll, confirmation, forward or link in %s (%s)".formatted(place, e.getMessage()));
+          "the poll, confirmation, forward, link or call in %s (%s)"
+              .formatted(place, e.getMessage()));
       return SourceExtras.NONE;
     }
   }
