@@ -166,6 +166,8 @@ public final class MessageChangeService {
       case NOT_ALLOWED ->
           ApiException.notAllowed(
               "Only the author can edit this message. The author or a room admin can delete it.");
+      case CALL_SUMMARY ->
+          ApiException.notAllowed("The summary of a call cannot be edited, only deleted.");
       case TOO_LATE ->
           ApiException.notAllowed("The time limit for editing this message has passed.");
       case NAMES_TOO_MANY -> ApiException.notAllowed(Reason.NAMES_TOO_MANY.text());

@@ -81,11 +81,14 @@ public final class MessageChangeRules {
 
   private static Verdict edit(
       Message message, ChangeRequest request, Change.Edit edit, List<Mention> mentions) {
-    if (!message.userId().equals(request.userId()) || message.extras().call() != null) {
+    if (!message.userId().equals(request.userId())) {
       return rejected(RejectionReason.NOT_ALLOWED);
     }
     if (message.isDeleted()) {
       return rejected(RejectionReason.DELETED);
+    }
+    if (message.extras().call() != null) {
+      return rejected(RejectionReason.CALL_SUMMARY);
     }
     String type = message.typeWithText();
     boolean isEmpty = edit.content().isEmpty() || MessageText.isBlank(type, edit.content());

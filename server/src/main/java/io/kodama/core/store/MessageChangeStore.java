@@ -141,6 +141,8 @@ public interface MessageChangeStore {
     NO_MESSAGE,
     /** The message belongs to another user. */
     NOT_ALLOWED,
+    /** The message records a call and cannot be edited. */
+    CALL_SUMMARY,
     /** The edit window has expired. */
     TOO_LATE,
     /** The new content exceeds the length limit of the message's type. */

@@ -39,7 +39,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Contract for storing polls, confirmations, forwards and link previews. */
+/** Contract for storing polls, confirmations, forwards, link previews and calls. */
 public abstract class MessageExtrasContractTest {
   private List<UserId> users;
   private UserId ann;
@@ -202,6 +202,19 @@ public abstract class MessageExtrasContractTest {
                 .query(Sql.parse("SELECT content FROM held_messages WHERE room_id = " + room))
                 .all(row -> row.getString(1)))
         .containsExactlyInAnyOrder("Lunch?", "Lunch?", "- soba\n- udon", "- soba\n- udon");
+  }
+
+  @Test
+  void shouldKeepCallUntilItsMessageIsDeleted() {
+    MessageExtras extras = MessageExtras.NONE.withCall(new MessageExtras.Call(65, users, false));
+    append(draft("Call ended", extras));
+    apply(1, bob, new Change.React("ok", true));
+    // An earlier release drops the extras when it changes a message.
+    execute("UPDATE message_changes SET extras = NULL WHERE room_id = " + room);
+    assertThat(read(1).extras()).isEqualTo(extras);
+
+    apply(1, ann, new Change.Delete());
+    assertThat(read(1).extras().call()).isNull();
   }
 
   @Test
