@@ -1,4 +1,5 @@
 import type { KodamaApi } from "@kodama/client";
+import { storeCallAnswer } from "../src/browser/callAnswer";
 import { sanitizeText } from "../src/features/drafts/sanitize";
 import { hasUnread } from "../src/features/notifications/badge";
 import { type NotificationData, setBadge, show, type Target } from "./notifications";
@@ -21,6 +22,13 @@ export async function handleClick(
   } else if (data.target && event.action === "read") {
     // The notification returns if the message is still unread.
     await markRead(data.target).catch(() => show(title, { body, tag, data, silent: true }));
+  } else if (data.call && event.action === "decline") {
+    const { userId, roomId, callId } = data.call;
+    // After a failure, the other devices ring until the timeout.
+    await withSession(userId, (api) => api.calls.decline(roomId, callId)).catch(() => undefined);
+  } else if (data.call && event.action === "answer") {
+    await storeCallAnswer(data.call).catch(() => undefined); // The page then offers to answer.
+    await openPage(data.path);
   } else {
     // Also for "Reply" on systems whose notifications have no text field.
     await openPage(data.path);

@@ -1,6 +1,6 @@
 import { storeShare } from "../src/browser/workerStorage";
 import { handleClick } from "./actions";
-import { showPush } from "./notifications";
+import { showPush } from "./push";
 import { sendReplies } from "./replies";
 import { BASE, retryWhenOnline, worker } from "./scope";
 import { activateShell, installShell, serveShell } from "./shell";

@@ -76,6 +76,38 @@ test("a notification is shown even if the earlier ones cannot be listed", async 
   expect(shown()).toEqual(["first"]);
 });
 
+function pushCall(callId: string, reason?: string): Promise<unknown> {
+  const kind = reason ? "call_stop" : "call";
+  const body = `${reason ?? "ringing"} ${callId}`;
+  return deliver(
+    JSON.stringify({ kind, body, reason, call_id: callId, room_id: "1", user_id: "7" }),
+  );
+}
+
+test("a stop briefly replaces the ring of its call only", async () => {
+  vi.useFakeTimers();
+  const { shown } = iphone();
+
+  await Promise.all([pushCall("8"), pushCall("9"), pushCall("8", "answered")]);
+  expect(shown()).toEqual(["ringing 9", "answered 8"]);
+  await vi.runAllTimersAsync();
+
+  expect(shown()).toEqual(["ringing 9"]);
+});
+
+test("a missed call and its message leave one notification, in either order", async () => {
+  vi.useFakeTimers();
+  const { push, shown } = iphone();
+
+  await Promise.all([pushCall("8"), pushCall("8", "missed")]);
+  await vi.runAllTimersAsync();
+  expect(shown()).toEqual(["missed 8"]);
+
+  await Promise.all([pushCall("9"), push("1", "message"), pushCall("9", "missed")]);
+  await vi.runAllTimersAsync();
+  expect(shown()).toEqual(["message"]);
+});
+
 test.each(["", "null", "{}", "not JSON"])(
   "the payload %j still shows a notification",
   async (data) => {

@@ -45,6 +45,10 @@ public record MessageExtras(
         || (poll != null && poll.options().stream().anyMatch(option -> option.count() > 0));
   }
 
+  public boolean isMissedCall() {
+    return call != null && call.missed();
+  }
+
   /** Returns the content, or "" if it only repeats the forwarded text, which mentions nobody. */
   public String ownText(String content) {
     return forwarded != null && forwarded.content().equals(content) ? "" : content;

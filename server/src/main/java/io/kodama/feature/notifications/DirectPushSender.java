@@ -1,6 +1,5 @@
 package io.kodama.feature.notifications;
 
-import io.kodama.feature.notifications.push.DisplayNames;
 import io.kodama.feature.notifications.push.PushConfig;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
@@ -8,11 +7,8 @@ import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.feature.notifications.store.DirectPushStore;
 import io.kodama.feature.notifications.store.DirectPushStore.DirectPush;
 import io.kodama.feature.notifications.store.PushResult;
-import io.kodama.model.Message;
-import io.kodama.model.RoomId;
 import io.kodama.platform.outbound.PushOutcome;
 import io.kodama.platform.runtime.BackgroundJob;
-import io.kodama.platform.runtime.PollingWorkerPool;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -26,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends reminders and test notifications, each on its own virtual thread. A reminder is retried
- * until it expires. A test is attempted once.
+ * Sends reminders, calls and test notifications, each on its own virtual thread. A test is
+ * attempted once. The others are retried until they expire.
  */
 final class DirectPushSender implements AutoCloseable {
 
@@ -35,34 +31,35 @@ final class DirectPushSender implements AutoCloseable {
     REMINDER_ACCEPTED,
     REMINDER_FAILED,
     TEST_ACCEPTED,
-    TEST_FAILED
+    TEST_FAILED,
+    CALL_ACCEPTED,
+    CALL_FAILED
   }
 
   static final Meter.Counters ATTEMPTS =
       new Meter.Counters(
           "kodama.push.direct",
-          "Attempts to push a reminder or a test notification to a device",
+          "Attempts to push a reminder, a call or a test notification to a device",
           "outcome",
           AttemptOutcome.class);
 
   /** Further notifications wait in the store. */
   private static final int MAX_IN_FLIGHT = 200;
 
-  private static final Duration LEASE = Duration.ofMinutes(1);
-  private static final Duration TEST_LIFETIME = Duration.ofMinutes(5);
+  /** Longer than an attempt, and short enough to repeat a ring after a crash. */
+  private static final Duration LEASE = Duration.ofSeconds(30);
+
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   private final PushNotifier.Dependencies ports;
   private final DirectPushStore store;
   private final List<PushService> services;
   private final PushCaller caller;
-  private final PushConfig config;
+  private final DirectPushRenderer renderer;
   private final InstantSource clock;
   private final Metrics metrics;
   private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
   private final BackgroundJob job = new BackgroundJob("push-direct");
-  private final PollingWorkerPool poller =
-      new PollingWorkerPool("push-direct", 1, () -> sendDue(Thread::startVirtualThread));
 
   DirectPushSender(
       PushNotifier.Dependencies ports,
@@ -75,30 +72,21 @@ final class DirectPushSender implements AutoCloseable {
     this.store = new DirectPushStore(ports.devices().database());
     this.services = services;
     this.caller = caller;
-    this.config = config;
+    this.renderer = new DirectPushRenderer(ports.messages(), ports.users(), config);
     this.clock = clock;
     this.metrics = metrics;
   }
 
-  void start() {
-    poller.start();
-  }
-
-  /** Sends the due notifications on the calling thread. */
-  void runOnce() throws InterruptedException {
-    sendDue(Runnable::run);
-  }
-
-  private boolean sendDue(Executor executor) throws InterruptedException {
+  /** Passes the due notifications to the executor. Call it from one thread. */
+  void sendDue(Executor executor) throws InterruptedException {
     Instant now = clock.instant();
-    List<DirectPush> due =
-        store.leaseDue(now, now.plus(LEASE), Math.max(1, permits.availablePermits()));
+    List<DirectPush> due = store.leaseDue(now, now.plus(LEASE), permits.availablePermits());
     for (DirectPush push : due) {
       permits.acquire();
       executor.execute(
           () -> {
             try {
-              send(push);
+              send(push, now);
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             } catch (RuntimeException e) {
@@ -108,10 +96,9 @@ final class DirectPushSender implements AutoCloseable {
             }
           });
     }
-    return !due.isEmpty();
   }
 
-  private void send(DirectPush push) throws InterruptedException {
+  private void send(DirectPush push, Instant leasedAt) throws InterruptedException {
     Subscription device = push.subscription();
     Optional<PushService> service =
         services.stream().filter(candidate -> candidate.kind() == device.kind()).findFirst();
@@ -122,7 +109,7 @@ final class DirectPushSender implements AutoCloseable {
           null);
       return;
     }
-    Optional<PushNotification> notification = render(push);
+    Optional<PushNotification> notification = renderer.render(push, leasedAt);
     if (notification.isEmpty()) {
       store.delete(push);
       return;
@@ -135,13 +122,21 @@ final class DirectPushSender implements AutoCloseable {
               push.userId(), push.deviceId(), device.address(), gone.since());
     }
     Duration delay = push.roomId() == null ? null : retryDelay(result, push.attempts());
-    release(
-        push, result.describe(device.kind()), delay == null ? null : clock.instant().plus(delay));
+    release(push, result.describe(device.kind()), nextAttempt(push, delay));
+  }
+
+  /** A ring is due again when it expires, at the latest, and is then sent as a stop. */
+  private @Nullable Instant nextAttempt(DirectPush push, @Nullable Duration retryDelay) {
+    Instant retryAt = retryDelay == null ? null : clock.instant().plus(retryDelay);
+    Instant expiresAt = renderer.expiresAt(push);
+    return push.isRing() && (retryAt == null || retryAt.isAfter(expiresAt)) ? expiresAt : retryAt;
   }
 
   private void release(DirectPush push, PushResult result, @Nullable Instant retryAt) {
     boolean accepted = result.type() == PushResult.Type.ACCEPTED;
-    if (push.roomId() == null) {
+    if (push.call() != null) {
+      metrics.increment(accepted ? AttemptOutcome.CALL_ACCEPTED : AttemptOutcome.CALL_FAILED);
+    } else if (push.roomId() == null) {
       metrics.increment(accepted ? AttemptOutcome.TEST_ACCEPTED : AttemptOutcome.TEST_FAILED);
     } else {
       metrics.increment(
@@ -169,66 +164,9 @@ final class DirectPushSender implements AutoCloseable {
     };
   }
 
-  /** Returns empty if the notification has expired or its message is gone. */
-  private Optional<PushNotification> render(DirectPush push) {
-    RoomId room = push.roomId();
-    Duration lifetime =
-        Duration.between(
-            clock.instant(), push.createdAt().plus(room == null ? TEST_LIFETIME : config.expiry()));
-    if (lifetime.toSeconds() < 1) {
-      return Optional.empty();
-    }
-    NotificationTexts texts = NotificationTexts.of(push.subscription().language());
-    if (room == null) {
-      return Optional.of(
-          new PushNotification(
-              push.userId(),
-              push.deviceId(),
-              null,
-              0,
-              0,
-              texts.testTitle(),
-              texts.testBody(),
-              true,
-              lifetime,
-              null,
-              null,
-              null,
-              new PushNotification.Cause.Test(push.id())));
-    }
-    return ports.messages().readRange(room, push.seq(), push.seq(), 1).stream()
-        .filter(message -> !message.isDeleted())
-        .findFirst()
-        .map(message -> reminder(push, message, texts, lifetime));
-  }
-
-  private PushNotification reminder(
-      DirectPush push, Message message, NotificationTexts texts, Duration lifetime) {
-    DisplayNames names = DisplayNames.load(List.of(message), ports.users());
-    String content =
-        config.includesContent(push.subscription().kind())
-            ? NotificationTexts.quotableContent(message.messageType(), names.content(message))
-            : null;
-    return new PushNotification(
-        push.userId(),
-        push.deviceId(),
-        message.roomId(),
-        message.seq(),
-        1,
-        texts.reminderTitle(),
-        texts.body(1, names.author(message), content),
-        true,
-        lifetime,
-        null,
-        message.placement().isShownInRoom() ? null : message.placement().threadSeq(),
-        null,
-        new PushNotification.Cause.Reminder(push.id()));
-  }
-
   /** Waits briefly for the notifications in flight. */
   @Override
   public void close() {
-    poller.close();
     try {
       if (permits.tryAcquire(MAX_IN_FLIGHT, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         permits.release(MAX_IN_FLIGHT);

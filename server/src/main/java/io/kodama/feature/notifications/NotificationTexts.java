@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.model.CodePoints;
 import io.kodama.model.MessageText;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,18 @@ enum NotificationTexts {
 
   String reminderTitle() {
     return this == JA ? "リマインダー" : "Reminder";
+  }
+
+  String incomingCall() {
+    return this == JA ? "着信中" : "Incoming call";
+  }
+
+  String callStopped(StopReason reason) {
+    return switch (reason) {
+      case ANSWERED -> this == JA ? "通話に応答しました" : "Call answered";
+      case DECLINED -> this == JA ? "着信を拒否しました" : "Call declined";
+      case MISSED -> this == JA ? "不在着信" : "Missed call";
+    };
   }
 
   String testTitle() {

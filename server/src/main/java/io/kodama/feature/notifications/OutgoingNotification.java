@@ -2,6 +2,7 @@ package io.kodama.feature.notifications;
 
 import io.kodama.feature.notifications.push.DisplayNames;
 import io.kodama.feature.notifications.push.PushNotification;
+import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -40,6 +41,9 @@ record OutgoingNotification(
         rules.includesContent()
             ? NotificationTexts.quotableContent(newest.messageType(), names.content(newest))
             : null;
+    if (newest.extras().isMissedCall()) {
+      content = texts.callStopped(StopReason.MISSED);
+    }
     Duration age = Duration.between(newest.timestamp(), now);
     Duration timeToLive = rules.expiry().minus(age);
     return new PushNotification(

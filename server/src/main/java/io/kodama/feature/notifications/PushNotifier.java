@@ -49,6 +49,7 @@ final class PushNotifier implements AutoCloseable {
   private final DirectPushSender directSender;
   private final Thread plannerThread;
   private final Thread dispatcherThread;
+  private final Thread directThread;
   private final CountDownLatch closing = new CountDownLatch(1);
 
   /** The notifier's dependencies. */
@@ -104,6 +105,8 @@ final class PushNotifier implements AutoCloseable {
         new PushCaller(
             new PushCircuitBreakers(nanoTime, random), new DeviceBackoffs(nanoTime), random);
     this.directSender = new DirectPushSender(ports, this.services, caller, config, clock, metrics);
+    this.directThread =
+        thread("push-direct", () -> directSender.sendDue(Thread::startVirtualThread));
     for (PushService service : services) {
       NotificationSender.Rules rules =
           new NotificationSender.Rules(
@@ -116,7 +119,7 @@ final class PushNotifier implements AutoCloseable {
 
   void start() {
     plannerThread.start();
-    directSender.start();
+    directThread.start();
     dispatcherThread.start();
   }
 
@@ -124,7 +127,7 @@ final class PushNotifier implements AutoCloseable {
   void runOnce() throws InterruptedException {
     planner.plan();
     dispatcher.dispatch();
-    directSender.runOnce();
+    directSender.sendDue(Runnable::run);
   }
 
   private interface Step {
@@ -168,7 +171,7 @@ final class PushNotifier implements AutoCloseable {
   public void close() {
     closing.countDown();
     try {
-      for (Thread thread : List.of(plannerThread, dispatcherThread)) {
+      for (Thread thread : List.of(plannerThread, dispatcherThread, directThread)) {
         if (thread.getState() != Thread.State.NEW && !thread.join(STOP_TIMEOUT)) {
           thread.interrupt();
         }

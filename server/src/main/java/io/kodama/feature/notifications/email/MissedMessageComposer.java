@@ -56,10 +56,9 @@ public record MissedMessageComposer(
     Message message = missed.message();
     String author = plain(names.author(message));
     String room = missed.entry().roomName();
+    String from = message.extras().isMissedCall() ? texts.missedCall() : texts.from();
     String heading =
-        room == null
-            ? texts.from().formatted(author)
-            : texts.fromInRoom().formatted(author, plain(room));
+        room == null ? from.formatted(author) : texts.fromInRoom().formatted(author, plain(room));
     String quote =
         includesText && message.messageType().equals(MessageText.DEFAULT_TYPE)
             ? "> " + plain(names.content(message)) + "\n"

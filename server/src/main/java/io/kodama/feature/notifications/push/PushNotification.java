@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications.push;
 
+import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param userId the device's user
  * @param roomId null for a test notification
- * @param seq the newest message that it covers
+ * @param seq the newest message that it covers; 0 for none
  * @param count the number of messages that it covers
  * @param title the room name, or the sender's name in a direct room
  * @param body the sender and the content, as far as they may be sent through this service
@@ -46,6 +47,11 @@ public record PushNotification(
     record Reminder(long id) implements Cause {}
 
     record Test(long id) implements Cause {}
+
+    record Ring(long callId) implements Cause {}
+
+    /** Replaces the {@link Ring} of the same call, without a sound. */
+    record RingStop(long callId, StopReason reason) implements Cause {}
   }
 
   /** Creates a notification without a summary of other rooms. */
@@ -85,6 +91,8 @@ public record PushNotification(
       // The padding keeps a topic valid base64url, for Web Push services that decode it.
       case Cause.Reminder(long id) -> "reminder-%019d".formatted(id);
       case Cause.Test(long id) -> "test-%019d".formatted(id);
+      case Cause.Ring(long id) -> "call-%019d".formatted(id);
+      case Cause.RingStop stop -> "call-%019d".formatted(stop.callId());
     };
   }
 

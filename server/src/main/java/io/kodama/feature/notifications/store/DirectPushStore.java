@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications.store;
 
+import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
@@ -8,16 +9,19 @@ import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of reminders and test notifications, which go to all of a user's devices regardless of
- * notification settings. Any process can enqueue. Processes with the push role send, because the
- * others may have no route to the push services.
+ * The queue of reminders, test notifications and {@linkplain CallPushStore calls}, which go to all
+ * of a user's devices without delay. Any process can enqueue. Processes with the push role send,
+ * because the others may have no route to the push services.
  */
 public record DirectPushStore(Database database) {
   private static final Sql ENQUEUE = Sql.of("enqueue_direct_push");
@@ -30,6 +34,7 @@ public record DirectPushStore(Database database) {
   /**
    * @param roomId null for a test notification
    * @param attempts the number of earlier attempts
+   * @param call null unless it starts or stops ringing
    */
   public record DirectPush(
       long id,
@@ -39,7 +44,20 @@ public record DirectPushStore(Database database) {
       @Nullable RoomId roomId,
       long seq,
       Instant createdAt,
-      int attempts) {}
+      int attempts,
+      @Nullable IncomingCall call) {
+
+    public boolean isRing() {
+      return call != null && call.stopReason() == null;
+    }
+  }
+
+  /**
+   * @param roomName null for a direct room
+   * @param stopReason null while the call rings
+   */
+  public record IncomingCall(
+      long id, String callerName, @Nullable String roomName, @Nullable StopReason stopReason) {}
 
   /**
    * Queues a reminder in the caller's transaction. It is dropped if the message is deleted or the
@@ -91,6 +109,7 @@ public record DirectPushStore(Database database) {
         .query(LEASE)
         .set("now", now)
         .set("until", until)
+        .set("ring_cutoff", now.minus(CallPushStore.RING_DURATION))
         .set("limit", limit)
         .all(
             row ->
@@ -102,7 +121,17 @@ public record DirectPushStore(Database database) {
                     row.getObject(10) == null ? null : new RoomId(row.getLong(10)),
                     row.getLong(11),
                     SqlValues.instant(row, 12),
-                    row.getInt(13)));
+                    row.getInt(13),
+                    row.getObject(14) == null ? null : readCall(row, 14)));
+  }
+
+  private static IncomingCall readCall(ResultSet row, int column) throws SQLException {
+    String reason = row.getString(column + 3);
+    return new IncomingCall(
+        row.getLong(column),
+        Objects.requireNonNullElse(row.getString(column + 1), "?"),
+        row.getString(column + 2),
+        reason == null ? null : StopReason.valueOf(reason.toUpperCase(Locale.ROOT)));
   }
 
   /**
@@ -115,6 +144,7 @@ public record DirectPushStore(Database database) {
         .set("outcome", result.outcome())
         .set("detail", result.detail())
         .set("retry_at", retryAt)
+        .set("is_ring", push.isRing())
         .update();
   }
 

@@ -8,6 +8,8 @@ import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
+import io.kodama.model.Draft;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.mail.MailConfig;
@@ -28,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -141,6 +144,16 @@ class MissedMessageEmailIT {
     List<MimeMessage> emails = run(DELAY);
     assertThat(emails).hasSize(1);
     return emails.getFirst();
+  }
+
+  @Test
+  void shouldNameMissedCall() throws Exception {
+    Draft draft =
+        new Draft(direct, ann.userId(), UUID.randomUUID(), "call", "x", ApiFixture.now(), null);
+    MessageExtras.Call missed = new MessageExtras.Call(0, List.of(ann.userId()), true);
+    api.messages.append(List.of(draft.asImported(MessageExtras.NONE.withCall(missed))));
+
+    assertThat(onlyEmail().getContent().toString()).startsWith("Missed call from ");
   }
 
   @Test

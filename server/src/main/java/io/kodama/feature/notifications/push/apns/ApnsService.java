@@ -125,7 +125,15 @@ public final class ApnsService implements PushService {
     }
     json.writeStringField("body", notification.body());
     json.writeEndObject();
-    json.writeStringField("sound", "default");
+    if (notification.cause() instanceof PushNotification.Cause.RingStop) {
+      json.writeStringField("interruption-level", "passive");
+    } else {
+      json.writeStringField("sound", "default");
+    }
+    if (notification.cause() instanceof PushNotification.Cause.Ring) {
+      json.writeStringField("interruption-level", "time-sensitive");
+      json.writeStringField("category", "call");
+    }
     json.writeStringField("thread-id", notification.topic());
     json.writeEndObject();
     NotificationJson.writeCommonFields(json, notification);

@@ -8,6 +8,7 @@ import io.kodama.model.RoomId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Locale;
 
 /** Writes push request bodies and the notification fields that all of them share. */
 public final class NotificationJson {
@@ -49,6 +50,15 @@ public final class NotificationJson {
       case PushNotification.Cause.NewMessages _ -> {}
       case PushNotification.Cause.Reminder _ -> json.writeStringField("kind", "reminder");
       case PushNotification.Cause.Test _ -> json.writeStringField("kind", "test");
+      case PushNotification.Cause.Ring(long callId) -> {
+        json.writeStringField("kind", "call");
+        json.writeStringField("call_id", Long.toString(callId));
+      }
+      case PushNotification.Cause.RingStop stop -> {
+        json.writeStringField("kind", "call_stop");
+        json.writeStringField("call_id", Long.toString(stop.callId()));
+        json.writeStringField("reason", stop.reason().name().toLowerCase(Locale.ROOT));
+      }
     }
     RoomId room = notification.roomId();
     if (room == null) {

@@ -66,9 +66,12 @@ public final class WebhookPushService implements PushService {
     String id =
         "%s-%s-%s-%d"
             .formatted(
-                notification.cause() instanceof PushNotification.Cause.NewMessages
-                    ? notification.roomId()
-                    : notification.topic(),
+                switch (notification.cause()) {
+                  case PushNotification.Cause.NewMessages _ ->
+                      String.valueOf(notification.roomId());
+                  case PushNotification.Cause.RingStop _ -> notification.topic() + "-stop";
+                  default -> notification.topic();
+                },
                 notification.userId(),
                 notification.deviceId(),
                 notification.seq());

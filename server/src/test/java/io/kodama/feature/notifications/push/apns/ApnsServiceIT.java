@@ -101,6 +101,18 @@ class ApnsServiceIT {
   }
 
   @Test
+  void shouldReplaceRingWithoutSound() throws Exception {
+    service.send(IPHONE, SampleNotifications.RING);
+    service.send(IPHONE, SampleNotifications.RING_STOP);
+
+    Request ring = pushServer.take();
+    Request stop = pushServer.take();
+    assertThat(ring.text()).contains("sound", "time-sensitive", "\"category\":\"call\"");
+    assertThat(stop.text()).contains("passive").doesNotContain("sound", "category");
+    assertThat(stop.header("apns-collapse-id")).isEqualTo(ring.header("apns-collapse-id"));
+  }
+
+  @Test
   void shouldIncludeSummaryOfOtherRooms() throws Exception {
     service.send(IPHONE, SampleNotifications.LARGEST);
 

@@ -128,6 +128,20 @@ class FcmServiceIT {
   }
 
   @Test
+  void shouldReplaceRingByTag() throws Exception {
+    pushServer.willRespond(200, TOKEN.formatted("a"));
+    service.send(ANDROID, SampleNotifications.RING);
+    service.send(ANDROID, SampleNotifications.RING_STOP);
+
+    pushServer.take();
+    String tag = "\"tag\":\"call-0000000000000000009\"";
+    assertThat(pushServer.take().text())
+        .contains(tag, "\"kind\":\"call\",\"call_id\":\"9\"", "\"high\",\"ttl\":\"45s\"");
+    assertThat(pushServer.take().text())
+        .contains(tag, "\"kind\":\"call_stop\",\"call_id\":\"9\",\"reason\":\"answered\"");
+  }
+
+  @Test
   void shouldSendDataMessageForDataPayload() throws Exception {
     pushServer.willRespond(200, TOKEN.formatted("a"));
     Subscription app =

@@ -1,6 +1,8 @@
 package io.kodama.feature.notifications.push.http;
 
 import io.kodama.feature.notifications.push.PushNotification;
+import io.kodama.feature.notifications.push.PushNotification.Cause;
+import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -38,8 +40,28 @@ public final class SampleNotifications {
           Integer.MAX_VALUE,
           new PushNotification.Cause.NewMessages());
 
+  public static final PushNotification RING = call(new Cause.Ring(9));
+  public static final PushNotification RING_STOP = call(new Cause.RingStop(9, StopReason.ANSWERED));
+
   /** The payload limit of Apple, Google and browsers, in bytes. */
   public static final int MAX_PAYLOAD_BYTES = 4096;
 
   private SampleNotifications() {}
+
+  private static PushNotification call(Cause cause) {
+    return new PushNotification(
+        new UserId(7),
+        new DeviceId("phone"),
+        new RoomId(5),
+        0,
+        0,
+        "Ann",
+        "Call",
+        true,
+        Duration.ofSeconds(45),
+        null,
+        null,
+        null,
+        cause);
+  }
 }

@@ -62,6 +62,13 @@ class WebhookServiceIT {
                   + "\"body\":\"3 new messages, Ann: on my way\",\"topic\":\"room-5\","
                   + "\"urgent\":true,\"lifetime\":7200}");
 
+      service.send(subscription, SampleNotifications.RING);
+      service.send(subscription, SampleNotifications.RING_STOP);
+      String ringId = pushServer.take().header("webhook-id");
+      assertThat(pushServer.take().header("webhook-id"))
+          .as("a stop is not a retry")
+          .isNotEqualTo(ringId);
+
       pushServer.willRespond(410, "");
       assertThat(service.send(subscription, SampleNotifications.NOTIFICATION))
           .isInstanceOf(PushOutcome.Gone.class);

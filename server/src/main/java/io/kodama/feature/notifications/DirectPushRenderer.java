@@ -1,0 +1,114 @@
+package io.kodama.feature.notifications;
+
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.user.UserStore;
+import io.kodama.feature.notifications.push.DisplayNames;
+import io.kodama.feature.notifications.push.PushConfig;
+import io.kodama.feature.notifications.push.PushNotification;
+import io.kodama.feature.notifications.store.CallPushStore;
+import io.kodama.feature.notifications.store.CallPushStore.StopReason;
+import io.kodama.feature.notifications.store.DirectPushStore.DirectPush;
+import io.kodama.feature.notifications.store.DirectPushStore.IncomingCall;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes the notifications of {@link DirectPushSender} in each device's language. Blocks. */
+record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig config) {
+  private static final Duration TEST_LIFETIME = Duration.ofMinutes(5);
+
+  /** Outlasts the ring, because a device that shows the call may be offline for a while. */
+  private static final Duration STOP_LIFETIME = Duration.ofMinutes(15);
+
+  /** Returns empty if the notification has expired or its message is gone. */
+  Optional<PushNotification> render(DirectPush push, Instant now) {
+    RoomId room = push.roomId();
+    Duration lifetime =
+        Duration.ofSeconds(
+            Math.ceilDiv(Duration.between(now, expiresAt(push)).toNanos(), 1_000_000_000));
+    if (!lifetime.isPositive()) {
+      return Optional.empty();
+    }
+    NotificationTexts texts = NotificationTexts.of(push.subscription().language());
+    if (push.call() != null) {
+      return Optional.of(call(push, push.call(), texts, lifetime));
+    }
+    if (room == null) {
+      return Optional.of(
+          new PushNotification(
+              push.userId(),
+              push.deviceId(),
+              null,
+              0,
+              0,
+              texts.testTitle(),
+              texts.testBody(),
+              true,
+              lifetime,
+              null,
+              null,
+              null,
+              new PushNotification.Cause.Test(push.id())));
+    }
+    return messages.readRange(room, push.seq(), push.seq(), 1).stream()
+        .filter(message -> !message.isDeleted())
+        .findFirst()
+        .map(message -> reminder(push, message, texts, lifetime));
+  }
+
+  Instant expiresAt(DirectPush push) {
+    if (push.call() != null) {
+      return push.createdAt().plus(push.isRing() ? CallPushStore.RING_DURATION : STOP_LIFETIME);
+    }
+    return push.createdAt().plus(push.roomId() == null ? TEST_LIFETIME : config.expiry());
+  }
+
+  private static PushNotification call(
+      DirectPush push, IncomingCall call, NotificationTexts texts, Duration lifetime) {
+    StopReason reason = call.stopReason();
+    String room = call.roomName();
+    String status = reason == null ? texts.incomingCall() : texts.callStopped(reason);
+    return new PushNotification(
+        push.userId(),
+        push.deviceId(),
+        push.roomId(),
+        0,
+        0,
+        room == null ? call.callerName() : room,
+        texts.body(1, room == null ? null : call.callerName(), status),
+        true,
+        lifetime,
+        null,
+        null,
+        null,
+        reason == null
+            ? new PushNotification.Cause.Ring(call.id())
+            : new PushNotification.Cause.RingStop(call.id(), reason));
+  }
+
+  private PushNotification reminder(
+      DirectPush push, Message message, NotificationTexts texts, Duration lifetime) {
+    DisplayNames names = DisplayNames.load(List.of(message), users);
+    String content =
+        config.includesContent(push.subscription().kind())
+            ? NotificationTexts.quotableContent(message.messageType(), names.content(message))
+            : null;
+    return new PushNotification(
+        push.userId(),
+        push.deviceId(),
+        message.roomId(),
+        message.seq(),
+        1,
+        texts.reminderTitle(),
+        texts.body(1, names.author(message), content),
+        true,
+        lifetime,
+        null,
+        message.placement().isShownInRoom() ? null : message.placement().threadSeq(),
+        null,
+        new PushNotification.Cause.Reminder(push.id()));
+  }
+}
