@@ -23,6 +23,7 @@ const SHARED: Dependencies = {
 const FEATURES: Dependencies = {
   admin: ["compliance", "emoji", "importexport", "integrations", "notifications", "users"],
   attachments: ["drafts"],
+  calls: ["messages", "notifications"],
   compliance: [],
   composer: [
     "attachments",
@@ -44,14 +45,23 @@ const FEATURES: Dependencies = {
   messages: ["drafts", "emoji", "moderation", "notifications", "users"],
   moderation: ["users"],
   notifications: ["users"],
-  rooms: ["attachments", "compliance", "drafts", "integrations", "messages", "moderation", "users"],
+  rooms: [
+    "attachments",
+    "calls",
+    "compliance",
+    "drafts",
+    "integrations",
+    "messages",
+    "moderation",
+    "users",
+  ],
   saved: ["messages"],
   scheduled: ["drafts", "messages"],
   search: ["messages", "users"],
   settings: ["attachments", "compliance", "emoji", "mcp", "moderation", "signin", "users"],
   signin: [],
   threads: ["composer", "messages", "timeline"],
-  timeline: ["attachments", "composer", "integrations", "messages", "search", "users"],
+  timeline: ["attachments", "calls", "composer", "integrations", "messages", "search", "users"],
   users: [],
 };
 

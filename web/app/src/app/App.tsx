@@ -4,6 +4,7 @@ import { clearPrefetched } from "../browser/prefetch";
 import { navigate, parseRoute, previousRoute, type Route, useRoute } from "../browser/router";
 import { Chat } from "../chat/chat";
 import { ChatProvider } from "../chat/context";
+import { Calls } from "../features/calls/Calls";
 import { syncEmailLanguage } from "../features/notifications/emailLanguage";
 import { renewPush, unsubscribePush } from "../features/notifications/push";
 import { useServerInfo } from "../features/signin/useServerInfo";
@@ -194,7 +195,14 @@ function SignedIn({
   return (
     <ChatProvider value={chat}>
       <AvatarContext value={chat.avatars}>
-        {route.page === "ops" ? <OperationsPage session={session} /> : <ChatPage route={route} />}
+        {route.page === "ops" ? (
+          <div className="flex h-full flex-col">
+            <Calls />
+            <OperationsPage session={session} />
+          </div>
+        ) : (
+          <ChatPage route={route} />
+        )}
       </AvatarContext>
     </ChatProvider>
   );

@@ -2,6 +2,7 @@ import { Suspense, useState } from "react";
 import { CoveredContext, useWidth } from "../browser/page";
 import { handleInternalLink, navigate, type Route } from "../browser/router";
 import { useChatState } from "../chat/context";
+import { Calls } from "../features/calls/Calls";
 import { LazyUnsentBanner } from "../features/composer/editor/Recoverable";
 import { TextWithEmoji } from "../features/emoji/EmojiGlyph";
 import { OnboardingLink } from "../features/invitations/OnboardingLink";
@@ -68,6 +69,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
       >
         {t("app.skip")}
       </a>
+      <Calls />
       <ConnectionBanner />
       <LazyUnsentBanner />
       <DueReminders />

@@ -1,11 +1,13 @@
 import type { ChatPlugin } from "../chat/chat";
 import { uploadsPlugin } from "../features/attachments/plugin";
+import { callsPlugin } from "../features/calls/store";
 import { draftsPlugin } from "../features/drafts/plugin";
 import { sidebarPlugin } from "../features/rooms/sidebarLayout";
 import { searchPlugin } from "../features/search/plugin";
 
 /** The features whose state starts and ends with the chat, in the order in which they start. */
 export const PLUGINS: readonly ChatPlugin[] = [
+  callsPlugin,
   draftsPlugin,
   searchPlugin,
   sidebarPlugin,

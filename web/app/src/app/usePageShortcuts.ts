@@ -4,14 +4,16 @@ import { focusPage } from "../ui/focus";
 import { onShortcuts } from "../ui/shortcuts";
 
 /**
- * The regions that F6 cycles through: room list, messages, composer and panel. Each has a preferred
- * selector and optionally a fallback.
+ * The regions that F6 cycles through: room list, messages, composer, panel, incoming call and call bar.
+ * Each has a preferred selector and optionally a fallback.
  */
 const REGIONS = [
   ["[data-part=list] [aria-current=page]", "[data-part=list] button"],
   ["#main [role=log]", "#main:not(:has([role=log]))"],
   ["#main textarea"],
   ["[data-part=panel] textarea", "[data-part=panel] button"],
+  ["[data-part=ringing] button"],
+  ["[data-part=call] button"],
 ];
 
 /** Returns the visible regions, from left to right. */

@@ -82,7 +82,7 @@ export class Chat {
     this.client = new KodamaClient({
       session,
       maxCatchUp: MAX_CATCH_UP,
-      features: ["state", "focus", "sidebar"],
+      features: ["state", "focus", "sidebar", "calls"],
       ...options,
     });
     const { api, changes, connection } = this.client;

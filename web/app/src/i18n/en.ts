@@ -1,5 +1,6 @@
 import { texts as admin } from "../features/admin/texts/en";
 import { texts as attachments } from "../features/attachments/texts/en";
+import { texts as calls } from "../features/calls/texts/en";
 import { texts as composer } from "../features/composer/texts/en";
 import { texts as invitations } from "../features/invitations/texts/en";
 import { texts as mentions } from "../features/mentions/texts/en";
@@ -23,6 +24,7 @@ import { texts as common } from "./texts/en";
 export const en = {
   ...admin,
   ...attachments,
+  ...calls,
   ...common,
   ...composer,
   ...invitations,

@@ -1,5 +1,6 @@
 import { texts as admin } from "../features/admin/texts/ja";
 import { texts as attachments } from "../features/attachments/texts/ja";
+import { texts as calls } from "../features/calls/texts/ja";
 import { texts as composer } from "../features/composer/texts/ja";
 import { texts as invitations } from "../features/invitations/texts/ja";
 import { texts as mentions } from "../features/mentions/texts/ja";
@@ -20,6 +21,7 @@ import { texts as common } from "./texts/ja";
 export const ja: InitialTexts = {
   ...admin,
   ...attachments,
+  ...calls,
   ...common,
   ...composer,
   ...invitations,

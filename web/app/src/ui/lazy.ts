@@ -104,14 +104,19 @@ async function retry<T>(load: () => Promise<T>): Promise<T> {
 /**
  * The server responds but the load fails again: it has been upgraded and has different files, or
  * the browser caches failed imports. Only a reload helps. It is left to the user if it has just
- * been tried, or if a form holds text. Message drafts are stored and survive it.
+ * been tried, if a form holds text, or if an element such as the call bar has `data-prevents-reload`.
+ * Message drafts are stored and survive it.
  */
 function reload(): undefined {
   const fields = document.querySelectorAll<HTMLInputElement>(
     "input:read-write, [role=dialog] textarea",
   );
   const last = Number(readStorage(KEY, "sessionStorage"));
-  if (Date.now() - last < RELOAD_COOLDOWN_MS || [...fields].some(({ value }) => value)) {
+  if (
+    Date.now() - last < RELOAD_COOLDOWN_MS ||
+    document.querySelector("[data-prevents-reload]") ||
+    [...fields].some(({ value }) => value)
+  ) {
     useFailedLoads.setState({ needsReload: true });
   } else {
     writeStorage(KEY, String(Date.now()), "sessionStorage");

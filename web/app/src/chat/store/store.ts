@@ -2,6 +2,7 @@ import type {
   ConnectionState,
   Message,
   NotificationSettings,
+  RoomCall,
   RoomEvent,
   Self,
   User,
@@ -71,6 +72,8 @@ export interface ChatState {
   readonly presence: ReadonlyMap<string, UserPresence>;
   /** The users who are typing, by room, in the order they started. */
   readonly typing: ReadonlyMap<string, readonly string[]>;
+  /** The calls in progress, by room. Empty while disconnected. */
+  readonly calls: ReadonlyMap<string, RoomCall>;
   readonly toast: Toast | null;
 }
 
@@ -100,6 +103,7 @@ export function createChatStore(self: Self, snapshot: Snapshot | null = null) {
     lastSentAt: new Map(),
     presence: new Map(),
     typing: new Map(),
+    calls: new Map(),
     toast: null,
   }));
 }

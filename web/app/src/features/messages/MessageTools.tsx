@@ -241,7 +241,8 @@ function useMessageShortcuts(
               target instanceof HTMLTextAreaElement && target.closest(part) && target.value === "";
             const last = isEmpty
               ? messages.findLast(
-                  ({ userId, seq }) => userId === chat.client.userId && find(seq) !== undefined,
+                  ({ userId, seq, call }) =>
+                    userId === chat.client.userId && !call && find(seq) !== undefined,
                 )
               : undefined;
             return last === undefined ? false : startEdit(last);

@@ -136,12 +136,13 @@ export function messageActions(
       isInToolbar: true,
       run: () => chat.attempt(() => chat.saved.toggle(message)),
     },
-    isOwn && {
-      name: "edit",
-      label: "message.edit",
-      icon: <Pencil size={17} aria-hidden="true" />,
-      run: () => startEdit(message),
-    },
+    isOwn &&
+      !message.call && {
+        name: "edit",
+        label: "message.edit",
+        icon: <Pencil size={17} aria-hidden="true" />,
+        run: () => startEdit(message),
+      },
     (isOwn || leads) &&
       message.poll !== undefined &&
       !message.poll.closed && {

@@ -1,7 +1,7 @@
 import type { Mention, Message, User } from "@kodama/client";
 import { useEffect } from "react";
 import { useChat, useChatState, useIsBlocked } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
+import { type Translate, useT } from "../../i18n/i18n";
 import { usePlainText } from "../../markdown/parse";
 
 /** In UTF-16 code units. No preview shows more. */
@@ -9,17 +9,28 @@ const MAX_LENGTH = 400;
 
 /** Returns the start of a message on one line, with mentions as the room shows them. */
 export function usePreview(
-  message: Pick<Message, "content" | "mentions" | "userId"> | null | undefined,
+  message: Pick<Message, "call" | "content" | "mentions" | "userId"> | null | undefined,
 ): string {
   const mentions = message?.mentions;
   const t = useT();
+  const selfId = useChatState(({ self }) => self.userId);
   const isBlocked = useIsBlocked(message?.userId);
   const text = usePlainText(
     message?.content.slice(0, MAX_LENGTH) ?? "",
     mentions,
     useMentionedUsers(mentions),
   );
-  return isBlocked ? t("message.blocked") : text;
+  return isBlocked ? t("message.blocked") : (message && callLabel(message, selfId, t)) || text;
+}
+
+/** Returns the translated text of a call message, or undefined for any other message. */
+export function callLabel(
+  { call, userId }: Pick<Message, "call" | "userId">,
+  selfId: string,
+  t: Translate,
+): string | undefined {
+  const missed = userId === selfId ? "call.unanswered" : "call.missed";
+  return call && t(call.missed ? missed : "call.ended");
 }
 
 /** Loads the mentioned users, and returns all known users by ID if there are mentions. */

@@ -1,13 +1,19 @@
 import type { Sound } from "../../browser/preferences";
 
-let audio: AudioContext | undefined;
+let shared: AudioContext | undefined;
+
+/** Returns the audio context that all notification sounds share. */
+export function audioContext(): AudioContext {
+  shared ??= new AudioContext();
+  return shared;
+}
 
 /** Plays a short synthesized sound: wooden clappers or a water drop. */
 export function playSound(sound: Sound): void {
   if (sound === "none" || typeof AudioContext === "undefined") {
     return;
   }
-  audio ??= new AudioContext();
+  const audio = audioContext();
   // Browsers suspend audio until the user has interacted with the page.
   void audio.resume().catch(() => undefined);
   const now = audio.currentTime + 0.02;
@@ -21,7 +27,8 @@ export function playSound(sound: Sound): void {
   }
 }
 
-function tone(
+/** Schedules a sine tone that fades out. */
+export function tone(
   context: AudioContext,
   {
     at,

@@ -9,6 +9,7 @@ import { useAction } from "../../requests/useAction";
 import { Button, IconButton } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { RoomFiles } from "../attachments/RoomFiles";
+import { MeetingButton } from "../calls/MeetingButton";
 import { RoomArchiveButton } from "../compliance/RoomArchiveButton";
 import { RoomRetention } from "../compliance/RoomRetention";
 import { IncomingWebhooks } from "../integrations/incoming/IncomingWebhooks";
@@ -85,6 +86,7 @@ export default function RoomDetails({
             {room.topic}
           </p>
         )}
+        <MeetingButton room={room} />
         {notificationsSlot}
         <SidebarPlacement roomId={room.roomId} />
         <RoomFiles roomId={room.roomId} />

@@ -1,5 +1,5 @@
 import type { Room } from "@kodama/client";
-import { Archive, BellOff, Hash, Lock, Pencil } from "lucide-react";
+import { Archive, BellOff, Hash, Lock, Pencil, Phone } from "lucide-react";
 import { memo, useEffect, useRef } from "react";
 import type { Route } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
@@ -44,6 +44,7 @@ export const RoomItem = memo(function RoomItem({
   const mention = room.mentions?.[0];
   const muted = isMuted(room.notificationSettings);
   const draft = useHasDraft(room, open);
+  const hasCall = useChatState(({ calls }) => calls.has(room.roomId));
   const item = useLoadGroupMembers(room);
   const isUnread = mention !== undefined || (room.unread > 0 && !open && !muted);
   return (
@@ -72,6 +73,9 @@ export const RoomItem = memo(function RoomItem({
         </span>
         {isUnread && room.unread > 0 && <Preview room={room} />}
       </span>
+      {hasCall && !rail && (
+        <Phone size={14} role="img" aria-label={t("call.ongoing")} className="shrink-0 text-moss" />
+      )}
       {draft && !rail && (
         <Pencil size={14} role="img" aria-label={t("sidebar.draft")} className="shrink-0" />
       )}

@@ -1,7 +1,9 @@
 import type { Message, TimelineView } from "@kodama/client";
 import { useEffect, useRef, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
 import { plainText } from "../../markdown/parse";
+import { callLabel } from "../messages/preview";
 
 /** After a burst, only this many of the latest messages are announced. */
 const MAX_ANNOUNCEMENTS = 5;
@@ -18,6 +20,7 @@ export function Announcer({
   readonly roomId?: string;
   readonly view: TimelineView;
 }) {
+  const t = useT();
   const { client, store } = useChat();
   const users = useChatState((state) => state.users);
   const announcements = useChatState((state) => state.commandResponses.get(roomId ?? ""));
@@ -42,12 +45,14 @@ export function Announcer({
       setSpoken((known) => [...known, ...fresh].slice(-MAX_ANNOUNCEMENTS));
     }
   }, [status, messages, hasAfter, client, store]);
+  const textOf = (message: Message) =>
+    callLabel(message, client.userId, t) ?? plainText(message.content, message.mentions, users);
   return (
     <div aria-live="polite" aria-relevant="additions" className="sr-only">
-      {spoken.map(({ seq, userId, content, mentions }) => (
+      {spoken.map((message) => (
         <p
-          key={seq}
-        >{`${users.get(userId)?.displayName ?? ""}: ${plainText(content, mentions, users)}`}</p>
+          key={message.seq}
+        >{`${users.get(message.userId)?.displayName ?? ""}: ${textOf(message)}`}</p>
       ))}
       {announcements?.map(({ number, text }) => (
         <p key={number}>{plainText(text)}</p>

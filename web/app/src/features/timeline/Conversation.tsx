@@ -26,6 +26,7 @@ import { useTimeline } from "./useTimeline";
 const DeliveryWarnings = lazyComponent(() => import("../composer/DeliveryWarnings"), {
   lazyTexts: false,
 });
+const OngoingCall = lazyComponent(() => import("../calls/OngoingCall"));
 const JoinChannelPrompt = lazyComponent(() => import("./JoinChannelPrompt"));
 
 /** Components and callbacks supplied by other features. */
@@ -96,6 +97,7 @@ function Conversation({
   const { roomId } = room;
   const { timeline, view, opening } = useTimeline(room, seq);
   const [scrollTarget, setScrollTarget] = useScrollTarget(seq);
+  const hasCall = useChatState(({ calls }) => calls.has(roomId));
 
   useEffect(() => {
     chat.reads.held.delete(roomId);
@@ -150,6 +152,7 @@ function Conversation({
   return (
     <main id="main" tabIndex={-1} className="flex min-w-0 flex-1 flex-col outline-none">
       <ConversationHeader room={room} />
+      <Suspense>{hasCall && <OngoingCall room={room} />}</Suspense>
       <Header room={room} onGo={(seq) => setScrollTarget({ seq })} />
       <GoToMessageContext value={go}>
         <MessageSlotsContext value={messageSlots}>

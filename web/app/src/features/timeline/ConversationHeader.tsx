@@ -12,6 +12,7 @@ import { AvatarStack } from "../../ui/AvatarStack";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
+import { CallButton } from "../calls/CallButton";
 import { searchOf } from "../search/plugin";
 import { formatFilter } from "../search/query";
 
@@ -60,6 +61,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
           {room.topic ? <span title={room.topic}>{` · ${room.topic}`}</span> : null}
         </p>
       </div>
+      <CallButton room={room} />
       {room.role !== null && <SearchInRoomButton room={room} />}
       {room.role !== null && (
         <button

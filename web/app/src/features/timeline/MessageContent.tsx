@@ -9,6 +9,7 @@ import { MessageSlotsContext } from "./slots";
 import { useMentionRanges } from "./useMentions";
 
 const Attachments = lazyComponent(() => import("../attachments/Attachments"));
+const CallMessage = lazyComponent(() => import("../calls/CallMessage"));
 const Forwarded = lazyComponent(() => import("./embeds/Forwarded"));
 
 /** The message text, if any, and the attachments below it, which stay visible during an edit. */
@@ -35,6 +36,15 @@ export function MessageContent({
   const canCheck = useChatState(
     ({ rooms }) => row.mine && !rooms.get(message?.roomId ?? "")?.archived,
   );
+  if (message?.call) {
+    return (
+      <Text row={row}>
+        <Suspense fallback={<div className="h-12" />}>
+          <CallMessage id={id} message={message} />
+        </Suspense>
+      </Text>
+    );
+  }
   return (
     <>
       <Text row={row}>

@@ -1,0 +1,50 @@
+import { useEffect } from "react";
+import { useStore } from "zustand";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { CallBar } from "./bar/CallBar";
+import { CallAlert } from "./CallAlert";
+import { IncomingCalls } from "./IncomingCalls";
+import { joinRequestedCall } from "./joinCall";
+import type { CallFailure } from "./media/types";
+import { ownCallOf } from "./store";
+
+/**
+ * The user's call and the incoming calls. All that a call needs is imported statically from here,
+ * because a deploy during the call removes this version's scripts from the server.
+ */
+export default function CallLayer() {
+  const t = useT();
+  const chat = useChat();
+  const own = ownCallOf(chat);
+  const { request, call, connectedAt, failure } = useStore(own);
+  useEffect(() => request && joinRequestedCall(chat), [chat, request]);
+  return (
+    <>
+      {call && <CallBar key={call.roomId} call={call} connectedAt={connectedAt} />}
+      {failure && (
+        <div data-part="call" className="m-2 shrink-0 md:mb-0">
+          <CallAlert
+            text={t(failureKey(failure))}
+            action={t("app.close")}
+            onAction={() => own.setState({ failure: undefined })}
+          />
+        </div>
+      )}
+      <IncomingCalls />
+    </>
+  );
+}
+
+function failureKey(failure: CallFailure) {
+  switch (failure) {
+    case "denied":
+      return "call.microphone.denied";
+    case "no_microphone":
+      return "call.microphone.missing";
+    case "microphone_busy":
+      return "call.microphone.busy";
+    default:
+      return `call.failure.${failure}` as const;
+  }
+}

@@ -1,0 +1,37 @@
+import type { Room } from "@kodama/client";
+import { Video } from "lucide-react";
+import { useEffect, useState } from "react";
+import { useChat } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { Button } from "../../ui/Button";
+import { useRoomCall } from "./CallButton";
+import { requestCall } from "./store";
+
+/** Starts a meeting in an external service. Shown only if the team has a link template. */
+export function MeetingButton({ room }: { readonly room: Room }) {
+  const t = useT();
+  const chat = useChat();
+  const { call, canStart, isOnline } = useRoomCall(room);
+  const [isAvailable, setAvailable] = useState(false);
+  useEffect(() => {
+    if (isOnline) {
+      chat.client.api.server().then(
+        ({ meetings }) => setAvailable(meetings === true),
+        () => undefined, // The request is repeated after a reconnect.
+      );
+    }
+  }, [chat, isOnline]);
+  return (
+    isAvailable &&
+    canStart && (
+      <Button
+        disabled={call !== undefined || !isOnline}
+        onClick={() => requestCall(chat, room.roomId, true)}
+        className="mx-5 my-2"
+      >
+        <Video size={17} aria-hidden="true" />
+        <span>{t("call.meeting.start")}</span>
+      </Button>
+    )
+  );
+}
