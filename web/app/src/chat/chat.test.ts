@@ -40,6 +40,7 @@ vi.mock("@kodama/client", async (original) => ({
     api = fake.api;
     userId = "u-self";
     connection = { get: () => ({ status: "online" }), subscribe: () => () => undefined };
+    calls = { subscribe: () => () => undefined };
     watchPresence = fake.watchPresence;
     focus = fake.focus;
     read = fake.read;

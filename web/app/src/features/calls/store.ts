@@ -29,6 +29,12 @@ export function requestCall(chat: Chat, roomId: string, meeting = false): void {
 export const callsPlugin: ChatPlugin = {
   start: (chat) => [
     chat.client.calls.subscribe(() => chat.store.setState({ calls: chat.client.calls.get() })),
+    chat.client.connection.subscribe(() => {
+      if (chat.client.connection.get().status === "waiting") {
+        // If the code is still loading, the microphone must not open long after the click.
+        ownCallOf(chat).setState({ request: undefined });
+      }
+    }),
     onCallAnswered((request) => ownCallOf(chat).setState({ request })),
     () => ownCallOf(chat).getState().call?.leave(),
   ],
