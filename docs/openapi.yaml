@@ -68,6 +68,7 @@ info:
     | 409 | `managed` | A directory or identity provider manages the password or the group's members. Make the change there. |
     | 409 | `not_configured` | LDAP is not configured. Add the `ldap.*` settings and restart the server. |
     | 409 | `sync_running` | A directory sync is in progress. Wait until it finishes. |
+    | 409 | `call_full` | The call has reached `calls.max-participants`. Try again when a participant has left. |
     | 412 | `other_version` | The tus version is not supported. Send `Tus-Resumable: 1.0.0`. |
     | 413 | `too_large` | The request body or message content exceeds the size limit. |
     | 413 | `over_quota` | The file exceeds the storage quota described in `quota`. Upload a smaller file or delete files. |
@@ -200,6 +201,9 @@ tags:
   - name: files
     x-displayName: Files and custom emoji
     description: File attachments and custom emoji. Upload a file first, then attach it to a message.
+  - name: calls
+    x-displayName: Calls
+    description: Voice and video calls, and external meetings. The server rings and relays signals; media flows by WebRTC.
   - name: sync
     x-displayName: Synchronization
     description: Fetch message changes and store per-device sync cursors for clients that keep no state of their own.
@@ -3109,6 +3113,156 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/call:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: getCall
+      x-permission: read
+      tags: [calls]
+      summary: Get the call of a room
+      description: |
+        A room has at most one call. Returns 404 if it has none. WebSocket connections with the `calls` feature receive the same state
+        in `call` frames.
+      responses:
+        "200":
+          description: The call.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Call"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    post:
+      operationId: joinCall
+      x-permission: write
+      tags: [calls]
+      summary: Start or join a call
+      description: |
+        Joins the room's call, or starts one if there is none. Concurrent requests result in one call. Any member can join, but starting
+        returns 403 unless the caller may post in the room. Participants then exchange `signal` frames to connect by WebRTC.
+
+        In a direct room or a group, a new call rings the other members for 45 seconds, or until they join or decline. It does not ring
+        a member who is in quiet hours, has muted the room or has blocked the caller. A call in a channel never rings.
+
+        A participant is removed 30 seconds after their connection closes. After reconnecting, join again with the new `session_id` and
+        the `call_id`: the new session replaces the old one of the same device. Repeating a request only renews the TURN credentials.
+        Participants are also removed when they leave the room or are deactivated. Archiving or deleting the room ends the call, and so
+        does a block in a direct room.
+
+        Requests are limited to one per second per user, with a burst of 120.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/CallJoin"}
+            examples:
+              start:
+                value: {session_id: gw1-42}
+              answer:
+                value: {session_id: gw1-42, call_id: "18236051738900"}
+              meeting:
+                value: {session_id: gw1-42, meeting: true}
+      responses:
+        "200":
+          description: The caller is a participant.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/JoinedCall"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/CallFull"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/call/leave:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: leaveCall
+      x-permission: write
+      tags: [calls]
+      summary: Leave a call
+      description: |
+        Removes one of the caller's sessions from the call, even if its connection has closed. Any other session is ignored. When the last
+        participant leaves, the call ends, and the server posts a message of the type `call` as the user who started it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/CallLeave"}
+            examples:
+              leave:
+                value: {session_id: gw1-42}
+      responses:
+        "204": {description: The caller is not in the call with this session.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/call/decline:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: declineCall
+      x-permission: write
+      tags: [calls]
+      summary: Decline a call
+      description: |
+        Stops the ringing on all devices of the user. The call continues, and the user can still join it. Has no effect if no call rings.
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/CallDecline"}
+            examples:
+              decline:
+                value: {call_id: "18236051738900"}
+      responses:
+        "204": {description: The call does not ring for the user.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/calls/relay:
+    get:
+      operationId: getCallRelay
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Get credentials to test the TURN relay
+      description: |
+        Returns the STUN and TURN servers that participants receive, with new credentials. The server does not contact them.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: The configured servers.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CallRelay"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -7336,6 +7490,15 @@ components:
             properties:
               status: {const: 409}
               code: {enum: [not_configured, sync_running]}
+    CallFull:
+      description: The call has reached its participant limit.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 409}
+              code: {const: call_full}
     LastAdmin:
       description: The change would leave the server without an administrator.
       content:
@@ -7519,6 +7682,7 @@ components:
             - managed
             - not_configured
             - sync_running
+            - call_full
             - too_large
             - over_quota
             - invalid
@@ -7631,6 +7795,7 @@ components:
         registration: {$ref: "#/components/schemas/Registration"}
         first: {type: boolean, description: True if the server has no administrator yet. Otherwise absent.}
         email: {type: boolean, description: True if the server can send email. Otherwise absent.}
+        meetings: {type: boolean, description: True if users can start external meetings. Otherwise absent.}
         email_domains:
           description: |
             The email domains that can register through `POST /auth/register/email`. Absent if registration does not require an email
@@ -8375,6 +8540,7 @@ components:
         confirmations: {$ref: "#/components/schemas/Confirmations"}
         forwarded: {$ref: "#/components/schemas/Forwarded"}
         links: {$ref: "#/components/schemas/LinkPreviews"}
+        call: {$ref: "#/components/schemas/CallSummary"}
         rev:
           type: integer
           format: int64
@@ -8489,6 +8655,84 @@ components:
         user_id: {$ref: "#/components/schemas/Id"}
         room_id: {$ref: "#/components/schemas/Id"}
         seq: {$ref: "#/components/schemas/Seq"}
+    CallJoin:
+      type: object
+      required: [session_id]
+      properties:
+        session_id:
+          type: string
+          description: From the `welcome` frame of the caller's open connection with the `calls` feature. Any other value returns 422.
+        call_id:
+          description: Joins only this call, and returns 404 if it has ended. Use it to answer or rejoin, so that no new call starts.
+          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+        meeting:
+          type: [boolean, "null"]
+          description: |
+            If the request starts a call, makes it an external meeting with a `meeting_url`. Returns 422 unless `meeting_url_template` is
+            set. A meeting rings like a call, but has up to 1,000 participants and no ICE servers.
+    CallLeave:
+      type: object
+      required: [session_id]
+      properties:
+        session_id: {type: string}
+    CallDecline:
+      type: object
+      properties:
+        call_id:
+          description: Declines only this call. Defaults to the room's current call.
+          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+    Call:
+      type: object
+      required: [call_id, participants]
+      properties:
+        call_id: {$ref: "#/components/schemas/Id"}
+        participants: {$ref: "#/components/schemas/CallParticipants"}
+        meeting_url: {type: string, description: The link of an external meeting. Absent for a WebRTC call.}
+    JoinedCall:
+      type: object
+      required: [call_id, participants, ice_servers]
+      properties:
+        call_id: {$ref: "#/components/schemas/Id"}
+        participants: {$ref: "#/components/schemas/CallParticipants"}
+        meeting_url: {type: string, description: The link of an external meeting. Absent for a WebRTC call.}
+        ice_servers: {$ref: "#/components/schemas/IceServers"}
+        ice_transport_policy: {enum: [relay], description: The `iceTransportPolicy` to use. Absent unless `calls.relay-only` is set.}
+    CallParticipants:
+      type: array
+      description: One item per device, in the order of joining.
+      items:
+        type: object
+        required: [session_id, user_id]
+        properties:
+          session_id: {type: string}
+          user_id: {$ref: "#/components/schemas/Id"}
+    CallRelay:
+      type: object
+      required: [ice_servers]
+      properties:
+        ice_servers: {$ref: "#/components/schemas/IceServers"}
+    IceServers:
+      type: array
+      description: The `iceServers` of an `RTCPeerConnection`. Empty unless `calls.stun-urls` or `calls.turn-urls` is set.
+      items:
+        type: object
+        required: [urls]
+        properties:
+          urls: {type: array, items: {type: string}}
+          username: {type: string, description: Only for TURN. It starts with the Unix time at which the credential expires.}
+          credential: {type: string, description: Only for TURN. Valid for `calls.credential-lifetime`.}
+    CallSummary:
+      type: object
+      description: Present on the message that the server posts when a call ends. Clients cannot set it. Editing such a message returns 403.
+      required: [duration_s, user_ids]
+      properties:
+        duration_s: {type: integer, format: int64, minimum: 0, description: "How long the call was `active`, in seconds. Ringing does not count."}
+        user_ids:
+          description: The users who joined, in order.
+          type: array
+          maxItems: 1000
+          items: {$ref: "#/components/schemas/Id"}
+        missed: {type: boolean, description: True if only the user who started the call joined it. Otherwise absent.}
     LinkPreviews:
       type: array
       maxItems: 3
@@ -9608,6 +9852,7 @@ components:
         file_quota_per_person:
           {type: integer, format: int64, minimum: 0, description: "The storage quota per user, in bytes. The default, 0, means unlimited."}
         link_previews: {type: boolean, description: Whether the server fetches previews of links in messages. Defaults to false.}
+        meeting_url_template: {type: string, description: The template for links to external meetings. Absent if there is none.}
         blocked_words: {type: array, maxItems: 1000, items: {type: string}, description: The words and phrases that messages must not contain.}
         fixed:
           description: |
@@ -9638,6 +9883,12 @@ components:
         file_quota: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
         file_quota_per_person: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
         link_previews: {type: [boolean, "null"]}
+        meeting_url_template:
+          description: |
+            An HTTP or HTTPS URL that contains `{id}`, such as `https://meet.example.com/{id}`. Each external meeting replaces `{id}` with
+            an unguessable ID. An empty string removes the template.
+          type: [string, "null"]
+          maxLength: 500
         blocked_words:
           description: |
             Replaces the blocked words. Sending or editing a message that contains one returns 422 `blocked_word`. Text is normalized as in

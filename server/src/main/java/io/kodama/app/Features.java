@@ -4,6 +4,7 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.admin.AdminFeature;
 import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.feature.calls.CallsFeature;
 import io.kodama.feature.compliance.ComplianceFeature;
 import io.kodama.feature.email.EmailFeature;
 import io.kodama.feature.emoji.EmojiFeature;
@@ -56,6 +57,7 @@ public final class Features {
     add(new SearchFeature(core));
     add(new NotificationsFeature(core));
     add(new SavedMessagesFeature(core));
+    add(new CallsFeature(core));
     add(new SidebarFeature(core));
     add(new LinkPreviewsFeature(core));
     add(new ScheduledMessagesFeature(core));

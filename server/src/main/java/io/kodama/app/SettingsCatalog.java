@@ -7,6 +7,7 @@ import io.kodama.core.live.LiveSettings;
 import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.feature.attachments.AttachmentSettings;
+import io.kodama.feature.calls.CallSettings;
 import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.search.SearchSettings;
@@ -46,6 +47,7 @@ public final class SettingsCatalog {
           GatewaySettings.SECTION,
           RebalanceSettings.GROUP,
           LiveSettings.GROUP,
+          CallSettings.GROUP,
           PushSettings.GROUP,
           OutboundSettings.ALLOWED_NETWORKS,
           AuthSettings.SECTION,

@@ -5,6 +5,7 @@ import io.kodama.app.SettingsCatalog;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rules.BlockedWords;
 import io.kodama.core.store.Actor;
+import io.kodama.core.user.MeetingUrlTemplate;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,6 +38,7 @@ final class TeamCommand implements Runnable {
   private static final Map<String, String> KEYS = keys();
 
   private static final String LINK_PREVIEWS = "link-previews";
+  private static final String MEETING_URL_TEMPLATE = "meeting-url-template";
   private static final String WORDS = "blocked-words";
   private static final String WORDS_FILE = "blocked-words-file";
 
@@ -82,6 +85,9 @@ final class TeamCommand implements Runnable {
         "email-domains="
             + (current.emailDomains().isEmpty() ? "*" : String.join(",", current.emailDomains())));
     out.println(LINK_PREVIEWS + "=" + installation.stores().settings().linkPreviewsEnabled());
+    Optional<MeetingUrlTemplate> template =
+        installation.stores().settings().findMeetingUrlTemplate();
+    out.println(MEETING_URL_TEMPLATE + "=" + template.map(MeetingUrlTemplate::text).orElse(""));
     out.println(
         WORDS
             + "="
@@ -124,6 +130,7 @@ final class TeamCommand implements Runnable {
           "retention-days=365 (0: keep forever)  room-retention=admins|owners",
           "email-domains=example.com,example.org (*: any; requires mail.host)",
           "link-previews=true|false",
+          "meeting-url-template=https://meet.example.com/{id} (empty: none)",
           "blocked-words=WORD,WORD (empty: none)  blocked-words-file=FILE (one per line)"
         })
     private Map<String, String> choices = new LinkedHashMap<>();
@@ -131,6 +138,7 @@ final class TeamCommand implements Runnable {
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       List<String> words = parseWords(choices.remove(WORDS), choices.remove(WORDS_FILE));
+      String template = choices.remove(MEETING_URL_TEMPLATE);
       String linkPreviews = choices.remove(LINK_PREVIEWS);
       if (linkPreviews != null && !linkPreviews.matches("true|false")) {
         throw new StartupException("Nothing was changed. link-previews must be true or false.");
@@ -140,11 +148,12 @@ final class TeamCommand implements Runnable {
         String key = KEYS.get(choice.getKey());
         if (key == null) {
           throw new StartupException(
-              "Unknown setting %s. The settings are: %s, %s, %s, %s."
+              "Unknown setting %s. The settings are: %s, %s, %s, %s, %s."
                   .formatted(
                       choice.getKey(),
                       String.join(", ", KEYS.keySet()),
                       LINK_PREVIEWS,
+                      MEETING_URL_TEMPLATE,
                       WORDS,
                       WORDS_FILE));
         }
@@ -156,6 +165,13 @@ final class TeamCommand implements Runnable {
         throw new StartupException(
             "email-domains requires a mail server (mail.host), because addresses are verified by"
                 + " email.");
+      }
+      if (template != null) {
+        installation
+            .stores()
+            .settings()
+            .setMeetingUrlTemplate(
+                parseTemplate(template), Actor.OPERATOR, InstantSource.system().instant());
       }
       TeamSettingsService teamSettings = settingsService(installation, config);
       teamSettings.update(requested, Actor.OPERATOR);
@@ -181,6 +197,14 @@ final class TeamCommand implements Runnable {
             "The server's configuration overrides this setting. Change it there.");
       }
       return show(installation, current, out);
+    }
+
+    private static Optional<MeetingUrlTemplate> parseTemplate(String text) throws StartupException {
+      try {
+        return MeetingUrlTemplate.parse(text);
+      } catch (IllegalArgumentException e) {
+        throw new StartupException("Nothing was changed. " + e.getMessage(), e);
+      }
     }
 
     private static @Nullable List<String> parseWords(@Nullable String text, @Nullable String file)

@@ -1,11 +1,13 @@
 package io.kodama.core.auth;
 
 import io.kodama.core.store.Actor;
+import io.kodama.core.user.MeetingUrlTemplate;
 import io.kodama.core.user.TeamSettingsStore;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -30,6 +32,11 @@ public final class TeamSettingsService {
 
   public TeamConfig current() {
     return TeamConfig.DEFAULT.with(fixed.or(store.read()));
+  }
+
+  /** Returns the template for links to external meetings, if an administrator has set one. */
+  public Optional<MeetingUrlTemplate> meetingUrlTemplate() {
+    return store.findMeetingUrlTemplate();
   }
 
   /**

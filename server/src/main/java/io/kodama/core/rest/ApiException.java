@@ -49,6 +49,7 @@ public final class ApiException extends RuntimeException {
     MANAGED(409, "Managed by a directory"),
     NOT_CONFIGURED(409, "Not configured"),
     SYNC_RUNNING(409, "A sync is running"),
+    CALL_FULL(409, "Call full"),
     OTHER_OFFSET(409, "Upload offset mismatch"),
     OTHER_VERSION(412, "Unsupported tus version"),
     TOO_LARGE(413, "Too large"),

@@ -21,6 +21,9 @@ public record ApiRateLimits(RateLimiter limiter, Rate login, Rate rooms, Rate me
   /** Slash commands and button presses per user. Each causes a request to an integration. */
   private static final Rate BOT_INTERACTION_RATE = Rate.perSecond(5, 30);
 
+  /** Calls that a user starts or joins. Each is published to the room, and may ring its members. */
+  private static final Rate CALL_JOIN_RATE = Rate.perSecond(1, 120);
+
   /** Counts a password attempt by a signed-in user. */
   public void checkPasswordAttempt(UserId user) {
     acquireOrThrow("password:" + user, login);
@@ -36,6 +39,10 @@ public record ApiRateLimits(RateLimiter limiter, Rate login, Rate rooms, Rate me
 
   public void checkBotInteraction(UserId user) {
     acquireOrThrow("programs:" + user, BOT_INTERACTION_RATE);
+  }
+
+  public void checkCallJoin(UserId user) {
+    acquireOrThrow("calls:" + user, CALL_JOIN_RATE);
   }
 
   public void checkProfileChange(UserId user) {

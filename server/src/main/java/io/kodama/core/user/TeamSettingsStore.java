@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,8 @@ public record TeamSettingsStore(ChatDatabase database) {
 
   private static final Sql LINK_PREVIEWS_ENABLED = Sql.of("link_previews_enabled");
   private static final Sql SET_LINK_PREVIEWS = Sql.of("set_link_previews");
+  private static final Sql FIND_MEETING_URL_TEMPLATE = Sql.of("find_meeting_url_template");
+  private static final Sql SET_MEETING_URL_TEMPLATE = Sql.of("set_meeting_url_template");
   private static final Sql REVOKE_SELF_REGISTRATIONS = Sql.of("revoke_self_registrations");
 
   public TeamOverrides read() {
@@ -71,6 +74,29 @@ public record TeamSettingsStore(ChatDatabase database) {
           if (SET_LINK_PREVIEWS.on(connection).set("enabled", enabled).updateAny()) {
             new AuditLogWriter(connection, by, now)
                 .add(Action.SETTINGS_CHANGED, "", "link_previews: " + enabled);
+          }
+          return true;
+        });
+  }
+
+  public Optional<MeetingUrlTemplate> findMeetingUrlTemplate() {
+    return database
+        .query(FIND_MEETING_URL_TEMPLATE)
+        .one(row -> new MeetingUrlTemplate(row.getString(1)));
+  }
+
+  /** Not part of {@link TeamOverrides}, so that an import never sends meetings to another site. */
+  public void setMeetingUrlTemplate(Optional<MeetingUrlTemplate> template, Actor by, Instant now) {
+    String text = template.map(MeetingUrlTemplate::text).orElse(null);
+    database.transact(
+        "set the meeting link template",
+        connection -> {
+          if (SET_MEETING_URL_TEMPLATE.on(connection).set("template", text).updateAny()) {
+            new AuditLogWriter(connection, by, now)
+                .add(
+                    Action.SETTINGS_CHANGED,
+                    "",
+                    "meeting_url_template: " + Objects.toString(text, "none"));
           }
           return true;
         });

@@ -23,3 +23,9 @@ SELECT 1 FROM team_settings WHERE link_previews
 
 -- name: set_link_previews
 UPDATE team_settings SET link_previews = :enabled WHERE link_previews <> :enabled
+
+-- name: find_meeting_url_template
+SELECT meeting_url_template FROM team_settings WHERE meeting_url_template IS NOT NULL
+
+-- name: set_meeting_url_template
+UPDATE team_settings SET meeting_url_template = :template WHERE meeting_url_template IS DISTINCT FROM :template

@@ -14,11 +14,13 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.BlockedWords;
 import io.kodama.core.rules.SendingRules;
+import io.kodama.core.user.MeetingUrlTemplate;
 import io.kodama.core.user.TeamSettingsStore;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators read and change the server-wide settings. */
@@ -54,10 +56,15 @@ public record ServerSettingsRoutes(
       long fileQuotaPerPerson,
       List<String> blockedWords,
       boolean linkPreviews,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String meetingUrlTemplate,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {
 
     static SettingsView of(
-        TeamConfig config, TeamOverrides fixed, List<String> blockedWords, boolean linkPreviews) {
+        TeamConfig config,
+        TeamOverrides fixed,
+        List<String> blockedWords,
+        boolean linkPreviews,
+        String meetingUrlTemplate) {
       return new SettingsView(
           config.name(),
           ApiJson.wireName(config.registration()),
@@ -72,6 +79,7 @@ public record ServerSettingsRoutes(
           config.fileQuotaPerPerson(),
           blockedWords,
           linkPreviews,
+          meetingUrlTemplate,
           SettingsUpdate.fieldNames(fixed));
     }
   }
@@ -89,13 +97,16 @@ public record ServerSettingsRoutes(
 
   public record LinkPreviewsUpdate(@Nullable Boolean linkPreviews) {}
 
+  public record MeetingsUpdate(@Nullable String meetingUrlTemplate) {}
+
   private ApiResponse get(ApiRequest request) {
     return ApiResponse.ok(
         SettingsView.of(
             teamSettings.current(),
             teamSettings.fixed(),
             rules.store().findBlockedWords(),
-            store.linkPreviewsEnabled()));
+            store.linkPreviewsEnabled(),
+            teamSettings.meetingUrlTemplate().map(MeetingUrlTemplate::text).orElse("")));
   }
 
   private ApiResponse update(ApiRequest request) {
@@ -107,6 +118,10 @@ public record ServerSettingsRoutes(
     }
     List<String> words = request.body(BlockedWordsUpdate.class).validated();
     Boolean linkPreviews = request.body(LinkPreviewsUpdate.class).linkPreviews();
+    String template = request.body(MeetingsUpdate.class).meetingUrlTemplate();
+    if (template != null) {
+      store.setMeetingUrlTemplate(parseTemplate(template), request.actor(), clock.instant());
+    }
     if (linkPreviews != null) {
       store.setLinkPreviews(linkPreviews, request.actor(), clock.instant());
     }
@@ -117,5 +132,13 @@ public record ServerSettingsRoutes(
       rules.refresh();
     }
     return get(request);
+  }
+
+  private static Optional<MeetingUrlTemplate> parseTemplate(String text) {
+    try {
+      return MeetingUrlTemplate.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw ApiException.invalid("meeting_url_template is invalid. " + e.getMessage());
+    }
   }
 }

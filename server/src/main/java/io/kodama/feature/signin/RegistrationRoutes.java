@@ -74,6 +74,7 @@ public record RegistrationRoutes(
   /**
    * @param first whether the server has no administrator yet
    * @param email whether the server can email links, such as for a password reset
+   * @param meetings whether users can start external meetings
    * @param emailDomains the domains whose addresses may register through {@code POST
    *     /auth/register/email}
    * @param fixed the setup fields that are already set by configuration files or the environment
@@ -83,6 +84,7 @@ public record RegistrationRoutes(
       String registration,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean first,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean email,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean meetings,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emailDomains,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {}
 
@@ -95,6 +97,7 @@ public record RegistrationRoutes(
             ApiJson.wireName(settings.registration()),
             first,
             emailEnabled,
+            teamSettings.meetingUrlTemplate().isPresent(),
             settings.registration() == RegistrationPolicy.OPEN
                 ? settings.emailDomains()
                 : List.of(),

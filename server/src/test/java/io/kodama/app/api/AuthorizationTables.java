@@ -137,6 +137,7 @@ final class AuthorizationTables {
       GET     /admin/ldap                    | 403 403 200 200
       POST    /admin/ldap/test               | 403 403 409 409
       POST    /admin/ldap/sync               | 403 403 409 409
+      GET     /admin/calls/relay             | 403 403 200 200
       GET     /blocks                        | 200 200 200 403
       PUT     /blocks/{user_id}              | 422 204 204 403
       DELETE  /blocks/{user_id}              | 422 204 204 403
@@ -228,6 +229,10 @@ final class AuthorizationTables {
       PUT     /bans/OTHER_ADMIN          | 204 403 403 404 404 404
       PUT     /bans/STRANGER             | 204 204 403 404 404 404
       DELETE  /bans/OTHER_MEMBER         | 204 204 403 404 404 404
+      GET     /call                      | 404 404 404 404 404 404
+      POST    /call                      | 422 422 422 404 404 404
+      POST    /call/leave                | 204 204 204 404 404 404
+      POST    /call/decline              | 204 204 204 404 404 404
       """);
 
   /**
@@ -316,6 +321,10 @@ final class AuthorizationTables {
       GET     /bans                      | 404 404 403 404 404 404
       PUT     /bans/OTHER_MEMBER         | 404 404 403 404 404 404
       DELETE  /bans/OTHER_MEMBER         | 404 404 403 404 404 404
+      GET     /call                      | 404 404 404 404 404 404
+      POST    /call                      | 404 404 422 404 404 404
+      POST    /call/leave                | 404 404 204 404 404 404
+      POST    /call/decline              | 404 404 204 404 404 404
       """);
 
   /** The calls whose status differs for a guest, who is a room admin in those of a room. */

@@ -1,0 +1,52 @@
+package io.kodama.feature.calls;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+
+/**
+ * Applies timeouts and changes of rooms and accounts to calls. Any number of processes can run it.
+ * Not thread-safe.
+ *
+ * <p>Clients cannot reconnect while the server or its database is down, but their media still
+ * flows. Participants therefore expire only after this job has run without interruption for a whole
+ * {@link CallStore#RECONNECT_TIMEOUT}.
+ */
+final class CallExpiry {
+
+  /** A longer gap between successful runs counts as an outage. */
+  private static final Duration MAX_GAP = Duration.ofSeconds(5);
+
+  private final CallStore store;
+  private final CallService calls;
+  private final InstantSource clock;
+  private Instant lastRun = Instant.MIN;
+  private Instant graceEnd = Instant.MAX;
+
+  CallExpiry(CallStore store, CallService calls, InstantSource clock) {
+    this.store = store;
+    this.calls = calls;
+    this.clock = clock;
+  }
+
+  void runOnce() {
+    List<CallStore.Outdated> due = store.listOutdated();
+    recordProgress();
+    for (CallStore.Outdated call : due) {
+      boolean expire = !call.disconnected().isEmpty() && lastRun.isAfter(graceEnd);
+      if (expire || !call.unauthorized().isEmpty() || !call.silenced().isEmpty()) {
+        calls.removeOutdated(call.room(), expire);
+        recordProgress();
+      }
+    }
+  }
+
+  private void recordProgress() {
+    Instant now = clock.instant();
+    if (now.isAfter(lastRun.plus(MAX_GAP))) {
+      graceEnd = now.plus(CallStore.RECONNECT_TIMEOUT);
+    }
+    lastRun = now;
+  }
+}

@@ -1,0 +1,78 @@
+package io.kodama.feature.calls;
+
+import io.kodama.core.call.CallDirectory;
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.DependsOn;
+import io.kodama.core.feature.Feature;
+import io.kodama.feature.notifications.NotificationsFeature;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.runtime.StartupException;
+import java.time.Duration;
+
+/**
+ * Voice and video calls, and external meetings. It has no user data to export or erase: a deleted
+ * user leaves all calls, and only a message remains of an ended call.
+ */
+@DependsOn(NotificationsFeature.class)
+public record CallsFeature(CoreServices core) implements Feature {
+  private static final Duration EXPIRY_INTERVAL = Duration.ofMillis(500);
+  private static final Duration OUTBOX_INTERVAL = Duration.ofSeconds(1);
+
+  /** Returns the stored calls, for the gateway. It works in any role and before {@link #start}. */
+  public CallDirectory directory() {
+    return store();
+  }
+
+  @Override
+  public void start() throws StartupException {
+    if (core.hasRole(ServerRole.API)) {
+      CallExpiry expiry = new CallExpiry(store(), service(), core.clock());
+      startJob("call-expiry", EXPIRY_INTERVAL, expiry::runOnce);
+      startJob("call-messages", OUTBOX_INTERVAL, outbox()::runOnce);
+    }
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) throws StartupException {
+    api.add(
+        new CallRoutes(
+            service(),
+            outbox(),
+            core.adapters().calls(),
+            config(),
+            core.teamSettings(),
+            api.access(),
+            api.limits(),
+            core.clock()));
+  }
+
+  private void startJob(String name, Duration interval, Runnable job) {
+    PeriodicTask task = new PeriodicTask(name, interval, job);
+    core.lifecycle().onStop(name, task::close);
+    task.startDelayed();
+  }
+
+  private CallConfig config() {
+    return core.config().get(CallSettings.GROUP);
+  }
+
+  private CallStore store() {
+    return new CallStore(core.database());
+  }
+
+  private CallService service() throws StartupException {
+    return new CallService(
+        core.database(),
+        core.adapters().calls(),
+        config().maxParticipants(),
+        core.ids(),
+        core.clock(),
+        core.metrics());
+  }
+
+  private CallMessageOutbox outbox() throws StartupException {
+    return new CallMessageOutbox(store(), core.adapters().ingest(), core.clock());
+  }
+}

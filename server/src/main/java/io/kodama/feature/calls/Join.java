@@ -1,0 +1,33 @@
+package io.kodama.feature.calls;
+
+import io.kodama.core.call.Call;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection's request to join a room's call, or to start one if there is none.
+ *
+ * @param callId if set, only this call is joined and none is started
+ * @param meetingUrl if set, a call that this request starts is an external meeting
+ */
+record Join(
+    UserId user,
+    DeviceId device,
+    String sessionId,
+    @Nullable Long callId,
+    @Nullable String meetingUrl) {
+
+  sealed interface Result {}
+
+  record Joined(Call call) implements Result {}
+
+  enum Rejection implements Result {
+    NOT_MEMBER,
+    NO_SUCH_CALL,
+    FULL,
+    ARCHIVED,
+    BLOCKED,
+    ADMINS_ONLY
+  }
+}
