@@ -3,6 +3,7 @@ package io.kodama.app;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.balance.ConnectionRebalancer;
 import io.kodama.core.balance.RebalanceSettings;
+import io.kodama.core.call.CallDirectory;
 import io.kodama.core.gateway.Gateway;
 import io.kodama.core.live.LiveSettings;
 import io.kodama.core.worker.Worker;
@@ -32,10 +33,10 @@ record RoleStarter(Config config, ServerPorts ports, AccessTokens tokens, Metric
    * Opens a gateway that receives all messages committed from now on. The caller drains and closes
    * it.
    */
-  Gateway openGateway(Lifecycle lifecycle) throws StartupException {
+  Gateway openGateway(CallDirectory calls, Lifecycle lifecycle) throws StartupException {
     Gateway gateway =
         new Gateway(
-            ports.forGateway(),
+            ports.forGateway(calls),
             tokens,
             config.gateway(),
             config.get(LiveSettings.GROUP),

@@ -17,6 +17,7 @@ import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.feature.calls.CallsFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.platform.config.Composition;
@@ -134,7 +135,10 @@ public final class Server implements AutoCloseable {
               readiness,
               lifecycle);
       Features features = new Features(core);
-      Gateway gateway = hasRole(ServerRole.GATEWAY) ? roles.openGateway(lifecycle) : null;
+      Gateway gateway =
+          hasRole(ServerRole.GATEWAY)
+              ? roles.openGateway(features.get(CallsFeature.class).directory(), lifecycle)
+              : null;
       if (hasRole(ServerRole.WORKER)) {
         roles.startWorker(lifecycle);
       }

@@ -2,6 +2,7 @@ package io.kodama.app;
 
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.balance.WorkerRegistry;
+import io.kodama.core.call.CallDirectory;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.feature.Adapters;
 import io.kodama.core.gateway.GatewayPorts;
@@ -38,7 +39,7 @@ interface ServerPorts extends Adapters, AutoCloseable {
   @Override
   void close();
 
-  default GatewayPorts forGateway() throws StartupException {
+  default GatewayPorts forGateway(CallDirectory callDirectory) throws StartupException {
     return new GatewayPorts(
         ingest(),
         inbox(),
@@ -51,6 +52,8 @@ interface ServerPorts extends Adapters, AutoCloseable {
         stores().changes(),
         stores().profiles(),
         stores().visibility(),
-        stores().sendingRules());
+        stores().sendingRules(),
+        calls(),
+        callDirectory);
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.protocol.CallFrames;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.config.Rate;
@@ -15,10 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionRateLimits {
 
+  /** In KiB of call signals. The burst covers the offers and ICE candidates of a full call. */
+  private static final Rate CALL_SIGNALS = Rate.perSecond(256, 2_048);
+
   private final GatewayConfig config;
   private @Nullable TokenBucket messages;
   private @Nullable TokenBucket signals;
   private @Nullable TokenBucket others;
+  private @Nullable TokenBucket callSignals;
 
   ConnectionRateLimits(GatewayConfig config) {
     this.config = config;
@@ -32,7 +37,7 @@ final class ConnectionRateLimits {
    */
   @Nullable Duration tryAcquireMessage(long now) {
     messages = messages == null ? newBucket(config.messages(), now) : messages;
-    return tryAcquire(messages, now);
+    return tryAcquire(messages, 1, now);
   }
 
   /**
@@ -47,7 +52,12 @@ final class ConnectionRateLimits {
       case ClientFrame.Question _, ClientFrame.Send _, ClientFrame.Event _ -> null;
       case ClientFrame.Typing _, ClientFrame.WatchPresence _, ClientFrame.Watch _ -> {
         signals = signals == null ? newBucket(config.signals(), now) : signals;
-        yield tryAcquire(signals, now);
+        yield tryAcquire(signals, 1, now);
+      }
+      case ClientFrame.Signal signal -> {
+        callSignals = callSignals == null ? newBucket(CALL_SIGNALS, now) : callSignals;
+        int bytes = Math.min(signal.data().bytes().length, CallFrames.MAX_SIGNAL_DATA_BYTES);
+        yield tryAcquire(callSignals, Math.ceilDiv(bytes, 1_024), now);
       }
       case ClientFrame.Read _,
           ClientFrame.Delivered _,
@@ -56,13 +66,13 @@ final class ConnectionRateLimits {
           ClientFrame.Hello _,
           ClientFrame.Malformed _ -> {
         others = others == null ? newBucket(config.messages(), now) : others;
-        yield tryAcquire(others, now);
+        yield tryAcquire(others, 1, now);
       }
     };
   }
 
-  private static @Nullable Duration tryAcquire(TokenBucket bucket, long now) {
-    return bucket.tryAcquire(1, now) ? null : bucket.timeUntilAvailable(1, now);
+  private static @Nullable Duration tryAcquire(TokenBucket bucket, int permits, long now) {
+    return bucket.tryAcquire(permits, now) ? null : bucket.timeUntilAvailable(permits, now);
   }
 
   private static TokenBucket newBucket(Rate rate, long now) {

@@ -6,6 +6,7 @@ import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,8 @@ sealed interface ConnectionState {
      */
     static final int MAX_EARLY_FRAMES = 16;
 
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
+
     Joining(long deadlineNanos) {
       this(deadlineNanos, new ArrayList<>(2), new ArrayList<>(2));
     }
@@ -50,7 +53,14 @@ sealed interface ConnectionState {
    * A close frame was written, or writing it failed. Further input is read and discarded, so that a
    * TCP reset does not destroy the frame.
    */
-  record Closing(long deadlineNanos) implements ConnectionState {}
+  record Closing(long deadlineNanos) implements ConnectionState {
+
+    /** How long a client may take to read the close frame and close its side. */
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** The close timeout for a slow client, whose close frame is queued behind unread data. */
+    static final Duration SLOW_CLIENT_TIMEOUT = Duration.ofSeconds(30);
+  }
 
   /**
    * The authenticated client.

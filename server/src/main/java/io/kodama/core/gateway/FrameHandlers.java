@@ -1,6 +1,7 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.gateway.ConnectionState.Identity;
+import io.kodama.core.gateway.call.CallRouter;
 import io.kodama.core.gateway.live.LiveEventService;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
@@ -22,7 +23,8 @@ record FrameHandlers(
     SignalHandler signals,
     HistoryReader history,
     PresenceSubscriptions watches,
-    LiveEventService live) {
+    LiveEventService live,
+    CallRouter calls) {
 
   /** Routes a frame of an open connection to its handler. Call on the connection's event loop. */
   void dispatch(GatewayConnection connection, Identity identity, ClientFrame frame) {
@@ -55,6 +57,7 @@ record FrameHandlers(
       case ClientFrame.Event _ when !handshake.mayWrite(identity) ->
           connection.reject(frame, ErrorCode.NOT_ALLOWED, "This bot has read-only access.", null);
       case ClientFrame.Event event -> connection.live().publish(event);
+      case ClientFrame.Signal signal -> calls.signal(connection, signal);
       case ClientFrame.Ping _ -> connection.send(ServerFrames.pong(clock.instant()));
       case ClientFrame.Hello hello -> handshake.renewToken(connection, identity, hello);
       case ClientFrame.Malformed malformed ->

@@ -1,6 +1,7 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.gateway.call.CallRouter;
 import io.kodama.core.gateway.live.LiveEventService;
 import io.kodama.core.intake.Intake;
 import io.kodama.core.intake.QueueDelayAdmissionControl;
@@ -37,6 +38,7 @@ public final class Gateway implements AutoCloseable {
   private final GatewayReconciler reconciler;
   private final ArchivedRooms archivedRooms;
   private final LiveEventService live;
+  private final CallRouter calls;
   private final MemberRemovalPoller removalPoller;
   private final ProfileChangePoller profilePoller;
   private final DeliveryDispatcher deliveryDispatcher;
@@ -97,6 +99,13 @@ public final class Gateway implements AutoCloseable {
             clock,
             virtualThreads,
             metrics::recordEventsDelivered);
+    calls =
+        new CallRouter(
+            ports.calls(),
+            ports.callDirectory(),
+            ports.inbox().gatewayId(),
+            connections::find,
+            periods.calls());
     RoomChangeApplier changes =
         new RoomChangeApplier(
             connections,
@@ -105,6 +114,7 @@ public final class Gateway implements AutoCloseable {
             ports.messages(),
             archivedRooms,
             live,
+            calls,
             virtualThreads);
     QueueDelayAdmissionControl delay =
         new QueueDelayAdmissionControl(
@@ -126,7 +136,8 @@ public final class Gateway implements AutoCloseable {
                 ports.delivery(), ports.rooms(), ports.receipts(), ports.rules(), virtualThreads),
             new HistoryReader(ports, changes, virtualThreads),
             new PresenceSubscriptions(ports.presence(), guests),
-            live);
+            live,
+            calls);
     reconciler =
         new GatewayReconciler(
             connections,
@@ -158,6 +169,7 @@ public final class Gateway implements AutoCloseable {
   public CompletionStage<Void> open() {
     handlers.watches().open();
     live.open();
+    calls.open();
     reconciler.start();
     archivedRooms.start();
     removalPoller.start();
@@ -232,6 +244,7 @@ public final class Gateway implements AutoCloseable {
     draining = true;
     reconciler.close();
     live.close();
+    calls.close();
     archivedRooms.close();
     removalPoller.close();
     profilePoller.close();

@@ -5,10 +5,12 @@ import io.kodama.core.gateway.ConnectionState.Closing;
 import io.kodama.core.gateway.ConnectionState.Identity;
 import io.kodama.core.gateway.ConnectionState.Joining;
 import io.kodama.core.gateway.ConnectionState.Open;
+import io.kodama.core.gateway.call.CallConnection;
 import io.kodama.core.gateway.live.LiveConnection;
 import io.kodama.core.gateway.live.LiveSession;
 import io.kodama.core.gateway.socket.ProtocolConnection;
 import io.kodama.core.intake.SubmissionQueue;
+import io.kodama.core.presence.Presence.Session;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.CloseCode;
 import io.kodama.core.protocol.ErrorCode;
@@ -31,17 +33,10 @@ import org.slf4j.LoggerFactory;
  * frames of an open connection. All methods run on its event loop, and other threads submit work
  * with {@link LoopShard#execute}.
  */
-public final class GatewayConnection extends ProtocolConnection implements LiveConnection {
+public final class GatewayConnection extends ProtocolConnection
+    implements LiveConnection, CallConnection {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatewayConnection.class);
-
-  /** How long a client may take to read the close frame and close its side. */
-  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-
-  /** The close timeout for a slow client, whose close frame is queued behind unread data. */
-  private static final Duration SLOW_CLIENT_CLOSE_TIMEOUT = Duration.ofSeconds(30);
-
-  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
   private final LoopShard shard;
   private final FrameHandlers handlers;
@@ -65,7 +60,8 @@ public final class GatewayConnection extends ProtocolConnection implements LiveC
     this.state = new AwaitingHello(System.nanoTime() + handlers.config().helloTimeout().toNanos());
   }
 
-  LoopShard shard() {
+  @Override
+  public LoopShard shard() {
     return shard;
   }
 
@@ -80,6 +76,11 @@ public final class GatewayConnection extends ProtocolConnection implements LiveC
   /** Returns the client's identity, or null before the welcome and after closing. */
   @Nullable Identity identity() {
     return state instanceof Open open ? open.identity() : null;
+  }
+
+  @Override
+  public @Nullable Session callSession() {
+    return usesCalls() && state instanceof Open open ? open.identity().session() : null;
   }
 
   @Override
@@ -153,8 +154,6 @@ public final class GatewayConnection extends ProtocolConnection implements LiveC
     watch = handlers.watches().replace(this, watch, frame.userIds());
   }
 
-  // The methods that live events need. Valid only while the connection is open.
-
   @Override
   public String sessionId() {
     return open().session().id();
@@ -165,6 +164,7 @@ public final class GatewayConnection extends ProtocolConnection implements LiveC
     return open().userId();
   }
 
+  /** Returns the identity of a connection that must be open. */
   private Identity open() {
     if (state instanceof Open(Identity identity)) {
       return identity;
@@ -199,7 +199,7 @@ public final class GatewayConnection extends ProtocolConnection implements LiveC
 
   private void join(ClientFrame.Hello hello) {
     acceptOptions(hello);
-    state = new Joining(System.nanoTime() + JOIN_TIMEOUT.toNanos());
+    state = new Joining(System.nanoTime() + Joining.TIMEOUT.toNanos());
     handlers.handshake().start(this, hello);
   }
 
@@ -239,12 +239,17 @@ public final class GatewayConnection extends ProtocolConnection implements LiveC
     channel().config().setAutoRead(true);
     state = new Open(joined.identity());
     joined.rooms().forEach(room -> subscriptions.subscribe(room.feed(), room.stored()));
-    send(
+    sendWelcome(
         ServerFrames.welcome(
             handlers.handshake().buildWelcome(joined, subscriptions::initialHead, features())));
     joining.changes().forEach(Runnable::run);
     joining.earlyFrames().forEach(Runnable::run);
     return true;
+  }
+
+  void sendWelcome(byte[] welcome) {
+    send(welcome);
+    handlers.calls().sendCalls(this);
   }
 
   void renew(Identity identity) {
@@ -357,7 +362,7 @@ public final class GatewayConnection extends ProtocolConnection implements LiveC
     if (slow) {
       handlers.metrics().recordSlowClose();
     }
-    release(slow ? SLOW_CLIENT_CLOSE_TIMEOUT : CLOSE_TIMEOUT);
+    release(slow ? Closing.SLOW_CLIENT_TIMEOUT : Closing.TIMEOUT);
   }
 
   /** Releases everything that the connection holds. The socket may stay open a little longer. */
@@ -386,7 +391,7 @@ public final class GatewayConnection extends ProtocolConnection implements LiveC
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     if (!(state instanceof Closing)) {
-      release(CLOSE_TIMEOUT);
+      release(Closing.TIMEOUT);
     }
     shard.remove(this);
     handlers.connections().remove(this);

@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param departures see {@link MemberRemovalPoller}
  * @param appearances see {@link ProfileChangePoller}
  * @param watchers how often a changed number of live event subscribers is published
+ * @param calls how often calls are reconciled with the database
  */
 record GatewayIntervals(
     Duration tick,
@@ -18,7 +19,8 @@ record GatewayIntervals(
     Duration archive,
     Duration departures,
     Duration appearances,
-    Duration watchers) {
+    Duration watchers,
+    Duration calls) {
 
   static final GatewayIntervals DEFAULT =
       new GatewayIntervals(
@@ -27,5 +29,6 @@ record GatewayIntervals(
           Duration.ofSeconds(5),
           Duration.ofSeconds(1),
           Duration.ofMillis(500),
-          Duration.ofSeconds(5));
+          Duration.ofSeconds(5),
+          Duration.ofSeconds(2));
 }

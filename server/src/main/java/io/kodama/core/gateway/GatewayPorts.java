@@ -1,5 +1,7 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.call.CallBus;
+import io.kodama.core.call.CallDirectory;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.ingest.IngestLog;
@@ -26,4 +28,6 @@ public record GatewayPorts(
     MessageChangeStore changes,
     ProfileStore profiles,
     UserVisibility visibility,
-    SendingRules rules) {}
+    SendingRules rules,
+    CallBus calls,
+    CallDirectory callDirectory) {}

@@ -210,7 +210,7 @@ public final class HandshakeHandler {
     byte[] frame =
         ServerFrames.welcome(
             buildWelcome(identity, rooms, found.size() > MAX_WELCOME_ROOMS, connection.features()));
-    connection.shard().execute(() -> connection.send(frame));
+    connection.shard().execute(() -> connection.sendWelcome(frame));
   }
 
   private void authenticateAndJoin(GatewayConnection connection, ClientFrame.Hello hello)

@@ -1,5 +1,6 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.gateway.call.CallConnection;
 import io.kodama.core.gateway.socket.WebSocketFrames;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.RoomId;
@@ -24,7 +25,7 @@ import java.util.function.Consumer;
  * connections to flush at the end of the current loop iteration. Confined to that loop, except for
  * {@link #execute} and the statistics.
  */
-public final class LoopShard {
+public final class LoopShard implements CallConnection.Shard {
 
   /**
    * Ratio of pause to flush time. Limits writing to an eighth of a busy loop's time, unless frames
@@ -79,7 +80,8 @@ public final class LoopShard {
   /**
    * Runs a task on the loop, in submission order. The task is dropped if the loop has shut down.
    */
-  void execute(Runnable task) {
+  @Override
+  public void execute(Runnable task) {
     try {
       loop.execute(task);
     } catch (RejectedExecutionException e) {
@@ -245,6 +247,14 @@ public final class LoopShard {
     RoomSubscribers subscribers = rooms.get(frame.roomId());
     if (subscribers != null) {
       activity.deliver(subscribers, frame);
+    }
+  }
+
+  @Override
+  public void forEachMember(RoomId room, Consumer<CallConnection> action) {
+    List<RoomSubscription> subscriptions = subscriptionsOf(room);
+    for (int i = subscriptions.size() - 1; i >= 0; i--) {
+      action.accept(subscriptions.get(i).connection());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.gateway.call.CallRouter;
 import io.kodama.core.gateway.live.LiveEventService;
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.store.MessageStore;
@@ -47,6 +48,7 @@ public final class RoomChangeApplier {
   private final MessageStore messages;
   private final ArchivedRooms archive;
   private final LiveEventService live;
+  private final CallRouter calls;
   private final Executor virtualThreads;
 
   RoomChangeApplier(
@@ -56,6 +58,7 @@ public final class RoomChangeApplier {
       MessageStore messages,
       ArchivedRooms archive,
       LiveEventService live,
+      CallRouter calls,
       Executor virtualThreads) {
     this.connections = connections;
     this.feeds = feeds;
@@ -63,6 +66,7 @@ public final class RoomChangeApplier {
     this.messages = messages;
     this.archive = archive;
     this.live = live;
+    this.calls = calls;
     this.virtualThreads = virtualThreads;
   }
 
@@ -178,6 +182,7 @@ public final class RoomChangeApplier {
         && members.contains(identity.userId())
         && connection.subscriptions().subscribeIfPending(feed, newest)) {
       connection.send(frame);
+      calls.sendCall(connection, feed.roomId());
     } else {
       feeds.release(List.of(feed));
     }

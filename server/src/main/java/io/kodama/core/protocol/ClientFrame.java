@@ -91,6 +91,14 @@ public sealed interface ClientFrame {
 
   record Ping() implements ClientFrame {}
 
+  /**
+   * A WebRTC signal whose size is not yet validated.
+   *
+   * @param callId as sent
+   * @param to the session id of the recipient, as sent
+   */
+  record Signal(String callId, String to, RawJson data) implements ClientFrame {}
+
   /** A frame about live events. */
   sealed interface Live extends ClientFrame {}
 

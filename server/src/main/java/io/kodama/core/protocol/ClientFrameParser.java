@@ -42,6 +42,9 @@ public final class ClientFrameParser {
               StreamReadConstraints.builder().maxNestingDepth(128).maxNumberLength(32).build())
           .build();
 
+  /** Also accepts duplicate keys, long numbers and deep nesting, for the data of a signal. */
+  private static final JsonFactory LENIENT_JSON = new JsonFactory();
+
   private ClientFrameParser() {}
 
   /** Thrown for a field that is missing or has the wrong type. */
@@ -92,6 +95,11 @@ public final class ClientFrameParser {
       case "ping" -> new ClientFrame.Ping();
       case "watch" -> watch(fields);
       case "event" -> event(fields);
+      case "signal" ->
+          new ClientFrame.Signal(
+              requireEchoable(text(fields, "call_id"), "call_id"),
+              requireEchoable(text(fields, "to"), "to"),
+              data(fields));
       default -> throw new InvalidFieldException("Unknown frame type.");
     };
   }
@@ -187,11 +195,16 @@ public final class ClientFrameParser {
           RetainMode.parse(text(fields, "keep"))
               .orElseThrow(() -> new InvalidFieldException("keep must be last or here"));
     }
+    RawJson data = data(fields);
+    return new ClientFrame.Event(
+        room(fields), roomText(fields), requireEchoable(text(fields, "name"), "name"), data, keep);
+  }
+
+  private static RawJson data(Map<String, Object> fields) throws InvalidFieldException {
     if (!(fields.get("data") instanceof RawJson data)) {
       throw new InvalidFieldException("data is required");
     }
-    return new ClientFrame.Event(
-        room(fields), roomText(fields), requireEchoable(text(fields, "name"), "name"), data, keep);
+    return data;
   }
 
   private static int limit(Map<String, Object> fields) throws InvalidFieldException {
@@ -285,7 +298,19 @@ public final class ClientFrameParser {
   }
 
   private static Map<String, Object> fields(byte[] frame) throws IOException {
-    try (JsonParser parser = JSON.createParser(frame)) {
+    try {
+      return fields(JSON, frame);
+    } catch (IOException e) {
+      Map<String, Object> fields = fields(LENIENT_JSON, frame);
+      if (!"signal".equals(fields.get("type"))) {
+        throw e;
+      }
+      return fields;
+    }
+  }
+
+  private static Map<String, Object> fields(JsonFactory json, byte[] frame) throws IOException {
+    try (JsonParser parser = json.createParser(frame)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new IOException("not an object");
       }
@@ -314,6 +339,9 @@ public final class ClientFrameParser {
       throw new IOException("unexpected end of input");
     }
     int from = (int) parser.currentTokenLocation().getByteOffset();
+    if (from < 0) {
+      throw new IOException("not UTF-8"); // Jackson has detected UTF-16 or UTF-32
+    }
     parser.skipChildren();
     parser.finishToken();
     return RawJson.of(frame, from, (int) parser.currentLocation().getByteOffset());

@@ -13,7 +13,10 @@ public enum ProtocolFeature {
   /** Other users' {@code read} and {@code typing} frames only for the rooms in {@code focus}. */
   FOCUS,
   /** {@code sidebar} frames. */
-  SIDEBAR;
+  SIDEBAR,
+
+  /** {@code call} and {@code signal} frames. */
+  CALLS;
 
   public String wireName() {
     return name().toLowerCase(Locale.ROOT);

@@ -46,7 +46,7 @@ public final class ServerFrames {
       boolean moreRooms,
       List<ProtocolFeature> features) {}
 
-  private interface Body {
+  interface Body {
     void write(JsonGenerator json) throws IOException;
   }
 
@@ -95,9 +95,18 @@ public final class ServerFrames {
 
   /** What an error refers to, as far as the rejected frame specified it. */
   public record ErrorSubject(
-      @Nullable String clientId, @Nullable String roomId, @Nullable String name) {
+      @Nullable String clientId,
+      @Nullable String roomId,
+      @Nullable String name,
+      @Nullable String callId,
+      @Nullable String to) {
 
     public static final ErrorSubject NONE = new ErrorSubject(null, null);
+
+    /** Creates the subject of any frame but a signal. */
+    public ErrorSubject(@Nullable String clientId, @Nullable String roomId, @Nullable String name) {
+      this(clientId, roomId, name, null, null);
+    }
 
     /** Creates a subject without a name, which only events have. */
     public ErrorSubject(@Nullable String clientId, @Nullable String roomId) {
@@ -123,6 +132,12 @@ public final class ServerFrames {
           }
           if (subject.name() != null) {
             json.writeStringField("name", subject.name());
+          }
+          if (subject.callId() != null) {
+            json.writeStringField("call_id", subject.callId());
+          }
+          if (subject.to() != null) {
+            json.writeStringField("to", subject.to());
           }
           if (retryAfter != null) {
             json.writeNumberField("retry_after_ms", Math.max(1, retryAfter.toMillis()));
@@ -314,7 +329,7 @@ public final class ServerFrames {
     }
   }
 
-  private static byte[] frame(String type, Body body) {
+  static byte[] frame(String type, Body body) {
     try (ByteArrayBuilder bytes = new ByteArrayBuilder(256)) {
       try (JsonGenerator json = JSON.createGenerator(bytes)) {
         json.writeStartObject();

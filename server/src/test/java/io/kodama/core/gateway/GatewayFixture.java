@@ -94,10 +94,16 @@ final class GatewayFixture implements AutoCloseable {
 
   private static final Duration FAST_INTERVAL = Duration.ofMillis(20);
   private static final GatewayIntervals MANUAL =
-      new GatewayIntervals(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER);
+      new GatewayIntervals(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER);
   private static final GatewayIntervals FAST =
       new GatewayIntervals(
-          FAST_INTERVAL, FAST_INTERVAL, FAST_INTERVAL, FAST_INTERVAL, FAST_INTERVAL, FAST_INTERVAL);
+          FAST_INTERVAL,
+          FAST_INTERVAL,
+          FAST_INTERVAL,
+          FAST_INTERVAL,
+          FAST_INTERVAL,
+          FAST_INTERVAL,
+          FAST_INTERVAL);
 
   final ChatDatabase database;
   final AtomicLong ids;
@@ -110,6 +116,7 @@ final class GatewayFixture implements AutoCloseable {
   final LossyDelivery delivery = new LossyDelivery(bus);
   final MemoryLiveEventBus live = new MemoryLiveEventBus(1_000, 256 * 1024, System::nanoTime);
   final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(System::nanoTime);
+  final FakeCalls calls = new FakeCalls();
   final Metrics metrics = new Metrics();
   private final TokenStore sessions;
   final RevocationCache revocations =
@@ -187,7 +194,9 @@ final class GatewayFixture implements AutoCloseable {
                 new PostgresMessageChangeStore(database),
                 new ProfileStore(database),
                 new UserVisibility(database),
-                rules),
+                rules,
+                calls.bus,
+                calls),
             tokens,
             config,
             LIVE,

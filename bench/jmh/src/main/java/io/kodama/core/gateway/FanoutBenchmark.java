@@ -104,6 +104,7 @@ public class FanoutBenchmark {
         null,
         null,
         null,
+        null,
         null);
   }
 

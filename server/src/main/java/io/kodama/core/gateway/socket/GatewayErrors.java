@@ -59,6 +59,8 @@ public final class GatewayErrors {
       case ClientFrame.Delivered delivered -> new ErrorSubject(null, text(delivered.roomId()));
       case ClientFrame.Typing typing -> new ErrorSubject(null, text(typing.roomId()));
       case ClientFrame.Event event -> new ErrorSubject(null, event.roomText(), event.name());
+      case ClientFrame.Signal signal ->
+          new ErrorSubject(null, null, null, signal.callId(), signal.to());
       case ClientFrame.Malformed(_, _, ClientFrame.Named(var room, var name)) ->
           new ErrorSubject(null, room, name);
       case ClientFrame.Malformed malformed -> new ErrorSubject(malformed.clientId(), null);

@@ -97,7 +97,23 @@ public abstract class ProtocolConnection extends WebSocketConnection {
     return wantsProfileChanges && isOpen();
   }
 
+  /** Returns whether the client requested the {@code calls} feature. Thread-safe. */
+  public final boolean usesCalls() {
+    return features.contains(ProtocolFeature.CALLS);
+  }
+
   // --- responses
+
+  /**
+   * Writes a frame from another client at once. Drops it if it would fill more than half of the
+   * write queue, so that the sender cannot have this connection closed as too slow.
+   */
+  public final void sendOrDrop(byte[] frame) {
+    boolean fits = outboxBytes() == 0 || outboxBytes() + frame.length <= config.outboxBytes() / 2;
+    if (fits && enqueue(frame)) {
+      flush();
+    }
+  }
 
   /** Returns whether the write queue has space for a large response. */
   public final boolean hasWriteCapacity() {
