@@ -28,7 +28,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, joins, leaves and declines calls, and issues TURN credentials. */
-record CallRoutes(
+public record CallRoutes(
     CallService calls,
     CallMessageOutbox outbox,
     CallBus bus,
