@@ -153,6 +153,27 @@ info:
     An `error` in reply to `watch` or `event` identifies the room and, for an event, its `name`. If one room in a `watch` list is
     rejected, the other rooms are still watched.
 
+    ## Calls
+
+    A room has at most one call. Media flows between the clients by WebRTC, and the server only rings and relays signals. List `calls`
+    in the `features` of `hello`, and pass the `session_id` of `welcome` to `POST /rooms/{room_id}/call` to start or join a call.
+
+    The connection receives a `call` frame with the complete state at every change, in order. It also receives one for each running call
+    after `welcome`, and when the user is added to a room that has a call. No frame reports a call that ended while the client was
+    disconnected, or after the user left the room. While part of a cluster is down, one frame can cover several changes.
+
+    A `signal` goes to one other participant, at most once and in the order sent. It is not acknowledged or stored. It is dropped if
+    the recipient is disconnected or has 512 KiB of unread frames, so number the signals and restart ICE after a gap.
+
+    | Cause | Error, with the signal's `call_id` and `to` |
+    |---|---|
+    | The sender or the recipient is not in the call | `not_found` |
+    | `data` exceeds 64 KiB | `too_large` |
+    | The recipient is on another server, and Redis is unavailable | `busy` |
+
+    A participant leaves the call 30 seconds after their connection closes. To stay in it, reconnect with the same `device_id` and join
+    with the new `session_id`.
+
     ## Rate limits
 
     Exceeding a limit produces a `rate_limited` error.
@@ -164,6 +185,7 @@ info:
     | `typing` and `watch_presence`, combined | 20 per second |
     | `event` | 50 per second, with a burst of 50 |
     | `event`, from all clients to one room | 200 per second |
+    | `signal` | 256 KiB of `data` per second, with a burst of 2 MiB. Each signal is rounded up to a whole KiB. |
 
     `sync` is not rate-limited. The server processes requests one at a time, as fast as the client reads the responses. Up to 5,000
     requests can be queued. Further requests receive `busy`.
@@ -240,6 +262,7 @@ channels:
       watch_presence: {$ref: "#/components/messages/watch_presence"}
       watch: {$ref: "#/components/messages/watch"}
       event: {$ref: "#/components/messages/event"}
+      signal: {$ref: "#/components/messages/signal"}
       ping: {$ref: "#/components/messages/ping"}
       welcome: {$ref: "#/components/messages/welcome"}
       ack: {$ref: "#/components/messages/ack"}
@@ -255,6 +278,8 @@ channels:
       state: {$ref: "#/components/messages/state"}
       sidebar: {$ref: "#/components/messages/sidebar"}
       event_told: {$ref: "#/components/messages/event_told"}
+      call: {$ref: "#/components/messages/call"}
+      signal_relayed: {$ref: "#/components/messages/signal_relayed"}
       room: {$ref: "#/components/messages/room"}
       reconnect: {$ref: "#/components/messages/reconnect"}
       pong: {$ref: "#/components/messages/pong"}
@@ -336,6 +361,11 @@ operations:
     channel: {$ref: "#/channels/live"}
     summary: Publish a live event to a room's watchers. Not acknowledged, and delivered at most once.
     messages: [{$ref: "#/channels/live/messages/event"}]
+  sendSignal:
+    action: receive
+    channel: {$ref: "#/channels/live"}
+    summary: Send a WebRTC signal to one participant of a call. Not acknowledged, and delivered at most once.
+    messages: [{$ref: "#/channels/live/messages/signal"}]
   checkLife:
     action: receive
     channel: {$ref: "#/channels/live"}
@@ -359,6 +389,8 @@ operations:
       - $ref: "#/channels/live/messages/state"
       - $ref: "#/channels/live/messages/sidebar"
       - $ref: "#/channels/live/messages/event_told"
+      - $ref: "#/channels/live/messages/call"
+      - $ref: "#/channels/live/messages/signal_relayed"
       - $ref: "#/channels/live/messages/room"
       - $ref: "#/channels/live/messages/reconnect"
       - $ref: "#/channels/live/messages/error"
@@ -390,7 +422,7 @@ components:
             type: [array, "null"]
             items: {type: string}
             description: |
-              The optional features to use: `state`, `focus` and `sidebar`. Unknown values are ignored. Only the first `hello` sets this field.
+              The optional features to use: `state`, `focus`, `sidebar` and `calls`. Unknown values are ignored. Only the first `hello` sets this field.
       examples:
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1}
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1, batch: true, changes: true, people: true}
@@ -586,6 +618,21 @@ components:
         - payload: {type: event, room_id: "18236051738700", name: heart, data: {x: 0.25, y: 0.5}}
         - payload: {type: event, room_id: "18236051738700", name: cursor, data: {line: 7}, keep: here}
         - payload: {type: event, room_id: "18236051738700", name: cursor, data: null, keep: here}
+    signal:
+      summary: Sends an offer, an answer, an ICE candidate or other data to one participant of a call.
+      payload:
+        type: object
+        required: [type, call_id, to, data]
+        properties:
+          type: {const: signal}
+          call_id: {$ref: "#/components/schemas/Id"}
+          to: {type: string, description: The `session_id` of the recipient.}
+          data:
+            description: |
+              Any JSON value of at most 64 KiB, not counting white space between tokens. It can be nested 999 levels deep, with numbers of
+              up to 1,000 digits and keys of up to 50,000 bytes.
+      examples:
+        - payload: {type: signal, call_id: "18236051738900", to: "kodama-1-5f3a9c1e:18", data: {type: offer, sdp: v=0}}
     ping:
       summary: Requests a `pong`.
       payload:
@@ -673,6 +720,8 @@ components:
           client_id: {$ref: "#/components/schemas/ClientId"}
           room_id: {type: string, description: "The room of the rejected frame, if it specified one."}
           name: {type: string, description: "The name of the rejected `event`, if it specified one."}
+          call_id: {type: string, description: "The call of the rejected `signal`, unless the frame was malformed."}
+          to: {type: string, description: "The recipient of the rejected `signal`, unless the frame was malformed."}
           retry_after_ms: {type: integer, minimum: 1, description: "How long to wait before retrying, in milliseconds. Present for `rate_limited`, `busy` and slow mode (`not_allowed`)."}
       examples:
         - payload: {type: error, code: bad_request, message: Unknown frame type.}
@@ -716,6 +765,7 @@ components:
           poll: {$ref: "#/components/schemas/Poll"}
           confirmations: {$ref: "#/components/schemas/Confirmations"}
           forwarded: {$ref: "#/components/schemas/Forwarded"}
+          call: {$ref: "#/components/schemas/CallSummary"}
           links: {$ref: "#/components/schemas/LinkPreviews"}
           rev: {$ref: "#/components/schemas/Rev"}
           edited_at: {$ref: "#/components/schemas/Timestamp"}
@@ -835,6 +885,53 @@ components:
           rev: {$ref: "#/components/schemas/Seq"}
       examples:
         - payload: {type: sidebar, rev: 3}
+    call:
+      summary: Delivers the state of a room's call. Sent to the members' connections that requested the `calls` feature.
+      payload:
+        type: object
+        required: [type, room_id, call_id, state, participants]
+        properties:
+          type: {const: call}
+          room_id: {$ref: "#/components/schemas/Id"}
+          call_id: {$ref: "#/components/schemas/Id"}
+          state:
+            enum: [ringing, active, ended]
+            description: A call is `ringing` until a second user joins. A call in a channel starts `active`.
+          participants:
+            type: array
+            description: The connections in the call. Empty when it has ended.
+            items:
+              type: object
+              required: [session_id, user_id]
+              properties:
+                session_id: {type: string}
+                user_id: {$ref: "#/components/schemas/Id"}
+          ring:
+            const: true
+            description: |
+              Present while the device should ring: until the user joins or declines on any device, or for 45 seconds. Never present in
+              a channel or a muted room, during quiet hours, or if the user has blocked the caller.
+          meeting_url: {type: string, description: "The link of an external meeting, which the client opens instead of using WebRTC."}
+      examples:
+        - payload:
+            type: call
+            room_id: "18236051738700"
+            call_id: "18236051738900"
+            state: ringing
+            participants: [{session_id: "kodama-1-5f3a9c1e:17", user_id: "18236051738625"}]
+            ring: true
+    signal_relayed:
+      summary: Delivers a signal from a participant of a call.
+      payload:
+        type: object
+        required: [type, call_id, from, data]
+        properties:
+          type: {const: signal}
+          call_id: {$ref: "#/components/schemas/Id"}
+          from: {type: string, description: The `session_id` of the sender.}
+          data: {description: The JSON value that was sent.}
+      examples:
+        - payload: {type: signal, call_id: "18236051738900", from: "kodama-1-5f3a9c1e:17", data: {type: offer, sdp: v=0}}
     typing_told:
       summary: Reports that a member started or stopped typing. Sent to the room's other members, subject to `focus`, but not to that member's own devices.
       payload:
@@ -1094,12 +1191,21 @@ components:
         poll: {$ref: "#/components/schemas/Poll"}
         confirmations: {$ref: "#/components/schemas/Confirmations"}
         forwarded: {$ref: "#/components/schemas/Forwarded"}
+        call: {$ref: "#/components/schemas/CallSummary"}
         links: {$ref: "#/components/schemas/LinkPreviews"}
         rev: {$ref: "#/components/schemas/Rev"}
         edited_at: {$ref: "#/components/schemas/Timestamp"}
         pinned_at: {$ref: "#/components/schemas/Timestamp"}
         reactions: {$ref: "#/components/schemas/Reactions"}
         replies: {$ref: "#/components/schemas/Replies"}
+    CallSummary:
+      type: object
+      description: Describes an ended call. Only the `call` messages that the server posts have it.
+      required: [duration_s, user_ids]
+      properties:
+        duration_s: {type: integer, minimum: 0, description: "The duration, in seconds."}
+        user_ids: {type: array, items: {$ref: "#/components/schemas/Id"}, description: The users who joined.}
+        missed: {const: true, description: True if no second user joined.}
     QuoteSeq:
       type: integer
       format: int64
@@ -1286,10 +1392,10 @@ components:
         |---|---|
         | `bad_request` | The frame does not match this specification. |
         | `not_member` | The user is not a member of the room, or the room does not exist. |
-        | `too_large` | The content exceeds the size limit. |
+        | `too_large` | The content, or the `data` of an event or a signal, exceeds the size limit. |
         | `rate_limited` | A rate limit was exceeded. Retry later. |
         | `busy` | The server is temporarily unavailable. Retry later. |
-        | `not_found` | The room of a `watch` or `event` frame does not exist or is not visible to the user. |
+        | `not_found` | The room of a `watch` or `event` frame does not exist or is not visible to the user, or the sender or recipient of a `signal` is not in the call. |
         | `not_allowed` | The user lacks permission for this action in the room. |
         | `unknown_rev` | The room has no such revision. Reload the room. |
         | `internal` | An internal server error occurred. |

@@ -70,6 +70,7 @@ class FrameAuthorisationIT {
       watch_presence | presence presence presence presence   presence
       watch          | event    event    event    not_found  not_found
       event          | event    event    event    not_found  not_found
+      signal         | not_found not_found not_found not_found not_found
       ping           | pong     pong     pong     pong       pong
       """;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.core.call.Call;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.RetainMode;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
@@ -84,7 +85,8 @@ class AsyncApiTest {
     Map<String, List<byte[]>> frames = new HashMap<>();
     frames.put("welcome", List.of(welcome(false), welcome(true)));
     frames.put("ack", List.of(ServerFrames.ack(UUID.randomUUID().toString(), TIME)));
-    ErrorSubject subject = new ErrorSubject(UUID.randomUUID().toString(), ROOM.toString(), "price");
+    ErrorSubject subject =
+        new ErrorSubject(UUID.randomUUID().toString(), ROOM.toString(), "price", "8", "a:1");
     List<byte[]> errors = new ArrayList<>();
     for (ErrorCode code : ErrorCode.values()) {
       errors.add(ServerFrames.error(code, "text", subject, Duration.ofNanos(1)));
@@ -134,6 +136,19 @@ class AsyncApiTest {
     frames.put(
         "state", List.of(ServerFrames.state("mentions", ROOM), ServerFrames.state("all", null)));
     frames.put("sidebar", List.of(ServerFrames.sidebar(3)));
+    Call call =
+        new Call(
+            8,
+            ROOM,
+            1,
+            Call.State.RINGING,
+            List.of(new Call.Participant("a:1", USER)),
+            Set.of(),
+            "https://meet.example/a");
+    frames.put("call", List.of(CallFrames.call(call, true), CallFrames.call(call.ended(), false)));
+    frames.put(
+        "signal_relayed",
+        List.of(CallFrames.signal(8, "a:1", new RawJson("[1]".getBytes(US_ASCII)))));
     frames.put("reconnect", List.of(ServerFrames.reconnect(Duration.ZERO)));
     frames.put("pong", List.of(ServerFrames.pong(TIME)));
     return frames;
