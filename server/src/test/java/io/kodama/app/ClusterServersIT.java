@@ -11,10 +11,6 @@ import io.kodama.client.http.PersonChange;
 import io.kodama.client.http.Session;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.feature.scim.ScimClient;
-import io.kodama.local.ClusterComponent;
-import io.kodama.local.PostgresServer;
-import io.kodama.local.RabbitNode;
-import io.kodama.local.RedisServer;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
@@ -24,10 +20,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -48,9 +42,7 @@ class ClusterServersIT {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   @TempDir private static Path folder;
-  private static RabbitNode rabbit;
-  private static RedisServer redis;
-  private static PostgresServer postgres;
+  private static TestBackingServices services;
   private static TraceCollector collector;
   private static Server gateway;
   private static Server api;
@@ -58,12 +50,7 @@ class ClusterServersIT {
 
   @BeforeAll
   static void start() throws Exception {
-    rabbit = RabbitNode.temporary(Files.createDirectory(folder.resolve("rabbit")));
-    redis = RedisServer.temporary(Files.createDirectory(folder.resolve("redis")));
-    postgres = PostgresServer.temporary(Files.createDirectory(folder.resolve("postgres")));
-    List<ClusterComponent> services = List.of(rabbit, redis, postgres);
-    services.forEach(ClusterComponent::launch);
-    services.forEach(ClusterComponent::awaitReady);
+    services = TestBackingServices.start(folder);
     collector = new TraceCollector();
     worker = server("worker");
     api = server("api");
@@ -76,20 +63,13 @@ class ClusterServersIT {
   static void stop() {
     List.of(gateway, api, worker).forEach(Server::close);
     collector.close();
-    List.of(rabbit, redis, postgres).forEach(ClusterComponent::close);
+    services.close();
     HTTP.close();
   }
 
   private static Server server(String role) throws StartupException {
-    Map<String, String> settings = new HashMap<>();
-    settings.put("composition", "cluster");
-    settings.put("roles", role);
+    Map<String, String> settings = services.settings(role + "-1", role);
     settings.put("api-key", API_KEY);
-    settings.put("server.name", role + "-1");
-    settings.put("db.url", postgres.jdbcUrl());
-    settings.put("db.user", postgres.user());
-    settings.put("redis.url", redis.uri());
-    settings.put("rabbit.urls", rabbit.uri());
     settings.put("tracing.endpoint", collector.endpoint());
     settings.put("tracing.one-in", "1");
     return Server.start(TestServers.config(folder.resolve("shared"), settings));
@@ -204,7 +184,7 @@ class ClusterServersIT {
           .contains("\"redis\":true", "\"database\":true", "\"rabbitmq\":true");
     }
 
-    redis.kill();
+    services.redis().kill();
     for (Server server : all) {
       await().until(() -> get(server, "/health/ready").statusCode() == 503);
       assertThat(get(server, "/health/ready").body())
@@ -212,7 +192,7 @@ class ClusterServersIT {
       assertThat(get(server, "/health/live").statusCode()).isEqualTo(200);
     }
 
-    redis.start();
+    services.redis().start();
     for (Server server : all) {
       await().until(() -> get(server, "/health/ready").statusCode() == 200);
     }

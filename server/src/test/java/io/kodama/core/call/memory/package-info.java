@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.call.memory;
+
+import org.jspecify.annotations.NullMarked;
