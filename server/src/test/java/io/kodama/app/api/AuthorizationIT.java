@@ -590,7 +590,7 @@ public class AuthorizationIT {
       case "PUT/bans/OTHER_MEMBER", "PUT/bans/OTHER_ADMIN", "PUT/bans/STRANGER" -> Map.of();
       case "PUT/messages/{seq}/vote" -> Map.of("options", List.of(0));
       case "POST/call", "POST/call/leave" -> Map.of("session_id", "closed");
-case "POST/webhooks" -> Map.of("name", "Builds");
+      case "POST/webhooks" -> Map.of("name", "Builds");
       case "POST/commands" -> Map.of("name", "deploy", "text", "staging");
       case "POST/outgoing-webhooks", "POST/listeners" ->
           Map.of("url", "https://archive.example/chat");

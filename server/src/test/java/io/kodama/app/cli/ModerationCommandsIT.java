@@ -69,10 +69,11 @@ class ModerationCommandsIT {
       kodama(1, "team", "set", "link-previews=false", "unknown=1");
       assertThat(kodama(0, "team", "show")).contains("link-previews=true");
 
-String template = "meeting-url-template=https://meet.example/?room={id}";
-assertThat(kodama(0, "team", "set", template)).contains(template);
-assertThat(kodama(1, "team", "set", "meeting-url-template=meet")).contains("contains {id}");
-assertThat(kodama(0, "team", "set", "meeting-url-template=")).contains("meeting-url-template=\n");
+      String template = "meeting-url-template=https://meet.example/?room={id}";
+      assertThat(kodama(0, "team", "set", template)).contains(template);
+      assertThat(kodama(1, "team", "set", "meeting-url-template=meet")).contains("contains {id}");
+      assertThat(kodama(0, "team", "set", "meeting-url-template="))
+          .contains("meeting-url-template=\n");
     }
   }
 }
