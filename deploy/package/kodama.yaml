@@ -38,6 +38,8 @@ backup:
   # dir: /mnt/backup
   keep: 14 days
 
+# Calls between different networks need a TURN relay. To run one on this machine: sudo kodama-relay enable HOST
+
 # Email, for invitations and password resets. KODAMA_MAIL_PASSWORD_FILE names a file with the password.
 # mail:
 #   host: smtp.example.com

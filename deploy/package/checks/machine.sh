@@ -9,11 +9,11 @@ init=       # the host PID of the machine's systemd
 cgroups=()
 
 create_machine() {
-  # The recommended package is only downloaded: Kodama must work without it.
+  # The optional packages are only downloaded: Kodama must work without them.
   # shellcheck disable=SC2016  # $1 is the hook's argument
   mmdebstrap --quiet --variant=minbase --aptopt='Acquire::Check-Valid-Until "false"' --aptopt='Acquire::Retries "3"' \
     --dpkgopt=force-unsafe-io --include=procps,systemd,systemd-container,dbus,sudo --skip=cleanup/apt \
-    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq install --download-only libheif-examples' \
+    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq install --download-only libheif-examples coturn' \
     bookworm "$root" >"$work/log" 2>&1 || fail "mmdebstrap could not create a Debian system: $(tail -n 20 "$work/log")"
   echo chat >"$root/etc/hostname"
   echo '127.0.0.1 localhost chat' >"$root/etc/hosts"
