@@ -68,6 +68,9 @@ x-settings: &settings
   KODAMA_FILES_S3_SECRET_KEY_FILE: /secrets/s3-secret-key
   # Messages are stored in Cassandra if .env sets this, otherwise in PostgreSQL.
   KODAMA_CASSANDRA_NODES: ${KODAMA_CASSANDRA_NODES:-}
+  # Calls use the relay if .env sets its URLs.
+  KODAMA_CALLS_TURN_URLS: ${KODAMA_CALLS_TURN_URLS:-}
+  KODAMA_CALLS_TURN_SECRET_FILE: /secrets/turn-secret
   # Only Nginx can reach the servers.
   KODAMA_HTTP_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
 
@@ -152,6 +155,7 @@ services:
       - postgres-secrets:/secrets/postgres
       - rabbitmq-secrets:/secrets/rabbitmq
       - redis-secrets:/secrets/redis
+      - relay-secrets:/secrets/relay
       - s3-secrets:/secrets/s3
       - servers-secrets:/secrets/servers
       # The volume takes its owner from the first container that mounts it.
@@ -398,6 +402,26 @@ services:
       timeout: 3s
       retries: 3
 
+  # A TURN relay for calls, if enabled in .env. See docs/install/turn-relay.md.
+  relay:
+    <<: *confined
+    profiles: [relay]
+    image: coturn/coturn:4.17.0
+    user: nobody
+    # The image's turnserver has this file capability and cannot be executed without it.
+    cap_add: [NET_BIND_SERVICE]
+    tmpfs: ["/tmp:mode=1777"]
+    mem_limit: 512m
+    networks: [relay]
+    # Published on all addresses, because browsers connect without a proxy.
+    ports: ["3478:3478/udp", "3478:3478/tcp"]
+    depends_on: *secrets
+    entrypoint: [sh, /etc/kodama/start.sh]
+    command: [--relay-threads=2]
+    environment: {KODAMA_CALLS_TURN_SECRET_FILE: /secrets/secret}
+    volumes: ["relay-secrets:/secrets:ro", "../coturn:/etc/kodama:ro"]
+    healthcheck: {test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/3478"], interval: 15s, timeout: 3s, retries: 3}
+
   prometheus:
     <<: *confined
     profiles: [full, small]
@@ -485,6 +509,8 @@ networks:
   inner:
     internal: true
   outside: {}
+  # Keeps the TURN relay apart from all other services.
+  relay: {}
 
 volumes:
   cassandra:
@@ -503,5 +529,6 @@ volumes:
   postgres-secrets:
   rabbitmq-secrets:
   redis-secrets:
+  relay-secrets:
   s3-secrets:
   servers-secrets:

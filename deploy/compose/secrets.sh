@@ -40,6 +40,8 @@ jclouds.filesystem.basedir=/data
 CONF
 give s3/secret-key servers/s3-secret-key
 
+give relay/secret servers/turn-secret
+
 password grafana/admin-password >/dev/null
 
 echo "Sign in to Grafana at http://localhost:3001 as 'admin'. To print the password: docker compose exec grafana cat /secrets/admin-password"

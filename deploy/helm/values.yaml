@@ -168,6 +168,23 @@ push:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 512Mi}
 
+# A TURN relay (coturn) for calls between different networks. Add the key turn-secret to `secret`. See
+# docs/install/turn-relay.md.
+relay:
+  enabled: false
+  # The DNS name or IPv4 address at which browsers reach the service, on UDP and TCP port 3478.
+  host: ""
+  image: coturn/coturn:4.17.0
+  service:
+    # LoadBalancer, or ClusterIP if you route the port yourself.
+    type: LoadBalancer
+    annotations: {}
+  # Command-line options for coturn: [--total-quota=8192]
+  extraArgs: []
+  resources:
+    requests: {cpu: 100m, memory: 128Mi}
+    limits: {memory: 512Mi}
+
 # The jobs that validate the settings and migrate the schema, and the pod of `helm test`.
 jobs:
   resources:

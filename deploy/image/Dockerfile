@@ -27,7 +27,8 @@ FROM debian:trixie-20261104-slim AS system
 COPY deploy/image/system /
 RUN /system /image \
   && install -d -o 10001 -g 10001 /image/data /image/secrets /image/secrets/grafana /image/secrets/owner \
-    /image/secrets/postgres /image/secrets/rabbitmq /image/secrets/redis /image/secrets/s3 /image/secrets/servers
+    /image/secrets/postgres /image/secrets/rabbitmq /image/secrets/redis /image/secrets/relay /image/secrets/s3 \
+    /image/secrets/servers
 
 FROM scratch
 COPY --from=system /image /

@@ -70,6 +70,11 @@ KODAMA_RABBIT_URLS: {value: {{ join "," . | quote }}}
 KODAMA_CASSANDRA_NODES: {value: {{ join "," . | quote }}}
 KODAMA_CASSANDRA_PASSWORD: {valueFrom: {secretKeyRef: {name: {{ $secret }}, key: cassandra-password, optional: true}}}
 {{- end }}
+{{- if (.Values.relay).enabled }}
+{{- $host := required "relay.host is required: set it to the name at which browsers reach the relay" .Values.relay.host }}
+KODAMA_CALLS_TURN_URLS: {value: "turn:{{ $host }}:3478,turn:{{ $host }}:3478?transport=tcp"}
+KODAMA_CALLS_TURN_SECRET: {valueFrom: {secretKeyRef: {name: {{ $secret }}, key: turn-secret}}}
+{{- end }}
 {{- end }}
 
 {{/* Parameters: context, role. */}}

@@ -6,10 +6,13 @@ import java.util.Locale;
 public enum Program {
   ALERTMANAGER,
   CADDY,
+  COTURN,
   JAVA17,
   /** The test cluster of {@code deploy/kubernetes}. It needs root, cgroup v1 and micromamba. */
   KUBERNETES,
   MOSQUITTO,
+  /** Permission to create user and network namespaces, and the tools to configure them. */
+  NAMESPACES,
   NGINX,
   PGBOUNCER,
   /** The system's PostgreSQL, used by local clusters. The embedded one is always available. */

@@ -133,12 +133,22 @@ class ComposeTest {
     }
   }
 
+  @Test
+  void shouldKeepRelayOptionalAndOnItsOwnNetwork() {
+    assertThat(service("relay"))
+        .containsEntry("profiles", List.of("relay"))
+        .containsEntry("networks", List.of("relay"));
+    assertThat(services.values())
+        .filteredOn(service -> String.valueOf(service.get("networks")).contains("relay"))
+        .hasSize(1);
+  }
+
   /** Every server variable must appear in the configuration reference. */
   @Test
   void shouldSetOnlyDocumentedVariables() {
     String documented =
         RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/reference/settings.md"));
-    Pattern secretFile = Pattern.compile("(?<=PASSWORD|S3_(ACCESS|SECRET)_KEY)_FILE$");
+    Pattern secretFile = Pattern.compile("(?<=PASSWORD|TURN_SECRET|S3_(ACCESS|SECRET)_KEY)_FILE$");
     services.values().stream()
         .filter(service -> "kodama".equals(service.get("image")))
         .flatMap(service -> this.<Object>map(service.get("environment")).keySet().stream())
@@ -201,7 +211,7 @@ class ComposeTest {
           this.<Object>map(service.get("environment"))
               .forEach(
                   (variable, file) -> {
-                    if (variable.endsWith("PASSWORD_FILE")) {
+                    if (variable.matches(".*(PASSWORD|TURN_SECRET)_FILE")) {
                       assertThat(volume.find(0)).as(name).isTrue();
                       Path folder = secrets.resolve(volume.group(1));
                       String inFolder = String.valueOf(file).replace("/secrets/", "");
@@ -216,7 +226,10 @@ class ComposeTest {
         });
     assertThat(passwords)
         .containsKeys(
-            OWNER_PASSWORD_VARIABLE, "KODAMA_DB_PASSWORD_FILE", "KODAMA_REDIS_PASSWORD_FILE")
+            OWNER_PASSWORD_VARIABLE,
+            "KODAMA_DB_PASSWORD_FILE",
+            "KODAMA_REDIS_PASSWORD_FILE",
+            "KODAMA_CALLS_TURN_SECRET_FILE")
         .allSatisfy((variable, all) -> assertThat(all).as(variable).hasSize(1));
     assertThat(passwords.values()).doesNotHaveDuplicates();
     assertThat(RepositoryFiles.read(secrets.resolve("s3/s3proxy.conf")))

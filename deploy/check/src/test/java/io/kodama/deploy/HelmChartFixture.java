@@ -11,6 +11,7 @@ import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -87,7 +88,7 @@ abstract class HelmChartFixture {
   @BeforeEach
   void copyChartWithoutHooks() throws IOException {
     Path chart = RepositoryFiles.DEPLOY.resolve("helm");
-    try (Stream<Path> files = Files.walk(chart)) {
+    try (Stream<Path> files = Files.walk(chart, FileVisitOption.FOLLOW_LINKS)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path copy = folder.resolve(chart.relativize(file).toString());
         Files.createDirectories(copy.getParent());

@@ -102,12 +102,13 @@ class HelmChartTest extends HelmChartFixture {
         worker: {autoscaling: {enabled: true}}
         """;
     HelmManifest expected = manifest(values);
-    HelmManifest expectedWithS3 = manifest(values + "files: {s3: {bucket: chat}}");
+    String options = "files: {s3: {bucket: chat}}\nrelay: {enabled: true, host: turn.example.org}";
+    HelmManifest expectedWithOptions = manifest(values + options);
 
     Files.writeString(folder.resolve("values.yaml"), released);
 
     assertThat(manifest(values)).isEqualTo(expected);
-    assertThat(manifest(values + "files: {s3: {bucket: chat}}")).isEqualTo(expectedWithS3);
+    assertThat(manifest(values + options)).isEqualTo(expectedWithOptions);
   }
 
   @Test

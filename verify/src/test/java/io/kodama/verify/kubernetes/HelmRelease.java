@@ -22,7 +22,7 @@ final class HelmRelease {
     cluster.run(
         """
         mkdir deploy
-        cp -r "$CHECKOUT"/deploy/{helm,postgres} deploy
+        cp -r "$CHECKOUT"/deploy/{coturn,helm,postgres} deploy
         cp "$CHECKOUT"/verify/src/test/resources/kubernetes/*.yaml .
         cp -r '%s/passwords' .
         """
