@@ -1,4 +1,5 @@
 import { texts as admin } from "../features/admin/texts/enAdmin";
+import { texts as calls } from "../features/admin/texts/enCalls";
 import { texts as directory } from "../features/admin/texts/enDirectory";
 import { texts as compliance } from "../features/compliance/texts/enAdmin";
 import { texts as importexport } from "../features/importexport/texts/enAdmin";
@@ -7,6 +8,7 @@ import { texts as integrations } from "../features/integrations/texts/enAdmin";
 /** The English texts that only the administration pages use. */
 export const enAdmin = {
   ...admin,
+  ...calls,
   ...integrations,
   ...compliance,
   ...directory,

@@ -1,4 +1,5 @@
 import { texts as admin } from "../features/admin/texts/jaAdmin";
+import { texts as calls } from "../features/admin/texts/jaCalls";
 import { texts as directory } from "../features/admin/texts/jaDirectory";
 import { texts as compliance } from "../features/compliance/texts/jaAdmin";
 import { texts as importexport } from "../features/importexport/texts/jaAdmin";
@@ -7,6 +8,7 @@ import { texts as integrations } from "../features/integrations/texts/jaAdmin";
 /** The Japanese texts that only the administration pages use. */
 export const jaAdmin = {
   ...admin,
+  ...calls,
   ...integrations,
   ...compliance,
   ...directory,

@@ -19,10 +19,11 @@ import { UserList } from "./users/UserList";
 const GroupList = lazyComponent(() => import("./groups/GroupList"));
 const ReportQueue = lazyComponent(() => import("./reports/ReportQueue"));
 const DirectoryPage = lazyComponent(() => import("./directory/DirectoryPage"));
+const CallsPage = lazyComponent(() => import("./calls/CallsPage"));
 
-type Tab = "people" | "rooms" | "groups" | "reports" | "directory" | "settings" | "log";
+type Tab = "people" | "rooms" | "groups" | "reports" | "directory" | "calls" | "settings" | "log";
 
-/** The administration page: users, groups, rooms, reports, directory sync, settings and the audit log. */
+/** The administration page: users, groups, rooms, reports, directory sync, calls, settings and the audit log. */
 export default function AdminPage({
   actionsSlot,
   maintenanceSlot,
@@ -54,6 +55,7 @@ export default function AdminPage({
           { value: "rooms", label: t("adminRooms.title") },
           { value: "reports", label: t("reports.title") },
           { value: "directory", label: t("directory.title") },
+          { value: "calls", label: t("adminCalls.title") },
           { value: "settings", label: t("settings.title") },
           { value: "log", label: t("audit.title") },
         ]}
@@ -77,6 +79,7 @@ export default function AdminPage({
           {part === "groups" && <GroupList />}
           {part === "reports" && <ReportQueue />}
           {part === "directory" && <DirectoryPage />}
+          {part === "calls" && <CallsPage />}
         </Suspense>
       </div>
     </Page>

@@ -1,5 +1,4 @@
 import type { LdapStatus, LdapSyncRequest, LdapTestResult } from "@kodama/client";
-import { Check, TriangleAlert, X } from "lucide-react";
 import { useCallback, useEffect, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -7,9 +6,9 @@ import { ConfirmDialog } from "../../../requests/ConfirmDialog";
 import { describeError } from "../../../requests/errors";
 import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
-import { cx } from "../../../ui/classes";
 import { ErrorNotice } from "../../../ui/Notice";
 import { Spinner } from "../../../ui/Spinner";
+import { CheckResult } from "../CheckResult";
 import { SyncReport } from "./SyncReport";
 
 /** The polling interval while a sync is running. */
@@ -115,36 +114,19 @@ export function LdapSection() {
   );
 }
 
-const OUTCOMES = {
-  passed: [Check, "ldap.passed", "text-accent-text"],
-  warning: [TriangleAlert, "ldap.warning", "text-warn-ink"],
-  failed: [X, "ldap.state.failed", "text-danger"],
-} as const;
-
 function TestSteps({ result }: { readonly result: LdapTestResult }) {
   const t = useT();
   return (
     <ol aria-label={t("ldap.test")} className="space-y-1.5 text-sm">
-      {result.steps.map(({ name, ok, detail }) => {
-        const [Icon, label, color] =
-          OUTCOMES[!ok ? "failed" : detail.startsWith("Warning") ? "warning" : "passed"];
-        return (
-          <li key={name} className="flex gap-2">
-            <Icon
-              size={17}
-              role="img"
-              aria-label={t(label)}
-              className={cx("mt-0.5 shrink-0", color)}
-            />
-            <div className="min-w-0">
-              <p className="font-semibold">{t(`ldap.step.${name}`)}</p>
-              <p lang="en" className="wrap-anywhere text-ink-soft">
-                {detail}
-              </p>
-            </div>
-          </li>
-        );
-      })}
+      {result.steps.map(({ name, ok, detail }) => (
+        <CheckResult
+          key={name}
+          outcome={!ok ? "failed" : detail.startsWith("Warning") ? "warning" : "passed"}
+          title={t(`ldap.step.${name}`)}
+        >
+          <p lang="en">{detail}</p>
+        </CheckResult>
+      ))}
     </ol>
   );
 }

@@ -42,8 +42,9 @@ export const texts = {
   "ldap.state.done": "Completed",
   "ldap.state.stopped": "Stopped",
   "ldap.state.failed": "Failed",
-  "ldap.warning": "Warning",
-  "ldap.passed": "Passed",
+  "check.warning": "Warning",
+  "check.failed": "Failed",
+  "check.passed": "Passed",
   "ldap.stopped":
     "The changes below were not applied, because they remove too many users or groups.",
   "ldap.step.connect": "Connection",

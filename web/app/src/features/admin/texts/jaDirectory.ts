@@ -46,8 +46,9 @@ export const texts: Translated<typeof english> = {
   "ldap.state.done": "完了",
   "ldap.state.stopped": "中止",
   "ldap.state.failed": "失敗",
-  "ldap.warning": "警告",
-  "ldap.passed": "成功",
+  "check.warning": "警告",
+  "check.failed": "失敗",
+  "check.passed": "成功",
   "ldap.stopped":
     "利用停止や削除の対象が多すぎるため、以下の変更は反映していません。ディレクトリとフィルターを確認し、意図した変更であれば強制的に同期してください。",
   "ldap.step.connect": "接続",
