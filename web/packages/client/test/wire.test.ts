@@ -246,6 +246,11 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   getSignInCodeAccount: (api, { code }: { code: string }) => api.access.signInCodeAccount(code),
   signInByCode: (api, { code, deviceId }: Record<"code" | "deviceId", string>) =>
     api.access.signInByCode(code, deviceId),
+  getCall: (api) => api.calls.get("5"),
+  joinCall: (api, body) => api.calls.join("5", body),
+  leaveCall: (api, { sessionId }: { sessionId: string }) => api.calls.leave("5", sessionId),
+  declineCall: (api, { callId }: { callId: string }) => api.calls.decline("5", callId),
+  getCallRelay: (api) => api.admin.callRelay(),
 };
 
 const exchanges = examples<Exchange>("http.json");

@@ -45,7 +45,9 @@ class WireExamplesTest {
     return examples("server-frames.json")
         .filter(
             example ->
-                !Set.of("changes", "unread", "people", "state", "sidebar", "event")
+                !Set.of(
+                        "changes", "unread", "people", "state", "sidebar", "event", "call",
+                        "signal")
                     .contains(example.path("frame").path("type").asText()));
   }
 

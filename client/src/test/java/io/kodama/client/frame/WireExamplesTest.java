@@ -39,7 +39,7 @@ class WireExamplesTest {
           "topic",
           "posts_from");
 
-  /** Message fields that release 1 frames do not expose. */
+  /** Fields that release 1 frames do not expose. */
   private static final Set<String> POST_FIELDS =
       Set.of(
           "buttons",
@@ -61,6 +61,9 @@ class WireExamplesTest {
           "confirmations",
           "forwarded",
           "links",
+          "call",
+          "call_id",
+          "to",
           "files");
 
   /** Client frame fields that release 1 frames do not send. */
@@ -80,14 +83,16 @@ class WireExamplesTest {
 
   /** Frame types that clients receive only if they opt in. */
   private static final Set<String> OPT_IN_TYPES =
-      Set.of("changes", "unread", "people", "state", "sidebar", "event");
+      Set.of("changes", "unread", "people", "state", "sidebar", "event", "call", "signal");
 
   private final FrameCodec codec = new FrameCodec();
 
   static Stream<JsonNode> clientFrames() {
     return WireExamples.of("client-frames.json")
         .filter(example -> !example.has("refused"))
-        .filter(example -> !type(WireExamples.expected(example)).equals("sync_changes"));
+        .filter(
+            example ->
+                !Set.of("sync_changes", "signal").contains(type(WireExamples.expected(example))));
   }
 
   static Stream<JsonNode> serverFrames() {

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Map.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.client.fake.WireJson;
 import io.kodama.client.frame.Button;
 import io.kodama.client.frame.PostPage;
@@ -101,8 +99,12 @@ final class ExampleCalls {
           entry("listCommands", (api, b) -> api.bots().commands("5")),
           entry(
               "runCommand",
-              (api, b) -> botResponse(api.bots().run("5", text(b, "name"), text(b, "text")))),
-          entry("pressButton", (api, b) -> botResponse(api.bots().press("5", 12, "take"))),
+              (api, b) ->
+                  ExampleResponses.botResponse(
+                      api.bots().run("5", text(b, "name"), text(b, "text")))),
+          entry(
+              "pressButton",
+              (api, b) -> ExampleResponses.botResponse(api.bots().press("5", 12, "take"))),
           entry(
               "listMessages",
               (api, b) -> {
@@ -121,7 +123,7 @@ final class ExampleCalls {
               "listChanges",
               (api, b) -> WireJson.writeChanges(api.posts().changes("5", 3, 1L, null))),
           entry("sendFile", (api, b) -> api.files().send("5", "花見.jpg", "{}".getBytes(UTF_8))),
-          entry("listFiles", (api, b) -> files(api.files().list("5", null, null))),
+          entry("listFiles", (api, b) -> ExampleResponses.files(api.files().list("5", null, null))),
           entry("linkFiles", (api, b) -> api.files().links(texts(b.get("file_ids")))),
           entry("countFiles", (api, b) -> api.admin().files()),
           entry("countOwnFiles", (api, b) -> api.files().stored()),
@@ -135,9 +137,10 @@ final class ExampleCalls {
               "markUnread",
               (api, b) -> withoutResult(() -> api.markUnread("5", b.get("seq").longValue()))),
           entry("listMentions", (api, b) -> api.mentions(null, null)),
-          entry("listSaved", (api, b) -> saved(api.scheduled().saved(null))),
+          entry("listSaved", (api, b) -> ExampleResponses.saved(api.scheduled().saved(null))),
           entry(
-              "searchMessages", (api, b) -> searchResults(api.posts().search(PostSearch.of("満開")))),
+              "searchMessages",
+              (api, b) -> ExampleResponses.searchResults(api.posts().search(PostSearch.of("満開")))),
           entry("listThreads", (api, b) -> api.posts().threads(null, null)),
           entry(
               "markThreadRead",
@@ -179,15 +182,16 @@ final class ExampleCalls {
                                   .setAccess("1", true, Instant.parse(text(b, "expires_at"))))
                       : api.admin().changePerson("1", WireJson.read(b, PersonChange.class))),
           entry("getSettings", (api, b) -> api.admin().settings()),
+          entry("changeSettings", (api, b) -> changeSettings(api.admin(), b)),
+          entry("getCall", (api, b) -> api.calls().get("5")),
+          entry("joinCall", (api, b) -> joinCall(api.calls(), b)),
           entry(
-              "changeSettings",
-              (api, b) ->
-                  b.has("blocked_words")
-                      ? withoutResult(
-                          () -> api.admin().setBlockedWords(texts(b.get("blocked_words"))))
-                      : b.has("link_previews")
-                          ? withoutResult(() -> api.admin().setLinkPreviews(true))
-                          : api.admin().changeSettings(WireJson.read(b, SettingsChange.class))),
+              "leaveCall",
+              (api, b) -> withoutResult(() -> api.calls().leave("5", text(b, "session_id")))),
+          entry(
+              "declineCall",
+              (api, b) -> withoutResult(() -> api.calls().decline("5", text(b, "call_id")))),
+          entry("getCallRelay", (api, b) -> api.admin().callRelay()),
           entry("listGroups", (api, b) -> api.groups().list(null, null)),
           entry("listGroupMembers", (api, b) -> api.groups().members("8", null)),
           entry("listOwnGroups", (api, b) -> api.groups().mine()),
@@ -303,37 +307,25 @@ final class ExampleCalls {
 
   private ExampleCalls() {}
 
-  /** Converts to the wire format, in which the file's fields are flattened. */
-  private static ObjectNode files(FilePage page) {
-    ObjectNode response = WireJson.write(page);
-    response
-        .get("files")
-        .forEach(
-            file -> ((ObjectNode) file).setAll((ObjectNode) ((ObjectNode) file).remove("file")));
-    return response;
-  }
-
-  /** Converts to the wire format, in which the matches are pairs in a field of the message. */
-  private static ObjectNode searchResults(FoundPage page) {
-    ObjectNode response = WireJson.write(page);
-    ArrayNode messages = response.putArray("messages");
-    for (FoundPost found : page.messages()) {
-      ObjectNode message = messages.addObject().setAll(WireJson.write(found.message()));
-      if (!found.matches().isEmpty()) {
-        ArrayNode matches = message.putArray("matches");
-        found.matches().forEach(match -> matches.addArray().add(match.from()).add(match.to()));
-      }
+  private static @Nullable Object changeSettings(AdminApi admin, JsonNode body) {
+    if (body.has("blocked_words")) {
+      admin.setBlockedWords(texts(body.get("blocked_words")));
+    } else if (body.has("link_previews")) {
+      admin.setLinkPreviews(true);
+    } else if (body.has("meeting_url_template")) {
+      admin.setMeetingUrlTemplate(text(body, "meeting_url_template"));
+    } else {
+      return admin.changeSettings(WireJson.read(body, SettingsChange.class));
     }
-    return response;
+    return null;
   }
 
-  /** Converts to the wire format, in which the reminder is a field of the message. */
-  private static ObjectNode saved(SavedPage page) {
-    ObjectNode response = WireJson.write(page);
-    response
-        .get("messages")
-        .forEach(saved -> ((ObjectNode) saved).setAll((ObjectNode) saved.get("message")));
-    return response;
+  private static JoinedCall joinCall(CallApi calls, JsonNode body) {
+    String session = text(body, "session_id");
+    if (body.has("call_id")) {
+      return calls.join("5", session, text(body, "call_id"));
+    }
+    return body.has("meeting") ? calls.startMeeting("5", session) : calls.startOrJoin("5", session);
   }
 
   private static List<Button> buttons(JsonNode body) {
@@ -343,11 +335,6 @@ final class ExampleCalls {
             one ->
                 buttons.add(new Button(text(one, "id"), text(one, "label"), orNull(one, "style"))));
     return buttons;
-  }
-
-  /** Converts a bot response to the wire format. */
-  private static Map<String, String> botResponse(@Nullable String text) {
-    return text == null ? Map.of() : Map.of("text", text);
   }
 
   private static @Nullable Object withoutResult(Runnable call) {

@@ -40,6 +40,7 @@ class HttpWireExamplesIT {
           "slow_mode_s",
           "blocked_words",
           "link_previews",
+          "meeting_url_template",
           "topic",
           "posts_from",
           "former",

@@ -24,6 +24,7 @@ import io.kodama.feature.admin.AdminUserRoutes;
 import io.kodama.feature.admin.ProvisioningRoutes;
 import io.kodama.feature.admin.ServerSettingsRoutes;
 import io.kodama.feature.attachments.FileRoutes;
+import io.kodama.feature.calls.CallRoutes;
 import io.kodama.feature.compliance.LegalHoldRoutes;
 import io.kodama.feature.compliance.RetentionRoutes;
 import io.kodama.feature.email.EmailRoutes;
@@ -169,6 +170,9 @@ class ApiWireExamplesTest {
           entry("updateScheduledMessage", ScheduledMessageRoutes.EditRequest.class),
           entry("saveMessage", SavedMessageRoutes.SaveRequest.class),
           entry("replaceSidebar", Sidebar.class),
+          entry("joinCall", CallRoutes.JoinRequest.class),
+          entry("leaveCall", CallRoutes.LeaveRequest.class),
+          entry("declineCall", CallRoutes.DeclineRequest.class),
           entry("addAssistant", McpRoutes.CreateMcpClientRequest.class),
           entry("askAsAssistant", JsonNode.class),
           entry("addBot", BotRoutes.CreateBotRequest.class),
@@ -184,7 +188,8 @@ class ApiWireExamplesTest {
           "changeSettings",
           List.of(
               ServerSettingsRoutes.BlockedWordsUpdate.class,
-              ServerSettingsRoutes.LinkPreviewsUpdate.class),
+              ServerSettingsRoutes.LinkPreviewsUpdate.class,
+              ServerSettingsRoutes.MeetingsUpdate.class),
           "scheduleMessage",
           List.of(MessageRoutes.SendMessageRequest.class));
 
