@@ -19,7 +19,13 @@ final class JsonText {
   static String read(JsonParser in) throws IOException {
     StringWriter text = new StringWriter();
     try (JsonGenerator out = JSON.createGenerator(text)) {
-      out.copyCurrentStructureExact(in);
+      do {
+        if (in.currentToken().isNumeric()) {
+          out.writeNumber(in.getText()); // a valid JSON number can overflow even a BigDecimal
+        } else {
+          out.copyCurrentEvent(in);
+        }
+      } while (!out.getOutputContext().inRoot() && in.nextToken() != null);
     }
     return text.toString();
   }
