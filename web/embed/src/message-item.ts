@@ -1,4 +1,4 @@
-import type { Message, OutboxEntry, User } from "@kodama/client";
+import type { CallSummary, Message, OutboxEntry, User } from "@kodama/client";
 import { element, linkify } from "./dom";
 import { type ExtrasContext, messageExtras } from "./message-extras";
 import { LANGUAGE, texts } from "./texts";
@@ -30,7 +30,8 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
     ...(user?.guest ? [element("span", { className: "badge" }, texts.guest), " "] : []),
     element("time", {}, time),
   );
-  const text = element("p", { dir: "auto" }, ...linkify(message.content));
+  const content = !isPending && message.call ? describeCall(message.call) : message.content;
+  const text = element("p", { dir: "auto" }, ...linkify(content));
   const item = element("li", {}, header, text);
   item.classList.toggle("own", userId === context.selfId);
   if (isPending) {
@@ -77,6 +78,15 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
     item.append(...messageExtras(message, context));
   }
   return item;
+}
+
+/** Replaces the content of a call message, which the server writes in English. */
+function describeCall({ missed, durationS }: CallSummary): string {
+  return missed
+    ? texts.missedCall
+    : texts.callEnded
+        .replace("{minutes}", String(Math.floor(durationS / 60)))
+        .replace("{seconds}", String(durationS % 60));
 }
 
 /** Returns the element ID of a message's actions button. */
