@@ -23,6 +23,7 @@ final class CallExpiry {
   private final InstantSource clock;
   private Instant lastRun = Instant.MIN;
   private Instant graceEnd = Instant.MAX;
+  private volatile boolean foundCalls;
 
   CallExpiry(CallStore store, CallService calls, InstantSource clock) {
     this.store = store;
@@ -30,8 +31,14 @@ final class CallExpiry {
     this.clock = clock;
   }
 
+  /** Returns whether the last run found any stored call. Callable from any thread. */
+  boolean foundCalls() {
+    return foundCalls;
+  }
+
   void runOnce() {
-    List<CallStore.Outdated> due = store.listOutdated();
+    foundCalls = store.hasCalls();
+    List<CallStore.Outdated> due = foundCalls ? store.listOutdated() : List.of();
     recordProgress();
     for (CallStore.Outdated call : due) {
       boolean expire = !call.disconnected().isEmpty() && lastRun.isAfter(graceEnd);

@@ -29,6 +29,7 @@ record CallStore(Database database) implements CallDirectory {
   /** How long a participant stays in a call without a connection. */
   static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(30);
 
+  private static final Sql HAS_CALLS = Sql.of("has_calls");
   private static final Sql LIST = Sql.of("list_calls");
   private static final Sql RENEW = Sql.of("renew_participants");
   private static final Sql LIST_OUTDATED = Sql.of("list_outdated_calls");
@@ -48,8 +49,16 @@ record CallStore(Database database) implements CallDirectory {
   /** A call whose message is not known to be posted. */
   record Ended(long id, RoomId room, UserId starter, UUID clientId, MessageExtras.Call summary) {}
 
+  /** Returns whether any call is stored, ended or not. An idle server polls only this query. */
+  boolean hasCalls() {
+    return database.query(HAS_CALLS).exists();
+  }
+
   @Override
   public List<Call> listCalls() {
+    if (!hasCalls()) {
+      return List.of();
+    }
     return database.autocommit("list calls", connection -> listCalls(connection, null));
   }
 

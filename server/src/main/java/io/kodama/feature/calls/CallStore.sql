@@ -1,3 +1,6 @@
+-- name: has_calls
+SELECT 1 FROM calls LIMIT 1
+
 -- name: list_calls
 -- A null :room_id means all rooms.
 SELECT call_id, room_id, version, active_at IS NOT NULL, ringing_ids, meeting_url,

@@ -30,7 +30,15 @@ public record CallsFeature(CoreServices core) implements Feature {
     if (core.hasRole(ServerRole.API)) {
       CallExpiry expiry = new CallExpiry(store(), service(), core.clock());
       startJob("call-expiry", EXPIRY_INTERVAL, expiry::runOnce);
-      startJob("call-messages", OUTBOX_INTERVAL, outbox()::runOnce);
+      CallMessageOutbox outbox = outbox();
+      startJob(
+          "call-messages",
+          OUTBOX_INTERVAL,
+          () -> {
+            if (expiry.foundCalls()) {
+              outbox.runOnce();
+            }
+          });
     }
   }
 
