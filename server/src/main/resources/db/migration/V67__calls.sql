@@ -11,7 +11,8 @@ CREATE TABLE calls (
   client_id   uuid        NOT NULL DEFAULT gen_random_uuid(), -- of the message at the end
   started_at  timestamptz NOT NULL DEFAULT now(),
   active_at   timestamptz,                       -- when a second user joined; in a channel, the start
-  ended_at    timestamptz
+  ended_at    timestamptz,
+  posted_at   timestamptz                        -- when the ingest log confirmed the message
 );
 CREATE UNIQUE INDEX calls_current ON calls (room_id) WHERE ended_at IS NULL;
 

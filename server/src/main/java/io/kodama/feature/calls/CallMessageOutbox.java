@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * Posts the messages of ended calls exactly once. A call's row is deleted only after the ingest log
  * has confirmed its message, and the worker drops the duplicates that a crash or a concurrent run
  * causes. Thread-safe and blocking.
+ *
+ * <p>The worker rejects a confirmed message if the starter was being removed from the room at that
+ * moment. The row therefore stays for a minute, and the message is posted again if the starter has
+ * left.
  */
 record CallMessageOutbox(CallStore store, IngestLog log, InstantSource clock) {
   private static final int BATCH_SIZE = 100;
@@ -23,13 +27,20 @@ record CallMessageOutbox(CallStore store, IngestLog log, InstantSource clock) {
    * @param room null for all rooms
    */
   void flush(@Nullable RoomId room) {
-    CallMessagePoster poster = new CallMessagePoster(store.database(), log);
     for (CallStore.Ended call : store.listEnded(room, BATCH_SIZE)) {
-      if (log.isReady()
-          && poster.post(
-              call.room(), call.starter(), call.clientId(), clock.instant(), call.summary())) {
+      if (!call.posted()) {
+        if (post(call)) {
+          store.markPosted(call);
+        }
+      } else if (!call.starterLeft() || post(call)) {
         store.delete(call);
       }
     }
+  }
+
+  private boolean post(CallStore.Ended call) {
+    return log.isReady()
+        && new CallMessagePoster(store.database(), log)
+            .post(call.room(), call.starter(), call.clientId(), clock.instant(), call.summary());
   }
 }

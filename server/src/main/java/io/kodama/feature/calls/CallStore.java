@@ -34,6 +34,7 @@ record CallStore(Database database) implements CallDirectory {
   private static final Sql RENEW = Sql.of("renew_participants");
   private static final Sql LIST_OUTDATED = Sql.of("list_outdated_calls");
   private static final Sql LIST_ENDED = Sql.of("list_ended_calls");
+  private static final Sql MARK_POSTED = Sql.of("mark_posted");
   private static final Sql DELETE = Sql.of("delete_call");
 
   /**
@@ -46,8 +47,20 @@ record CallStore(Database database) implements CallDirectory {
   record Outdated(
       RoomId room, List<String> unauthorized, List<String> disconnected, List<UserId> silenced) {}
 
-  /** A call whose message is not known to be posted. */
-  record Ended(long id, RoomId room, UserId starter, UUID clientId, MessageExtras.Call summary) {}
+  /**
+   * A call in the {@link CallMessageOutbox}.
+   *
+   * @param posted whether the ingest log has confirmed its message
+   * @param starterLeft whether the starter has left the room
+   */
+  record Ended(
+      long id,
+      RoomId room,
+      UserId starter,
+      UUID clientId,
+      MessageExtras.Call summary,
+      boolean posted,
+      boolean starterLeft) {}
 
   /** Returns whether any call is stored, ended or not. An idle server polls only this query. */
   boolean hasCalls() {
@@ -88,13 +101,17 @@ record CallStore(Database database) implements CallDirectory {
                     new RoomId(row.getLong(1)), texts(row, 2), texts(row, 3), users(row, 4)));
   }
 
-  /** Lists ended calls, oldest first. */
+  /** Lists the ended calls that are due in the outbox, oldest first. */
   List<Ended> listEnded(@Nullable RoomId room, int limit) {
     return database
         .query(LIST_ENDED)
         .setOrNull("room_id", idOf(room))
         .set("limit", limit)
         .all(CallStore::readEnded);
+  }
+
+  void markPosted(Ended call) {
+    database.query(MARK_POSTED).set("call_id", call.id()).update();
   }
 
   void delete(Ended call) {
@@ -123,7 +140,9 @@ record CallStore(Database database) implements CallDirectory {
         new RoomId(row.getLong(2)),
         new UserId(row.getLong(3)),
         row.getObject(4, UUID.class),
-        new MessageExtras.Call(row.getLong(5), users, users.size() == 1));
+        new MessageExtras.Call(row.getLong(5), users, users.size() == 1),
+        row.getBoolean(7),
+        row.getBoolean(8));
   }
 
   private static List<String> texts(ResultSet row, int column) throws SQLException {

@@ -32,9 +32,14 @@ WITH checked AS MATERIALIZED (
 SELECT room_id, unauthorized, disconnected, silenced FROM checked WHERE unauthorized <> '{}' OR disconnected <> '{}' OR silenced <> '{}'
 
 -- name: list_ended_calls
--- A null :room_id means all rooms.
-SELECT call_id, room_id, starter_id, client_id, greatest(0, extract(epoch FROM ended_at - active_at))::bigint, user_ids
-FROM calls WHERE ended_at IS NOT NULL AND (:room_id::bigint IS NULL OR room_id = :room_id) ORDER BY ended_at LIMIT :limit
+-- A null :room_id means all rooms. A posted call is listed again when any concurrent removal of its starter has committed.
+SELECT call_id, room_id, starter_id, client_id, greatest(0, extract(epoch FROM ended_at - active_at))::bigint, user_ids,
+  posted_at IS NOT NULL, (SELECT left_at FROM room_members WHERE room_id = c.room_id AND user_id = c.starter_id) IS NOT NULL
+FROM calls c WHERE ended_at IS NOT NULL AND (posted_at IS NULL OR posted_at < now() - interval '1 minute')
+  AND (:room_id::bigint IS NULL OR room_id = :room_id) ORDER BY ended_at LIMIT :limit
+
+-- name: mark_posted
+UPDATE calls SET posted_at = now() WHERE call_id = :call_id
 
 -- name: delete_call
 DELETE FROM calls WHERE call_id = :call_id

@@ -35,7 +35,22 @@ class CallMessageOutboxIT {
     runOutbox(this::store);
 
     assertThat(calls.history()).hasSize(1);
-    assertThat(calls.store.listEnded(null, 10)).isEmpty();
+    finishOutbox(this::storeAndCrash);
+  }
+
+  @Test
+  void shouldPostAgainIfARemovalOfTheStarterOvertookTheMessage() {
+    runOutbox(
+        draft -> {
+          calls.api.rooms.removeMember(
+              calls.room, draft.userId(), draft.acceptedAt().minusMillis(1));
+          return store(draft);
+        });
+    assertThat(calls.history()).isEmpty();
+
+    finishOutbox(this::store);
+
+    assertThat(calls.history()).hasSize(1);
   }
 
   @Test
@@ -54,7 +69,14 @@ class CallMessageOutboxIT {
 
     runOutbox(this::storeAndCrash);
 
-    assertThat(calls.store.listEnded(null, 10)).isEmpty();
+    finishOutbox(this::storeAndCrash);
+  }
+
+  /** Runs the outbox again later, and asserts that no call remains. */
+  private void finishOutbox(Function<Draft, Receipt> log) {
+    calls.execute("UPDATE calls SET posted_at = posted_at - interval '2 minutes'");
+    runOutbox(log);
+    assertThat(calls.store.hasCalls()).isFalse();
   }
 
   private void runOutbox(Function<Draft, Receipt> log) {
