@@ -119,6 +119,7 @@ public final class ExportRunner {
             new PostgresRetentionStore(stores.database()),
             config.team().or(stores.settings().read()),
             stores.settings().linkPreviewsEnabled(),
+            stores.settings().findMeetingUrlTemplate(),
             new SendingRuleStore(stores.database()),
             new SidebarStore(stores.database()),
             new PersonalStateStore(stores.database()),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.core.store.Actor;
+import io.kodama.core.user.MeetingUrlTemplate;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
@@ -79,14 +80,18 @@ class PersonalStateExportIT {
     RoomId direct = createDirect(to, user, to.user("ben", "ben@example.com", false));
     to.send(direct, user, "text", "This shifts the imported sequence numbers.");
     from.stores.settings().setLinkPreviews(true, Actor.OPERATOR, from.now());
+    var template = MeetingUrlTemplate.parse("https://meet.example/{id}");
+    from.stores.settings().setMeetingUrlTemplate(template, Actor.OPERATOR, from.now());
     Path zip = from.export(OutputFormat.KODAMA, Scope.SERVER);
     to.importFrom(zip, null, true);
     assertThat(sidebars(to).find(user).rev()).isZero();
 
     ImportReport report = to.importFrom(zip);
 
-    assertThat(report.details().toString()).contains("reschedule them: 1", "link_previews");
+    assertThat(report.details().toString())
+        .contains("reschedule them: 1", "link_previews", "meeting_url_template");
     assertThat(to.stores.settings().linkPreviewsEnabled()).isFalse();
+    assertThat(to.stores.settings().findMeetingUrlTemplate()).isEmpty();
     assertThat(TestZips.read(zip).get("omitted.txt")).contains("Scheduled messages");
     assertThat(sidebars(to).find(user).sidebar())
         .isEqualTo(

@@ -9,6 +9,7 @@ import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Member;
+import io.kodama.core.user.MeetingUrlTemplate;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.UserVisibility;
 import io.kodama.feature.compliance.RetentionStore;
@@ -68,6 +69,7 @@ public final class Exporter {
       RetentionStore retention,
       TeamOverrides settings,
       boolean linkPreviews,
+      Optional<MeetingUrlTemplate> meetingUrlTemplate,
       SendingRuleStore sendingRules,
       SidebarStore sidebars,
       PersonalStateStore personal,

@@ -47,6 +47,7 @@ final class KodamaExportWriter implements ExportWriter {
       Map<String, Object> settings = settings(ports.settings());
       settings.put("blocked_words", ports.sendingRules().findBlockedWords());
       settings.put("link_previews", ports.linkPreviews());
+      ports.meetingUrlTemplate().ifPresent(url -> settings.put("meeting_url_template", url.text()));
       header.put("settings", settings);
     }
     lines.write("kodama", header);

@@ -90,6 +90,12 @@ public final class KodamaSource implements ImportSource {
           SkipReason.NOT_IMPORTED,
           "the setting link_previews, which enables outbound requests,");
     }
+    if (header.path("settings").has("meeting_url_template")) {
+      sink.skipped(
+          ImportReport.Kind.OTHER,
+          SkipReason.NOT_IMPORTED,
+          "the setting meeting_url_template, which sends users to another site,");
+    }
     try {
       sink.settings(KodamaExportFields.settings(header.path("settings")));
       sink.blockedWords(KodamaExportFields.blockedWords(header.path("settings")));
