@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record DirectPushStore(Database database) {
   private static final Sql ENQUEUE = Sql.of("enqueue_direct_push");
+  private static final Sql HAS_DUE = Sql.of("has_due_direct_push");
   private static final Sql LEASE = Sql.of("lease_direct_pushes");
   private static final Sql RELEASE = Sql.of("release_direct_push");
   private static final Sql DELETE = Sql.of("delete_direct_push");
@@ -105,6 +106,10 @@ public record DirectPushStore(Database database) {
    * Leases due notifications. They become due again at {@code until}, in case the caller crashes.
    */
   public List<DirectPush> leaseDue(Instant now, Instant until, int limit) {
+    // Most polls find nothing, and this statement is much cheaper to plan.
+    if (!database.query(HAS_DUE).set("now", now).exists()) {
+      return List.of();
+    }
     return database
         .query(LEASE)
         .set("now", now)

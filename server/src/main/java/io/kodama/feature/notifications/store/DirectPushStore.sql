@@ -3,6 +3,9 @@ INSERT INTO direct_pushes (user_id, device_id, room_id, seq, created_at, due_at)
 SELECT user_id, device_id, :room_id::bigint, :seq::bigint, :now::timestamptz, :now::timestamptz FROM push_devices WHERE user_id = :user_id
 RETURNING push_id
 
+-- name: has_due_direct_push
+SELECT FROM direct_pushes WHERE due_at <= :now ORDER BY due_at LIMIT 1
+
 -- name: lease_direct_pushes
 -- Finishes those whose device or membership is gone, without returning them. A ring turns into a stop when it expires or the
 -- membership ends. A stop is wanted only if the ring may have been sent.
