@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.kodama.core.call.CallClient;
 import io.kodama.e2e.TestUsers.TestUser;
 import io.kodama.local.ClusterComponent;
 import io.kodama.testing.Program;
@@ -26,23 +27,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that no push notification is lost when the process that was about to send it dies. */
+/** Tests push notifications in a cluster, also when the sending process dies. */
 @Tag("system")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 @Order(DeploymentResolver.OWN_CLUSTER)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterPushIT {
 
   private static final int USERS = 100;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  @TempDir private Path folder;
+  /** The bodies of the notifications, by device token. */
+  private final Map<String, List<String>> bodies = new ConcurrentHashMap<>();
 
   /** The newest message that each device was notified of, by device token. */
   private final Map<String, Long> notified = new ConcurrentHashMap<>();
@@ -51,8 +59,8 @@ class ClusterPushIT {
   private HttpServer service;
   private Deployment.Cluster cluster;
 
-  @BeforeEach
-  void start() throws IOException {
+  @BeforeAll
+  void start(@TempDir Path folder) throws IOException {
     service = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     service.createContext("/", this::recordNotification);
     service.start();
@@ -66,7 +74,7 @@ class ClusterPushIT {
                 "push.pause", "1s"));
   }
 
-  @AfterEach
+  @AfterAll
   void stop() {
     cluster.close();
     service.stop(0);
@@ -77,6 +85,9 @@ class ClusterPushIT {
       JsonNode notification = JSON.readTree(call.getRequestBody());
       notified.merge(
           notification.get("token").asText(), notification.get("seq").asLong(), Math::max);
+      bodies
+          .computeIfAbsent(notification.get("token").asText(), _ -> new CopyOnWriteArrayList<>())
+          .add(notification.get("body").asText());
       call.sendResponseHeaders(204, -1);
     }
   }
@@ -92,6 +103,31 @@ class ClusterPushIT {
             .PUT(BodyPublishers.ofString(subscription))
             .build();
     assertThat(http.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(204);
+  }
+
+  private void awaitBody(TestUser user, String ending) {
+    await()
+        .untilAsserted(
+            () -> assertThat(bodies.get(user.userId())).anyMatch(body -> body.endsWith(ending)));
+  }
+
+  @Test
+  @Order(1) // before processes are killed
+  void shouldRingStopAndNotifyOfMissedCall() throws Exception {
+    TestUsers team = TestUsers.of(cluster, 2);
+    TestUser caller = team.user(0);
+    TestUser callee = team.user(1);
+    subscribe(callee);
+    String room = team.group();
+    try (CallClient client =
+        new CallClient(cluster.gateways().getFirst(), caller.token(), "laptop")) {
+      String call = team.api(caller).calls().startOrJoin(room, client.sessionId()).callId();
+      awaitBody(callee, "Incoming call");
+      team.api(callee).calls().decline(room, call);
+      awaitBody(callee, "Call declined");
+      team.api(caller).calls().leave(room, client.sessionId());
+      awaitBody(callee, "Missed call");
+    }
   }
 
   @Test
