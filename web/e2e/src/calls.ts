@@ -1,6 +1,6 @@
 import type { Browser, Page } from "playwright-core";
 import { expect } from "vitest";
-import { button, launch, Visitor } from "./browser.js";
+import { button, Visitor } from "./browser.js";
 import type { Credentials } from "./sessions.js";
 import { visitors } from "./visitors.js";
 import { installProbe, type PeerStats, readPeerStats } from "./webrtc-probe.js";
@@ -24,8 +24,8 @@ interface ProbedPage {
 }
 
 /** Like `visitors`, with synthetic devices and the WebRTC probe. */
-export function callers() {
-  return visitors(() => launch(CALL_ARGS), installProbe);
+export function callers(expectedErrors?: RegExp) {
+  return visitors({ args: CALL_ARGS, initScript: installProbe, expectedErrors });
 }
 
 /** Opens a room with the WebRTC probe, in a browser that was started with `CALL_ARGS`. */

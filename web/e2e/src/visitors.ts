@@ -3,20 +3,28 @@ import { afterAll, afterEach, beforeAll, expect, inject } from "vitest";
 import { launch, Visitor } from "./browser.js";
 import type { Credentials } from "./sessions.js";
 
+interface VisitorOptions {
+  /** Additional Chromium flags. */
+  readonly args?: readonly string[];
+  readonly initScript?: () => void;
+  /** Console errors that do not fail a test. */
+  readonly expectedErrors?: RegExp | undefined;
+}
+
 /**
  * Starts a browser for a test file. Returns a function that opens a page, signed in unless the user is
  * null. After each test, the pages are closed and must have logged no error.
  */
-export function visitors(start: () => Promise<Browser> = launch, initScript?: () => void) {
+export function visitors({ args, initScript, expectedErrors }: VisitorOptions = {}) {
   let browser: Browser;
   const opened: Visitor[] = [];
   beforeAll(async () => {
-    browser = await start();
+    browser = await launch(args);
   });
   afterEach(async () => {
     const errors = opened.flatMap(({ consoleErrors }) => consoleErrors);
     await Promise.all(opened.splice(0).map(({ page }) => page.context().close()));
-    expect(errors).toEqual([]);
+    expect(errors.filter((error) => !expectedErrors?.test(error))).toEqual([]);
   });
   afterAll(() => browser.close());
   return async (

@@ -1,0 +1,119 @@
+import { setTimeout as pause } from "node:timers/promises";
+import type { Page } from "playwright-core";
+import { inject, test } from "vitest";
+import { account } from "../src/accounts.js";
+import {
+  answerCall,
+  callers,
+  expectMedia,
+  joinCall,
+  leaveCall,
+  peerStats,
+  startCall,
+  turnOnCamera,
+} from "../src/calls.js";
+
+const url = inject("url");
+const open = callers();
+const CALLS = 7;
+const WINDOW_S = 5;
+
+// biome-ignore lint/suspicious/noConsole: the figures are the result
+const report = console.table;
+
+/** Opens a new group in one fresh browser context per member. */
+async function openGroup(size: number): Promise<[Page, ...Page[]]> {
+  const owner = await account(url, "Caller");
+  const others = await Promise.all(Array.from({ length: size - 1 }, () => account(url, "Member")));
+  const memberIds = others.map(({ userId }) => userId);
+  const { roomId } = await owner.api.createRoom({ roomType: "group", name: "Team", memberIds });
+  const path = `/r/${roomId}`;
+  return Promise.all([open(owner, path), ...others.map((user) => open(user, path))]);
+}
+
+/** Resolves to the time of an event. The page takes the time, so Playwright's latency is excluded. */
+function timeOf(page: Page, event: "click" | "ring" | "audio"): Promise<number> {
+  return page.evaluate(async (awaited) => {
+    // A receiver lists a source once it has delivered its audio for playback.
+    const hasHappened = () =>
+      awaited === "ring"
+        ? document.querySelector("[role=alertdialog]")
+        : webrtcProbe.connections[0]?.getReceivers()[0]?.getSynchronizationSources().length;
+    if (awaited === "click") {
+      await new Promise((resolve) => addEventListener("click", resolve, true));
+    } else {
+      while (!hasHappened()) {
+        await new Promise((resolve) => setTimeout(resolve, 5));
+      }
+    }
+    return Date.now();
+  }, event);
+}
+
+async function timeFirstCall() {
+  const [caller, callee] = (await openGroup(2)) as [Page, Page];
+  await Promise.all([caller, callee].map((page) => page.waitForLoadState("networkidle")));
+  const [called, rang] = await Promise.all([
+    timeOf(caller, "click"),
+    timeOf(callee, "ring"),
+    startCall(caller),
+  ]);
+  const [answered, atCaller, atCallee] = await Promise.all([
+    timeOf(callee, "click"),
+    timeOf(caller, "audio"),
+    timeOf(callee, "audio"),
+    answerCall(callee),
+  ]);
+  for (const page of [caller, callee]) {
+    await leaveCall(page);
+    await page.close();
+  }
+  return { ringing: rang - called, audio: Math.max(atCaller, atCallee) - answered };
+}
+
+test("time to ringing and to audio", async () => {
+  const calls = [];
+  for (let i = 0; i < CALLS; i++) {
+    calls.push(await timeFirstCall());
+  }
+  const summary = (times: number[]) => ({
+    "first ms": times[0],
+    "median ms": times.toSorted((a, b) => a - b)[CALLS >> 1],
+    "max ms": Math.max(...times),
+  });
+  report({
+    "click to ringing": summary(calls.map(({ ringing }) => ringing)),
+    "answer to audio in both directions": summary(calls.map(({ audio }) => audio)),
+  });
+}, 300_000);
+
+test.for([
+  { size: 8, video: false },
+  { size: 4, video: true },
+])("$size participants, video: $video", { timeout: 300_000 }, async ({ size, video }) => {
+  const pages = await openGroup(size);
+  await startCall(pages[0]);
+  for (const page of pages.slice(1)) {
+    await joinCall(page);
+  }
+  await Promise.all(pages.map((page) => expectMedia(page, "audioEnergy", size - 1)));
+  if (video) {
+    await Promise.all(pages.map(turnOnCamera));
+    await Promise.all(pages.map((page) => expectMedia(page, "cameraFrames", size - 1)));
+  }
+
+  const sample = async () => (await Promise.all(pages.map(peerStats))).flat();
+  const startedAt = performance.now();
+  const before = await sample();
+  await pause(WINDOW_S * 1_000);
+  const seconds = (performance.now() - startedAt) / 1_000;
+  const after = await sample();
+  const growth = (counter: "audioEnergy" | "cameraFrames") =>
+    after.map((stats, i) => stats[counter] - (before[i]?.[counter] ?? 0));
+  report({
+    participants: size,
+    streams: after.length,
+    "streams with audio": growth("audioEnergy").filter((energy) => energy > 0).length,
+    "lowest frames/s": Math.round(Math.min(...growth("cameraFrames")) / seconds),
+  });
+});

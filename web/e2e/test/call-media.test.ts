@@ -1,0 +1,183 @@
+import type { Page } from "playwright-core";
+import { expect, inject, onTestFinished, test } from "vitest";
+import { account, direct } from "../src/accounts.js";
+import { button } from "../src/browser.js";
+import {
+  answerCall,
+  callBar,
+  callers,
+  expectMedia,
+  joinCall,
+  leaveCall,
+  liveTracks,
+  participant,
+  peerStats,
+  shareScreen,
+  startCall,
+  turnOnCamera,
+} from "../src/calls.js";
+import { KodamaServer } from "../src/server.js";
+
+const url = inject("url");
+// The browser logs each connection attempt while the server is down.
+const open = callers(/^WebSocket connection to .* failed/);
+
+async function openDirectRoom(baseURL = url): Promise<[Page, Page]> {
+  const [ann, ken] = await Promise.all([account(baseURL, "Ann"), account(baseURL, "Ken")]);
+  const path = `/r/${(await direct(ann, ken)).roomId}`;
+  // A service worker's requests cannot be intercepted.
+  const options = { baseURL, serviceWorkers: "block" } as const;
+  return Promise.all([open(ann, path, options), open(ken, path, options)]);
+}
+
+async function expectAudioBetween(...pages: Page[]): Promise<void> {
+  await Promise.all(pages.map((page) => expectMedia(page, "audioEnergy", pages.length - 1)));
+}
+
+async function connect(caller: Page, callee: Page): Promise<void> {
+  await startCall(caller);
+  await answerCall(callee);
+  await expectAudioBetween(caller, callee);
+}
+
+/** Returns the microphone and the camera's bitrate limit of each open connection. */
+function sending(page: Page) {
+  return page.evaluate(() =>
+    webrtcProbe.connections
+      .filter(({ connectionState }) => connectionState !== "closed")
+      .map((connection) => connection.getSenders())
+      .map(([microphone, camera]) => ({
+        microphone: microphone?.track?.label,
+        enabled: microphone?.track?.enabled,
+        bitrate: camera?.getParameters().encodings[0]?.maxBitrate,
+      })),
+  );
+}
+
+/** Ends the newest captured track as the browser does for an unplugged device or a stopped share. */
+function endNewestTrack(page: Page): Promise<void> {
+  return page.evaluate(() => {
+    const track = webrtcProbe.tracks.at(-1);
+    track?.stop();
+    track?.dispatchEvent(new Event("ended"));
+  });
+}
+
+test("a direct call carries audio, video and a screen, and releases the devices", async () => {
+  const [ann, ken] = await openDirectRoom();
+  await connect(ann, ken);
+  // An address is peer-reflexive if its first packet arrives before its candidate.
+  const notRelayed = expect.stringMatching(/^(host|prflx)$/);
+  expect(await peerStats(ken)).toMatchObject([{ localType: notRelayed, remoteType: notRelayed }]);
+  expect(
+    await ken.evaluate(() => webrtcProbe.connections[0]?.getConfiguration().iceServers),
+  ).toEqual([]);
+
+  await turnOnCamera(ken);
+  await expectMedia(ann, "cameraFrames");
+  await button(ken, "Turn off camera").click();
+  await participant(ann, "Ken").locator("video").waitFor({ state: "detached" });
+  expect(await liveTracks(ken)).toHaveLength(1);
+
+  await turnOnCamera(ann);
+  await expectMedia(ken, "cameraFrames");
+  await shareScreen(ann);
+  await Promise.all([expectMedia(ken, "screenFrames"), expectMedia(ken, "cameraFrames")]);
+  const screen = ken.getByRole("figure", { name: "Ann’s screen" }).locator("video");
+  await expect
+    .poll(() => screen.evaluate((video: HTMLVideoElement) => video.videoWidth))
+    .toBeGreaterThan(0);
+  await endNewestTrack(ann);
+  await screen.waitFor({ state: "detached" });
+
+  await leaveCall(ken);
+  await callBar(ann).waitFor({ state: "detached" });
+  for (const page of [ann, ken]) {
+    expect(await liveTracks(page)).toEqual([]);
+    expect(await peerStats(page)).toEqual([]);
+  }
+});
+
+test("a participant mutes, switches the microphone and loses the camera", async () => {
+  const [ann, ken] = await openDirectRoom();
+  await connect(ann, ken);
+  await participant(ken, "Ann").getByRole("img", { name: "Speaking" }).waitFor();
+
+  await button(callBar(ann), "Mute").click();
+  await participant(ken, "Ann").getByRole("img", { name: "Muted" }).waitFor();
+  await button(ann, "Devices").click();
+  const microphone = "Fake Audio Input 2";
+  await ann.getByRole("combobox", { name: "Microphone" }).selectOption(microphone);
+  await expect.poll(() => sending(ann)).toMatchObject([{ microphone, enabled: false }]);
+  expect(await liveTracks(ann)).toEqual([microphone]);
+  await ann.keyboard.press("Escape");
+  await button(callBar(ann), "Unmute").click();
+  await expectMedia(ken, "audioEnergy");
+
+  await turnOnCamera(ann);
+  const video = participant(ken, "Ann").locator("video");
+  await video.waitFor();
+  await endNewestTrack(ann);
+  await ann.getByRole("alert").filter({ hasText: "No camera was found" }).waitFor();
+  await video.waitFor({ state: "detached" });
+});
+
+test("two users who call each other at once are connected", async () => {
+  const pages = await openDirectRoom();
+  const held: (() => Promise<void>)[] = [];
+  for (const page of pages) {
+    await page.route("**/call", (route) =>
+      held.length < 2 ? held.push(() => route.continue()) : route.continue(),
+    );
+    await startCall(page);
+  }
+  await expect.poll(() => held.length).toBe(2);
+  await Promise.all(held.map((release) => release()));
+
+  await expectAudioBetween(...pages);
+});
+
+test("a third participant joins, shares the bitrate, and leaves by closing the page", async () => {
+  const users = await Promise.all([account(url, "Ann"), account(url, "Ken"), account(url, "Mia")]);
+  const memberIds = users.slice(1).map(({ userId }) => userId);
+  const { roomId } = await users[0].api.createRoom({ roomType: "group", name: "Team", memberIds });
+  const path = `/r/${roomId}`;
+  const [ann, ken, mia] = await Promise.all([
+    open(users[0], path),
+    open(users[1], path),
+    open(users[2], path),
+  ]);
+  await connect(ann, ken);
+  await turnOnCamera(ann);
+
+  await joinCall(mia);
+  await Promise.all([expectAudioBetween(ann, ken, mia), expectMedia(mia, "cameraFrames")]);
+  await expect.poll(() => sending(ann)).toMatchObject(Array(2).fill({ bitrate: 1_000_000 }));
+
+  await mia.goto("about:blank");
+  await expect.poll(() => sending(ann)).toMatchObject([{ bitrate: 1_500_000 }]);
+  await expectAudioBetween(ann, ken);
+});
+
+test("a call survives a server restart, and completes an ICE restart that began during it", async () => {
+  const server = await KodamaServer.start();
+  onTestFinished(() => server.close());
+  const [ann, ken] = await openDirectRoom(server.url);
+  await connect(ann, ken);
+  const [before] = await peerStats(ken);
+
+  await server.kill();
+  await expectAudioBetween(ann, ken);
+  await button(callBar(ken), "Mute").click();
+  for (const page of [ann, ken]) {
+    await page.evaluate(() => dispatchEvent(new Event("online")));
+  }
+  await server.run();
+
+  await participant(ann, "Ken").getByRole("img", { name: "Muted" }).waitFor();
+  await expect.poll(async () => (await peerStats(ken))[0]?.iceUfrag).not.toBe(before?.iceUfrag);
+  await expectMedia(ken, "audioEnergy");
+  expect(await peerStats(ken)).toMatchObject([{ index: before?.index }]);
+  await leaveCall(ann);
+  await callBar(ken).waitFor({ state: "detached" });
+});
