@@ -1,5 +1,5 @@
 import type { Browser, Page } from "playwright-core";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
 import {
   connectNow,
@@ -10,12 +10,34 @@ import {
   sendMessage,
   Visitor,
 } from "../src/browser.js";
+import {
+  answerCall,
+  CALL_ARGS,
+  callBar,
+  expectMedia,
+  leaveCall,
+  participant,
+  peerStats,
+  startCall,
+  turnOnCamera,
+} from "../src/calls.js";
 import { KodamaCluster } from "../src/cluster.js";
-import { skipIfMissing } from "../src/executables.js";
+import { missingPrograms, skipIfMissing } from "../src/executables.js";
+import { installProbe } from "../src/webrtc-probe.js";
 
 const LOST = "Connection lost";
+const PROGRAMS = ["redis", "rabbitmq", "postgresql", "nginx"] as const;
 let cluster: KodamaCluster;
 let browser: Browser;
+
+beforeAll(async () => {
+  if (missingPrograms(...PROGRAMS).length === 0) {
+    browser = await launch(CALL_ARGS);
+    cluster = await KodamaCluster.start();
+  }
+}, 600_000);
+
+beforeEach((context) => skipIfMissing(context, ...PROGRAMS));
 
 afterAll(async () => {
   await browser?.close();
@@ -46,6 +68,7 @@ class Watched {
 
   static async open(user: Account, path: string): Promise<Watched> {
     const watched = new Watched(await Visitor.open(browser, cluster.url));
+    await watched.page.addInitScript(installProbe);
     await watched.visitor.openSignedIn(user, path);
     await expect.poll(() => watched.gateways.length).toBeGreaterThan(0);
     return watched;
@@ -59,14 +82,13 @@ class Watched {
     return this.page.getByTestId("connection");
   }
 
-  /** Reconnects until the page uses a different gateway. */
+  /** Reconnects until the page uses a different gateway. Nginx avoids a restarted one for a while. */
   async leave(gateway: string): Promise<void> {
-    for (let tries = 0; this.gateway === gateway && tries < 10; tries++) {
+    while (this.gateway === gateway) {
       const before = this.gateways.length;
       await this.page.reload();
       await expect.poll(() => this.gateways.length).toBeGreaterThan(before);
     }
-    expect(this.gateway).not.toBe(gateway);
   }
 
   /** Returns the visible messages of the form `ann12`, from top to bottom. */
@@ -104,10 +126,7 @@ async function agree(
 
 test("delivers a conversation exactly once and in order while each gateway crashes", {
   timeout: 600_000,
-}, async (context) => {
-  skipIfMissing(context, "redis", "rabbitmq", "postgresql", "nginx");
-  browser = await launch();
-  cluster = await KodamaCluster.start();
+}, async () => {
   const ann = await account(cluster.url, "Ann");
   const ken = await account(cluster.url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -173,4 +192,48 @@ test("delivers a conversation exactly once and in order while each gateway crash
     await banner.waitFor({ state: "detached" });
   }
   await Promise.all(both.map(({ page }) => page.context().close()));
+});
+
+// This test is last, because it does not restart the gateway.
+test("keeps a call between two gateways when one of them crashes", async () => {
+  const ann = await account(cluster.url, "Ann");
+  const ken = await account(cluster.url, "Ken");
+  const { roomId } = await direct(ann, ken);
+  const here = await Watched.open(ann, `/r/${roomId}`);
+  const there = await Watched.open(ken, `/r/${roomId}`);
+  await there.leave(here.gateway);
+  const pages = [here.page, there.page];
+  const expectAudio = () => Promise.all(pages.map((page) => expectMedia(page, "audioEnergy")));
+  await startCall(here.page);
+  await answerCall(there.page);
+  await expectAudio();
+  const before = await ann.api.calls.get(roomId);
+  const lost = before.participants.find(({ userId }) => userId === ann.userId);
+
+  await cluster.kill(here.gateway);
+
+  // Ann's new session replaces the lost one in the same call.
+  await expect.poll(() => here.gateway).toBe(there.gateway);
+  await expect
+    .poll(async () => (await ann.api.calls.get(roomId)).participants)
+    .not.toContainEqual(lost);
+  const after = await ann.api.calls.get(roomId);
+  expect(after.callId).toBe(before.callId);
+  expect(after.participants).toHaveLength(2);
+
+  // Media still uses the first peer connection.
+  await expectAudio();
+  await turnOnCamera(here.page);
+  await participant(there.page, "Ann").locator("video").waitFor();
+  await expectMedia(there.page, "cameraFrames");
+  for (const page of pages) {
+    await expect
+      .poll(() => peerStats(page))
+      .toMatchObject([{ index: 0, state: "connected", localType: "host" }]);
+  }
+
+  await leaveCall(here.page);
+  await callBar(there.page).waitFor({ state: "detached" });
+  await message(there.page, "Call ended").waitFor();
+  expect(await stored(ken, roomId)).toHaveLength(1);
 });

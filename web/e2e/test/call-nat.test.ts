@@ -1,0 +1,151 @@
+import { createHmac } from "node:crypto";
+import type { IceServer } from "@kodama/client";
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { type Account, account } from "../src/accounts.js";
+import {
+  answerCall,
+  callBar,
+  expectMedia,
+  peerStats,
+  startCall,
+  turnOnCamera,
+} from "../src/calls.js";
+import { missingPrograms } from "../src/executables.js";
+import { RELAY_ADDRESS, RELAY_FLAGS, startCoturn } from "../src/network/coturn.js";
+import type { Host } from "../src/network/host.js";
+import { Network, PUBLIC_PREFIX } from "../src/network/network.js";
+import { callScenario } from "../src/network/scenario.js";
+import { KodamaServer, TURN_SECRET } from "../src/server.js";
+
+async function call(caller: Page, callee: Page): Promise<void> {
+  await startCall(caller);
+  await answerCall(callee);
+  await expectAudio(caller, callee);
+}
+
+async function expectAudio(...pages: Page[]): Promise<void> {
+  await Promise.all(pages.map((page) => expectMedia(page, "audioEnergy")));
+}
+
+/** Returns the types of the two candidates that carry the page's call. */
+async function route(page: Page) {
+  return (await peerStats(page)).flatMap(({ localType, remoteType }) => [localType, remoteType]);
+}
+
+describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls across NATs", () => {
+  let server: KodamaServer;
+  let admin: Account;
+
+  beforeAll(async () => {
+    server = await KodamaServer.start(...RELAY_FLAGS);
+    admin = await account(server.url, "Ada");
+  });
+
+  afterAll(() => server?.close());
+
+  test("relays audio and video between symmetric NATs", async () => {
+    const { network, ann, ken, open } = await callScenario(server.url);
+    await startCoturn(network);
+    const here = await open(ann, (await network.addLan()).computer);
+    const there = await open(ken, (await network.addLan()).computer);
+
+    await call(here, there);
+    await turnOnCamera(here);
+    await expectMedia(there, "cameraFrames");
+
+    await expect.poll(() => route(here)).toContain("relay");
+  });
+
+  test("reaches a relay behind a forwarded port over TCP when UDP is blocked", async () => {
+    const { network, ann, ken, open } = await callScenario(server.url);
+    await startCoturn(network, { behindNat: true });
+    const office = await network.addLan();
+    await office.block("udp");
+    const here = await open(ann, office.computer);
+    const there = await open(ken, (await network.addLan()).computer);
+
+    await call(here, there);
+
+    await expect
+      .poll(() => peerStats(here))
+      .toMatchObject([{ localType: "relay", remoteType: "relay", relayProtocol: "tcp" }]);
+  });
+
+  test("connects directly between cone NATs, and restarts ICE after a change of network", async () => {
+    const { network, ann, ken, open } = await callScenario(server.url);
+    await startCoturn(network);
+    const { computer } = await network.addLan({ nat: "cone" });
+    const here = await open(ann, computer);
+    const there = await open(ken, (await network.addLan({ nat: "cone" })).computer);
+    await call(here, there);
+    await expect.poll(() => route(here)).not.toContain("relay");
+    const [before] = await peerStats(here);
+
+    await network.addLan({ nat: "symmetric", computer });
+
+    await expect.poll(() => route(here)).toContain("relay");
+    await expectAudio(here, there);
+    await turnOnCamera(there);
+    await expectMedia(here, "cameraFrames");
+    await callBar(here).getByText("Connected", { exact: true }).waitFor();
+    const [after] = await peerStats(here);
+    expect(after?.index).toBe(before?.index);
+    expect(after?.iceUfrag).not.toBe(before?.iceUfrag);
+  });
+
+  describe("the shipped coturn configuration", () => {
+    const PUBLIC_PEER = `${PUBLIC_PREFIX}.3`;
+    const PRIVATE_PEERS = ["127.0.0.2", "10.1.2.3", "172.31.2.3", "192.168.2.3", "100.64.2.3"];
+    const ECHOED = /tot_recv_msgs=1\b/;
+    let network: Network;
+    let client: Host;
+    let issued: Partial<IceServer> | undefined;
+
+    beforeAll(async () => {
+      network = await Network.create();
+      const relay = await startCoturn(network);
+      client = (await network.addLan()).computer;
+      const peer = await network.addPublicHost(PUBLIC_PEER);
+      await peer.serve(3480, "turnutils_peer", "-L", PUBLIC_PEER);
+      await relay.run(
+        PRIVATE_PEERS.map((address) => `ip address add ${address} dev lo`).join("\n"),
+      );
+      await relay.serve(
+        3480,
+        "turnutils_peer",
+        ...PRIVATE_PEERS.flatMap((address) => ["-L", address]),
+      );
+      issued = (await admin.api.admin.callRelay()).iceServers.find(({ username }) => username);
+    });
+
+    afterAll(() => network?.close());
+
+    /** Sends one packet through the relay to an echo server, and returns the client's log. */
+    function echo(peer: string, credentials = issued): Promise<string> {
+      const login = `-u '${credentials?.username}' -w '${credentials?.credential}'`;
+      return client.run(`turnutils_uclient -c -n 1 ${login} -e ${peer} ${RELAY_ADDRESS} || true`);
+    }
+
+    function sign(username: string) {
+      const credential = createHmac("sha1", TURN_SECRET).update(username).digest("base64");
+      return { username, credential };
+    }
+
+    test("relays to a public address with the server's credentials", async () => {
+      expect(await echo(PUBLIC_PEER)).toMatch(ECHOED);
+    });
+
+    test.each(PRIVATE_PEERS)("refuses to relay to %s", async (peer) => {
+      expect(await echo(peer)).toContain("error 403");
+    });
+
+    test("refuses expired credentials", async () => {
+      const username = String(issued?.username);
+      expect(issued).toMatchObject(sign(username));
+      const expired = sign(username.replace(/^\d+/, String(Math.floor(Date.now() / 1000) - 60)));
+
+      expect(await echo(PUBLIC_PEER, expired)).toContain("Cannot complete Allocation");
+    });
+  });
+});
