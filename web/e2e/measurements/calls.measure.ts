@@ -6,7 +6,6 @@ import {
   answerCall,
   callers,
   expectMedia,
-  joinCall,
   leaveCall,
   peerStats,
   startCall,
@@ -15,7 +14,7 @@ import {
 
 const url = inject("url");
 const open = callers();
-const CALLS = 7;
+const PAIRS = 5;
 const WINDOW_S = 5;
 
 // biome-ignore lint/suspicious/noConsole: the figures are the result
@@ -34,11 +33,12 @@ async function openGroup(size: number): Promise<[Page, ...Page[]]> {
 /** Resolves to the time of an event. The page takes the time, so Playwright's latency is excluded. */
 function timeOf(page: Page, event: "click" | "ring" | "audio"): Promise<number> {
   return page.evaluate(async (awaited) => {
+    const next = webrtcProbe.connections.length;
     // A receiver lists a source once it has delivered its audio for playback.
     const hasHappened = () =>
       awaited === "ring"
         ? document.querySelector("[role=alertdialog]")
-        : webrtcProbe.connections[0]?.getReceivers()[0]?.getSynchronizationSources().length;
+        : webrtcProbe.connections[next]?.getReceivers()[0]?.getSynchronizationSources().length;
     if (awaited === "click") {
       await new Promise((resolve) => addEventListener("click", resolve, true));
     } else {
@@ -50,9 +50,7 @@ function timeOf(page: Page, event: "click" | "ring" | "audio"): Promise<number> 
   }, event);
 }
 
-async function timeFirstCall() {
-  const [caller, callee] = (await openGroup(2)) as [Page, Page];
-  await Promise.all([caller, callee].map((page) => page.waitForLoadState("networkidle")));
+async function timeCall(caller: Page, callee: Page) {
   const [called, rang] = await Promise.all([
     timeOf(caller, "click"),
     timeOf(callee, "ring"),
@@ -66,36 +64,40 @@ async function timeFirstCall() {
   ]);
   for (const page of [caller, callee]) {
     await leaveCall(page);
-    await page.close();
   }
   return { ringing: rang - called, audio: Math.max(atCaller, atCallee) - answered };
 }
 
 test("time to ringing and to audio", async () => {
-  const calls = [];
-  for (let i = 0; i < CALLS; i++) {
-    calls.push(await timeFirstCall());
+  // The first call of a page also downloads the code for calls.
+  const first = [];
+  const second = [];
+  for (let i = 0; i < PAIRS; i++) {
+    const pages = (await openGroup(2)) as [Page, Page];
+    await Promise.all(pages.map((page) => page.waitForLoadState("networkidle")));
+    first.push(await timeCall(...pages));
+    second.push(await timeCall(...pages));
+    await Promise.all(pages.map((page) => page.context().close()));
   }
   const summary = (times: number[]) => ({
-    "first ms": times[0],
-    "median ms": times.toSorted((a, b) => a - b)[CALLS >> 1],
+    "median ms": times.toSorted((a, b) => a - b)[PAIRS >> 1],
     "max ms": Math.max(...times),
   });
   report({
-    "click to ringing": summary(calls.map(({ ringing }) => ringing)),
-    "answer to audio in both directions": summary(calls.map(({ audio }) => audio)),
+    "click to ringing, first call": summary(first.map(({ ringing }) => ringing)),
+    "click to ringing, second call": summary(second.map(({ ringing }) => ringing)),
+    "answer to audio, first call": summary(first.map(({ audio }) => audio)),
+    "answer to audio, second call": summary(second.map(({ audio }) => audio)),
   });
 }, 300_000);
 
 test.for([
-  { size: 8, video: false },
   { size: 4, video: true },
+  { size: 8, video: false },
 ])("$size participants, video: $video", { timeout: 300_000 }, async ({ size, video }) => {
   const pages = await openGroup(size);
   await startCall(pages[0]);
-  for (const page of pages.slice(1)) {
-    await joinCall(page);
-  }
+  await Promise.all(pages.slice(1).map(answerCall));
   await Promise.all(pages.map((page) => expectMedia(page, "audioEnergy", size - 1)));
   if (video) {
     await Promise.all(pages.map(turnOnCamera));
