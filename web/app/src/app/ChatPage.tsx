@@ -73,7 +73,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
       <ConnectionBanner />
       <LazyUnsentBanner />
       <DueReminders />
-      <div className="flex min-h-0 flex-1">
+      <div className="flex min-h-0 flex-1 max-md:relative">
         <div
           {...(listAlone ? { role: "main", id: "main" } : {})}
           className={cx(

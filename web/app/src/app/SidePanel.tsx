@@ -34,7 +34,7 @@ export function SidePanel({
     <aside
       data-part="panel"
       aria-label={t(isThread ? "thread.title" : "room.details")}
-      className="sheet fixed inset-0 z-30 flex flex-col [--around:var(--paper)] md:static md:z-auto md:w-88 md:shrink-0 wide:w-96"
+      className="sheet absolute inset-0 z-30 flex flex-col [--around:var(--paper)] md:static md:z-auto md:w-88 md:shrink-0 wide:w-96"
     >
       <Suspense fallback={<Loading onClose={() => closePanel(room)} />}>
         {route.root === undefined ? (

@@ -16,7 +16,7 @@ export function CallAlert({
       ref={restoreFocus}
       className="rise flex items-center justify-center gap-3 rounded-xl bg-danger-soft px-3 py-2"
     >
-      <p role="alert" className="min-w-0 wrap-anywhere">
+      <p role="alert" className="min-w-0 [word-break:normal] wrap-anywhere">
         {text}
       </p>
       <Button size="small" onClick={onAction}>

@@ -115,7 +115,7 @@ function MemberAvatars({ room }: { readonly room: Room }) {
     .filter(({ userId }) => userId !== selfId)
     .sort((a, b) => rank(a.userId) - rank(b.userId))
     .slice(0, 3);
-  return <AvatarStack users={others} size="small" className="hidden md:inline-flex" />;
+  return <AvatarStack users={others} size="small" className="max-md:hidden" />;
 }
 
 /** The custom status of the peer in a direct room. */

@@ -11,7 +11,7 @@ import {
   Video,
   VideoOff,
 } from "lucide-react";
-import type { ComponentProps } from "react";
+import { type ComponentProps, type MouseEvent, useRef } from "react";
 import { useStore } from "zustand";
 import { useT } from "../../../i18n/i18n";
 import { cx } from "../../../ui/classes";
@@ -40,8 +40,19 @@ export function CallControls({
 }) {
   const t = useT();
   const meetingUrl = useStore(call.state, (state) => state.meetingUrl);
+  const wasClicked = useRef(false);
+  // The controls appear where the call button was. A double click there must not turn on the camera.
+  const ignoreStrayClick = (event: MouseEvent) => {
+    wasClicked.current ||= event.detail < 2;
+    if (!wasClicked.current) {
+      event.stopPropagation();
+    }
+  };
   return (
-    <div className="flex justify-end gap-1 max-md:w-full min-[22rem]:gap-2">
+    <div
+      onClickCapture={ignoreStrayClick}
+      className="flex justify-end gap-1 max-md:w-full min-[22rem]:gap-2"
+    >
       {/* This button comes first, so that the others do not move when it appears. */}
       {onCollapse && (
         <Control
