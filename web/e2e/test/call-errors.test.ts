@@ -1,0 +1,91 @@
+import type { Page } from "playwright-core";
+import { expect, inject, onTestFinished, test } from "vitest";
+import { account, direct } from "../src/accounts.js";
+import { button, composer, launch, Visitor } from "../src/browser.js";
+import { answerCall, callBar, callers, startCall, turnOnCamera } from "../src/calls.js";
+import { checkScreen } from "../src/screens.js";
+
+const url = inject("url");
+const open = callers();
+
+async function directRoom() {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  return { ann, ken, path: `/r/${roomId}` };
+}
+
+const alert = (page: Page, hasText: string) => page.getByRole("alert").filter({ hasText });
+
+/** Fails the next request for a device. No browser flag removes the machine's microphone. */
+function failNextCapture(page: Page, errorName: string): Promise<void> {
+  return page.evaluate((name) => {
+    const { getUserMedia } = navigator.mediaDevices;
+    navigator.mediaDevices.getUserMedia = () => {
+      navigator.mediaDevices.getUserMedia = getUserMedia;
+      return Promise.reject(new DOMException("", name));
+    };
+  }, errorName);
+}
+
+test.each([
+  ["a denied permission", "127.0.0.1", "Microphone access is blocked"],
+  ["plain HTTP", "chat.test", "Calls need HTTPS"],
+])("%s is explained, and starts no call", async (_, host, text) => {
+  const browser = await launch([
+    "--use-fake-device-for-media-stream",
+    "--use-fake-ui-for-media-stream=deny",
+    "--host-resolver-rules=MAP chat.test 127.0.0.1",
+    "--no-proxy-server",
+  ]);
+  onTestFinished(() => browser.close());
+  const { ann, path } = await directRoom();
+  const visitor = await Visitor.open(browser, url.replace("127.0.0.1", host));
+  const { page } = visitor;
+  await visitor.signIn(ann, path);
+  await startCall(page);
+  await alert(page, text).waitFor();
+  expect(visitor.requested.filter((address) => address.endsWith("/call"))).toEqual([]);
+  await button(page, "Close").press("Enter");
+  await alert(page, text).waitFor({ state: "detached" });
+  await composer(page).and(page.locator(":focus")).waitFor();
+});
+
+test("a missing microphone prevents a call, but a busy camera does not end one", async () => {
+  const ann = await account(url, "Ann");
+  const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Launch", memberIds: [] });
+  const page = await open(ann, `/r/${roomId}`);
+  await failNextCapture(page, "NotFoundError");
+  await startCall(page);
+  await alert(page, "No microphone was found").waitFor();
+
+  await startCall(page);
+  await callBar(page).getByText("Calling…").waitFor();
+  expect(await page.getByRole("alert").count()).toBe(0);
+  await failNextCapture(page, "NotReadableError");
+  await turnOnCamera(page);
+  await alert(page, "The camera could not be started").waitFor();
+  await turnOnCamera(page);
+  await button(page, "Turn off camera").waitFor();
+  expect(await page.getByRole("alert").count()).toBe(0);
+});
+
+test("a failed connection names the participant", async () => {
+  const { ann, ken, path } = await directRoom();
+  const [caller, callee] = await Promise.all([
+    open(ann, path, { serviceWorkers: "block" }),
+    open(ken, path),
+  ]);
+  // A browser that may use only a relay, and has none, finds no route.
+  await caller.route("**/call", async (route) => {
+    const call = await (await route.fetch()).json();
+    await route.fulfill({ json: { ...call, ice_transport_policy: "relay" } });
+  });
+  await caller.clock.install();
+  await startCall(caller);
+  await answerCall(callee);
+  await caller.waitForFunction(() => webrtcProbe.connections[0]?.remoteDescription);
+  await caller.clock.runFor(20_000);
+  await alert(caller, "Could not connect to Ken").waitFor();
+  await checkScreen(caller, "call-failed");
+  await caller.unrouteAll({ behavior: "ignoreErrors" });
+});
