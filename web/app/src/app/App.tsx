@@ -4,7 +4,6 @@ import { clearPrefetched } from "../browser/prefetch";
 import { navigate, parseRoute, previousRoute, type Route, useRoute } from "../browser/router";
 import { Chat } from "../chat/chat";
 import { ChatProvider } from "../chat/context";
-import { Calls } from "../features/calls/Calls";
 import { syncEmailLanguage } from "../features/notifications/emailLanguage";
 import { renewPush, unsubscribePush } from "../features/notifications/push";
 import { useServerInfo } from "../features/signin/useServerInfo";
@@ -31,7 +30,7 @@ const ForgotPasswordPage = lazyPage(
   goHome,
 );
 const OperationsPage = lazyPage(
-  withTexts(withAdminTexts(() => import("../features/admin/operations/OperationsPage"))),
+  withTexts(withAdminTexts(() => import("./OperationsLayout"))),
   goHome,
 );
 
@@ -195,14 +194,7 @@ function SignedIn({
   return (
     <ChatProvider value={chat}>
       <AvatarContext value={chat.avatars}>
-        {route.page === "ops" ? (
-          <div className="flex h-full flex-col">
-            <Calls />
-            <OperationsPage session={session} />
-          </div>
-        ) : (
-          <ChatPage route={route} />
-        )}
+        {route.page === "ops" ? <OperationsPage session={session} /> : <ChatPage route={route} />}
       </AvatarContext>
     </ChatProvider>
   );

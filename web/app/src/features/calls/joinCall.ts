@@ -13,11 +13,11 @@ export function joinRequestedCall(chat: Chat): void {
   }
   current?.leave();
   const call = new MediaCall(chat.client, request);
-  own.setState({ call }, true);
+  own.setState({ call, onSignOut: () => leaveAndWait(chat, call) }, true);
 
   call.state.subscribe(({ phase, failure, peers, meetingUrl }, before) => {
     if (phase === "ended") {
-      own.setState({ call: undefined, failure });
+      own.setState({ call: undefined, onSignOut: undefined, failure });
     } else if (!own.getState().connectedAt && peers.some((p) => p.connection === "connected")) {
       own.setState({ connectedAt: Date.now() });
     }
@@ -28,4 +28,14 @@ export function joinRequestedCall(chat: Chat): void {
 
   // After an answer from a notification, the room may not be loaded yet.
   hangUpWhenAlone(call, () => chat.store.getState().rooms.get(call.roomId)?.peer?.userId);
+}
+
+/** Waits for the server, because the call's own request could arrive after the token is revoked. */
+async function leaveAndWait({ client }: Chat, call: MediaCall): Promise<void> {
+  const connection = client.connection.get();
+  call.leave();
+  if (connection.status === "online") {
+    // After a failure, the server removes the participant when the connection has closed.
+    await client.api.calls.leave(call.roomId, connection.sessionId).catch(() => undefined);
+  }
 }

@@ -9,6 +9,7 @@ interface OwnCall {
   /** The call that the user asked to join. `CallLayer` takes it once that code has loaded. */
   readonly request?: JoinOptions | undefined;
   readonly call?: MediaCall | undefined;
+  readonly onSignOut?: (() => Promise<void>) | undefined;
   /** When the first other participant connected, by this device's clock. */
   readonly connectedAt?: number | undefined;
   /** Why the last call failed, until the user dismisses the message. */
@@ -27,24 +28,20 @@ export function requestCall(chat: Chat, roomId: string, meeting = false): void {
 }
 
 export const callsPlugin: ChatPlugin = {
-  start: (chat) => [
-    chat.client.calls.subscribe(() => chat.store.setState({ calls: chat.client.calls.get() })),
-    chat.client.connection.subscribe(() => {
-      if (chat.client.connection.get().status === "waiting") {
-        // If the code is still loading, the microphone must not open long after the click.
-        ownCallOf(chat).setState({ request: undefined });
-      }
-    }),
-    onCallAnswered((request) => ownCallOf(chat).setState({ request })),
-    () => ownCallOf(chat).getState().call?.leave(),
-  ],
-  async signOut(chat) {
-    const { call } = ownCallOf(chat).getState();
-    const connection = chat.client.connection.get();
-    call?.leave();
-    if (call && connection.status === "online") {
-      // The call's own request could arrive after the token is revoked.
-      await chat.client.api.calls.leave(call.roomId, connection.sessionId).catch(() => undefined);
-    }
+  start(chat) {
+    const own = ownCallOf(chat);
+    const { calls, connection } = chat.client;
+    return [
+      calls.subscribe(() => chat.store.setState({ calls: calls.get() })),
+      connection.subscribe(() => {
+        if (connection.get().status === "waiting") {
+          // If the code is still loading, the microphone must not open long after the click.
+          own.setState({ request: undefined });
+        }
+      }),
+      onCallAnswered((request) => own.setState({ request })),
+      () => own.getState().call?.leave(),
+    ];
   },
+  signOut: (chat) => ownCallOf(chat).getState().onSignOut?.(),
 };
