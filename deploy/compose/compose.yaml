@@ -406,7 +406,8 @@ services:
   relay:
     <<: *confined
     profiles: [relay]
-    image: coturn/coturn:4.17.0
+    # Run the relay test before upgrading: 4.17.0 fails it over UDP.
+    image: coturn/coturn:4.16.0
     user: nobody
     # The image's turnserver has this file capability and cannot be executed without it.
     cap_add: [NET_BIND_SERVICE]

@@ -174,7 +174,7 @@ relay:
   enabled: false
   # The DNS name or IPv4 address at which browsers reach the service, on UDP and TCP port 3478.
   host: ""
-  image: coturn/coturn:4.17.0
+  image: coturn/coturn:4.16.0
   service:
     # LoadBalancer, or ClusterIP if you route the port yourself.
     type: LoadBalancer

@@ -39,7 +39,7 @@ spec:
       {{- include "kodama.pod" . | nindent 6 }}
       containers:
         - name: relay
-          image: {{ $relay.image | default "coturn/coturn:4.17.0" | quote }}
+          image: {{ $relay.image | default "coturn/coturn:4.16.0" | quote }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
