@@ -97,7 +97,7 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("the relay t
 
   test("distinguishes a blocked listening port from blocked relay ports", async () => {
     const { page, relay, lan } = await openBehindNat({});
-    await lan.block("udp", RELAY_PORT);
+    await lan.block("udp");
     await relay.run(`nft 'table ip firewall {
       chain input { type filter hook input priority 0; udp dport 49152-65535 drop; }
     }'`);

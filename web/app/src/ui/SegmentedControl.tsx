@@ -42,8 +42,8 @@ export function SegmentedControl<T extends string>({
           lang={option.lang}
           translate={option.lang === undefined ? undefined : "no"}
           className={cx(
-            "rounded-lg px-3 text-fine leading-tight font-semibold whitespace-nowrap text-ink-soft hover:text-ink data-[state=checked]:bg-raise data-[state=checked]:text-ink data-[state=checked]:shadow-[0_0_0_1px_var(--edge)]",
-            compact ? "min-h-7" : "min-h-9 md:min-h-7",
+            "rounded-lg text-fine leading-tight font-semibold whitespace-nowrap text-ink-soft hover:text-ink data-[state=checked]:bg-raise data-[state=checked]:text-ink data-[state=checked]:shadow-[0_0_0_1px_var(--edge)]",
+            compact ? "min-h-7 px-2.5" : "min-h-9 px-3 md:min-h-7",
           )}
         >
           {option.label}

@@ -1,11 +1,4 @@
-export type RelayOutcome =
-  | "working"
-  | "unreachable"
-  | "rejected"
-  | "full"
-  | "blocked"
-  | "failed"
-  | "unknown";
+export type RelayOutcome = "working" | "unreachable" | "rejected" | "full" | "blocked" | "failed";
 
 export interface RelayResult {
   readonly url: string;
@@ -63,13 +56,12 @@ async function probe(relay: Relay): Promise<Omit<RelayResult, "url">> {
     if ((await allocate(sender, receiver)) && (await allocate(receiver, sender))) {
       return { outcome: (await orTimeout(received)) ? "working" : "blocked" };
     }
-    // Firefox ESR reports no errors, so their absence says nothing there.
     return error
       ? {
           outcome: ERRORS[error.errorCode] ?? "failed",
-          detail: `${error.errorCode} ${error.errorText}`,
+          detail: `${error.errorCode} ${error.errorText}`.trim(),
         }
-      : { outcome: "onicecandidateerror" in sender ? "unreachable" : "unknown" };
+      : { outcome: "unreachable" };
   } catch (cause) {
     // WebRTC is disabled, or the browser does not accept the URL.
     return { outcome: "failed", detail: String(cause) };

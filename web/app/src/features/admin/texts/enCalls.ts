@@ -27,9 +27,6 @@ export const texts = {
   "relay.failed": "The test failed",
   "relay.failed.hint":
     "Check the URL and coturn's log, and that WebRTC is enabled in this browser.",
-  "relay.unknown": "The relay is unreachable or refused the request",
-  "relay.unknown.hint":
-    "This browser does not report the reason. Run the test in Chrome or Edge, or check coturn's log.",
   "meetingLinks.title": "Larger meetings",
   "meetingLinks.hint":
     "Let users start a meeting on Jitsi or a similar service. It rings like a call.",

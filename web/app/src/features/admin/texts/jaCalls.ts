@@ -30,9 +30,6 @@ export const texts: Translated<typeof english> = {
   "relay.failed": "テストに失敗しました",
   "relay.failed.hint":
     "URLとcoturnのログ、このブラウザーでWebRTCが有効かどうかを確認してください。",
-  "relay.unknown": "中継サーバーに接続できないか、拒否されました",
-  "relay.unknown.hint":
-    "このブラウザーでは原因を取得できません。ChromeまたはEdgeでテストするか、coturnのログを確認してください。",
   "meetingLinks.title": "大人数の会議",
   "meetingLinks.hint":
     "Jitsiなどの外部サービスで会議を始められるようにします。通話と同じように呼び出します。",
