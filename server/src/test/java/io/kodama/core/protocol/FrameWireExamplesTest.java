@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.docs.ApiSpecification;
 import io.kodama.docs.WireExamples;
 import java.io.IOException;
@@ -81,6 +82,12 @@ class FrameWireExamplesTest {
     return frames;
   }
 
+  /** Returns the field names, except those inside {@code data}, which the application chooses. */
+  private static Set<String> protocolFields(JsonNode frame) {
+    ObjectNode copy = frame.deepCopy();
+    return WireExamples.fields(copy.has("data") ? copy.putNull("data") : copy);
+  }
+
   /** Returns the schemas in {@code asyncapi.yaml} of the frames that one side sends. */
   private static List<JsonNode> frameSchemas(String file) {
     Set<String> names = new TreeSet<>();
@@ -122,7 +129,7 @@ class FrameWireExamplesTest {
       WireExamples.of(file)
           .flatMap(example -> meanings(example).stream())
           .filter(frame -> DESCRIPTION.validate(schema, frame).isEmpty())
-          .forEach(frame -> shown.addAll(WireExamples.fields(frame)));
+          .forEach(frame -> shown.addAll(protocolFields(frame)));
 
       assertThat(shown).as(schema.toString()).isEqualTo(DESCRIPTION.fields(schema));
     }
