@@ -160,7 +160,9 @@ test("rejoins the same call with a new session, despite temporary errors", async
   join.mockRejectedValueOnce(problem(404, "")).mockRejectedValueOnce(problem(422, "invalid"));
   connection.set({ status: "online", sessionId: "s2" });
   await advance(3 * RETRY_MS);
-  expect(join.mock.calls.slice(1)).toEqual(Array(3).fill(["r", { sessionId: "s2", callId: "c" }]));
+  expect(join.mock.calls.slice(1)).toEqual(
+    Array(3).fill(["r", { sessionId: "s2", callId: "c" }, { signal: expect.any(AbortSignal) }]),
+  );
   expect(call.state.getState().phase).toBe("joined");
 });
 

@@ -10,6 +10,11 @@ import type { CallFailure, JoinOptions } from "./types";
 
 export const RETRY_MS = 2_000;
 export const JOIN_TIMEOUT_MS = 20_000;
+/**
+ * After a network change, Firefox sends requests on dead HTTP connections. A rejoin must be retried
+ * within the 30 s for which the server keeps a participant.
+ */
+const REJOIN_TIMEOUT_MS = 5_000;
 const LEAVE_ATTEMPTS = 5;
 const MIN_REFRESH_MS = 30_000;
 const MAX_REFRESH_MS = 300_000;
@@ -112,7 +117,8 @@ export class Membership {
     const { roomId, meeting } = this.#options;
     const callId = this.#joined?.callId ?? this.#options.callId;
     const body = callId === undefined ? { sessionId, meeting } : { sessionId, callId };
-    const request = { sessionId, response: this.#client.api.calls.join(roomId, body) };
+    const signal = this.#joined && AbortSignal.timeout(REJOIN_TIMEOUT_MS);
+    const request = { sessionId, response: this.#client.api.calls.join(roomId, body, { signal }) };
     this.#request = request;
     request.response.then(
       (call) => this.#request === request && this.#onJoined(call, sessionId),
