@@ -12,6 +12,8 @@ import io.kodama.feature.integrations.incoming.IncomingWebhookRoutes;
 import io.kodama.feature.integrations.incoming.IncomingWebhookService;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore;
 import io.kodama.feature.integrations.incoming.WebhookSenderResolver;
+import io.kodama.feature.integrations.interactions.BotCalls;
+import io.kodama.feature.integrations.interactions.KodamaInteractionHandler;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookDispatcher;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
@@ -91,18 +93,13 @@ public final class IntegrationsFeature implements Feature {
             core.clock()));
     api.add(new OutgoingWebhookRoutes(outgoingWebhooks(), api.access(), core.ids(), core.clock()));
     api.add(new BotRoutes(bots, stores.rooms(), api.membershipPublisher(), core.clock()));
+    BotCalls calls = new BotCalls(botClient.get(), core.metrics());
+    KodamaInteractionHandler kodama =
+        new KodamaInteractionHandler(
+            calls, api.access(), api.messageSubmitter(), api.messageChanges(), core.clock());
     api.add(
         new BotInteractionRoutes(
-            stores,
-            bots,
-            incoming,
-            botClient.get(),
-            api.access(),
-            api.messageSubmitter(),
-            api.messageChanges(),
-            api.limits(),
-            core.metrics(),
-            core.clock()));
+            stores, bots, incoming, kodama, api.access(), api.limits(), api.urls()));
   }
 
   private IncomingWebhookService incomingWebhooks() {

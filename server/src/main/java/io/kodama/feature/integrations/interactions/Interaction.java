@@ -1,0 +1,12 @@
+package io.kodama.feature.integrations.interactions;
+
+import io.kodama.core.user.UserStore.User;
+import io.kodama.model.Room;
+
+/**
+ * The context of a slash command or a button press.
+ *
+ * @param user the member who waits for the response
+ * @param apiUrl the public URL of the HTTP API
+ */
+public record Interaction(Room room, User user, String apiUrl) {}

@@ -1,0 +1,31 @@
+package io.kodama.feature.integrations.interactions;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.feature.integrations.bots.BotStore.Bot;
+import io.kodama.feature.integrations.bots.BotStore.Command;
+import io.kodama.model.Button;
+import io.kodama.model.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes interactions to the bots of one protocol, and applies their responses. Methods block until
+ * the bot responds, and throw an {@code ApiException} if it fails.
+ */
+public interface InteractionHandler {
+
+  /**
+   * @param text shown only to the caller
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Reply(@Nullable String text) {
+
+    public static final Reply NONE = new Reply(null);
+  }
+
+  /**
+   * @param text the text after the command name
+   */
+  Reply runCommand(Interaction interaction, Bot bot, Command command, String text);
+
+  Reply pressButton(Interaction interaction, Bot bot, Message message, Button button);
+}
