@@ -9535,9 +9535,16 @@ components:
     BotRights:
       type: array
       minItems: 1
-      items: {enum: [read, write]}
+      items: {enum: [read, write, users, rooms]}
       description: |
         The bot's rights, as for API keys. `read` allows read-only operations, and `write` allows the other actions of a member.
+        At least one of the two is required. In the Slack-compatible API, `users` allows listing users and reading their email addresses,
+        and `rooms` allows discovering, joining, creating and managing rooms.
+    BotProtocol:
+      enum: [kodama, slack]
+      description: |
+        The format in which the server calls the bot. With `slack`, it receives events, slash commands and actions in Slack's format,
+        at its `url`, or over Socket Mode if it has none. Responses omit the default, `kodama`.
     Bot:
       type: object
       required: [user_id, username, display_name, rights, commands, created_at]
@@ -9548,6 +9555,7 @@ components:
         url: {type: string, description: The callback URL for slash commands and button presses.}
         rights: {$ref: "#/components/schemas/BotRights"}
         commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
+        protocol: {$ref: "#/components/schemas/BotProtocol"}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         used_at:
           $ref: "#/components/schemas/Timestamp"
@@ -9567,6 +9575,7 @@ components:
         url: {type: string, description: The callback URL for slash commands and button presses.}
         rights: {$ref: "#/components/schemas/BotRights"}
         commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
+        protocol: {$ref: "#/components/schemas/BotProtocol"}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         token: {type: string}
         secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
@@ -9580,6 +9589,7 @@ components:
         url: {type: string, description: The callback URL for slash commands and button presses.}
         rights: {$ref: "#/components/schemas/BotRights"}
         commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
+        protocol: {$ref: "#/components/schemas/BotProtocol"}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         used_at:
           $ref: "#/components/schemas/Timestamp"
@@ -9603,6 +9613,8 @@ components:
           oneOf: [{$ref: "#/components/schemas/BotRights"}, {type: "null"}]
         commands:
           oneOf: [{type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}, {type: "null"}]
+        protocol:
+          oneOf: [{$ref: "#/components/schemas/BotProtocol"}, {type: "null"}]
     BotChange:
       type: object
       properties:
@@ -9613,6 +9625,8 @@ components:
           oneOf: [{$ref: "#/components/schemas/BotRights"}, {type: "null"}]
         commands:
           oneOf: [{type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}, {type: "null"}]
+        protocol:
+          oneOf: [{$ref: "#/components/schemas/BotProtocol"}, {type: "null"}]
     Commands:
       type: object
       required: [commands]

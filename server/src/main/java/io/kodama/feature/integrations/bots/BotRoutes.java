@@ -61,20 +61,23 @@ public record BotRoutes(
       @Nullable String displayName,
       @Nullable String url,
       @Nullable List<@Nullable String> rights,
-      @Nullable List<@Nullable CommandFields> commands) {}
+      @Nullable List<@Nullable CommandFields> commands,
+      @Nullable String protocol) {}
 
   /** A null field is left unchanged. */
   public record UpdateBotRequest(
       @Nullable String displayName,
       @Nullable String url,
       @Nullable List<@Nullable String> rights,
-      @Nullable List<@Nullable CommandFields> commands) {}
+      @Nullable List<@Nullable CommandFields> commands,
+      @Nullable String protocol) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record CommandFields(
       @Nullable String name, @Nullable String hint, @Nullable String description) {}
 
   /**
+   * @param protocol null for the default
    * @param usedAt accurate to the hour
    * @param token returned only once
    * @param secret the key that signs requests to {@code url}; returned only once
@@ -87,6 +90,7 @@ public record BotRoutes(
       @Nullable String url,
       List<String> rights,
       List<CommandFields> commands,
+      @Nullable String protocol,
       Instant createdAt,
       @Nullable Instant usedAt,
       @Nullable String token,
@@ -99,10 +103,11 @@ public record BotRoutes(
           bot.username(),
           bot.displayName(),
           endpoint == null ? null : endpoint.url(),
-          bot.rights().stream().map(right -> right.name().toLowerCase(Locale.ROOT)).toList(),
+          bot.rightNames(),
           bot.commands().stream()
               .map(one -> new CommandFields(one.name(), one.hint(), one.description()))
               .toList(),
+          bot.protocol() == BotProtocol.SLACK ? "slack" : null,
           bot.createdAt(),
           bot.usedAt(),
           token,
@@ -126,9 +131,15 @@ public record BotRoutes(
     String displayName =
         RequestFields.displayName(RequestFields.required(requested.displayName(), "display_name"));
     CallbackEndpoint endpoint = toEndpoint(requested.url(), null);
+    Rights rights = requested.rights() == null ? Rights.DEFAULT : Rights.parse(requested.rights());
     Update bot =
         new Update(
-            null, endpoint, parseRights(requested.rights()), parseCommands(requested.commands()));
+            null,
+            endpoint,
+            rights.basic(),
+            parseCommands(requested.commands()),
+            rights.grants(),
+            parseProtocol(requested.protocol(), BotProtocol.KODAMA));
     return bots.create(username, displayName, bot, request.actor())
         .map(added -> BotView.of(added.bot(), added.token(), secret(endpoint)))
         .map(ApiResponse::created)
@@ -145,14 +156,20 @@ public record BotRoutes(
         requested.url() == null
             ? before.callback()
             : toEndpoint(requested.url(), before.callback());
+    Rights rights =
+        requested.rights() == null
+            ? new Rights(before.rights(), before.grants())
+            : Rights.parse(requested.rights());
     Update change =
         new Update(
             requested.displayName() == null
                 ? null
                 : RequestFields.displayName(requested.displayName()),
             endpoint,
-            requested.rights() == null ? before.rights() : parseRights(requested.rights()),
-            requested.commands() == null ? before.commands() : parseCommands(requested.commands()));
+            rights.basic(),
+            requested.commands() == null ? before.commands() : parseCommands(requested.commands()),
+            rights.grants(),
+            parseProtocol(requested.protocol(), before.protocol()));
     return bots.update(before.userId(), change, request.actor())
         .map(bot -> BotView.of(bot, null, before.callback() == null ? secret(endpoint) : null))
         .map(ApiResponse::ok)
@@ -177,24 +194,38 @@ public record BotRoutes(
     return endpoint == null ? null : endpoint.secret();
   }
 
-  private static Set<Right> parseRights(@Nullable List<@Nullable String> words) {
-    if (words == null) {
-      return EnumSet.of(Right.READ, Right.WRITE);
+  /** The field {@code rights} of a request. */
+  private record Rights(Set<Right> basic, Set<BotGrant> grants) {
+
+    static final Rights DEFAULT = new Rights(EnumSet.of(Right.READ, Right.WRITE), Set.of());
+
+    static Rights parse(List<@Nullable String> names) {
+      Set<Right> basic = EnumSet.noneOf(Right.class);
+      Set<BotGrant> grants = EnumSet.noneOf(BotGrant.class);
+      for (String name : names) {
+        switch (name) {
+          case "read" -> basic.add(Right.READ);
+          case "write" -> basic.add(Right.WRITE);
+          case "users" -> grants.add(BotGrant.USERS);
+          case "rooms" -> grants.add(BotGrant.ROOMS);
+          case null, default ->
+              throw ApiException.invalid("rights can only contain read, write, users and rooms");
+        }
+      }
+      if (basic.isEmpty()) {
+        throw ApiException.invalid("rights must contain read, write or both");
+      }
+      return new Rights(basic, grants);
     }
-    Set<Right> rights = EnumSet.noneOf(Right.class);
-    for (String word : words) {
-      rights.add(
-          switch (word) {
-            case "read" -> Right.READ;
-            case "write" -> Right.WRITE;
-            case null, default ->
-                throw ApiException.invalid("rights can only contain read and write");
-          });
-    }
-    if (rights.isEmpty()) {
-      throw ApiException.invalid("rights must contain read, write or both");
-    }
-    return rights;
+  }
+
+  private static BotProtocol parseProtocol(@Nullable String name, BotProtocol ifAbsent) {
+    return switch (name) {
+      case null -> ifAbsent;
+      case "kodama" -> BotProtocol.KODAMA;
+      case "slack" -> BotProtocol.SLACK;
+      default -> throw ApiException.invalid("protocol must be kodama or slack");
+    };
   }
 
   private static List<Command> parseCommands(@Nullable List<@Nullable CommandFields> requested) {

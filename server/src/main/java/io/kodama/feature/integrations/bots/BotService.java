@@ -92,6 +92,11 @@ public final class BotService implements AccessTokens.TokenVerifier {
     return store.update(user, change, actor, clock.instant()) ? store.find(user) : Optional.empty();
   }
 
+  /** Switches a bot without a URL to the Slack protocol. Returns whether the bot changed. */
+  public boolean useSocketMode(UserId user, Actor actor) {
+    return store.useSocketMode(user, actor, clock.instant());
+  }
+
   /**
    * Issues a new token and immediately revokes the previous one.
    *
@@ -115,12 +120,22 @@ public final class BotService implements AccessTokens.TokenVerifier {
     return text.startsWith(PREFIX);
   }
 
+  /** Returns the bot of a valid token with its current rights. Nothing is cached. */
+  public Optional<TokenOwner> authenticate(String token) {
+    Optional<TokenOwner> found = store.findByToken(Secrets.hash(token));
+    found.ifPresent(this::recordUse);
+    return found;
+  }
+
+  /** Returns the ID of the bot's valid token, or empty if it has none or is deactivated. */
+  public Optional<Long> findTokenId(UserId user) {
+    return store.findTokenId(user);
+  }
+
   /** Verifies a bot token. */
   @Override
   public Verified verify(String token) {
-    Optional<TokenOwner> found = store.findByToken(Secrets.hash(token));
-    found.ifPresent(this::recordUse);
-    return found
+    return authenticate(token)
         .<Verified>map(
             bot ->
                 new Verified.Valid(

@@ -18,9 +18,12 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,10 +37,12 @@ public record BotStore(ChatDatabase database) {
   private static final Sql LIST_BOTS_IN_ROOM = Sql.of("list_bots_in_room");
   private static final Sql UPDATE_BOT = Sql.of("update_bot");
   private static final Sql UPDATE_BOT_ENDPOINT = Sql.of("update_bot_endpoint");
+  private static final Sql SWITCH_TO_SOCKET_MODE = Sql.of("switch_bot_to_socket_mode");
   private static final Sql RECORD_BOT_USE = Sql.of("record_bot_use");
   private static final Sql REVOKE_BOT_TOKENS = Sql.of("revoke_bot_tokens");
   private static final Sql INSERT_TOKEN = Sql.of("insert_bot_token");
   private static final Sql FIND_BOT_BY_TOKEN = Sql.of("find_bot_by_token");
+  private static final Sql FIND_TOKEN_ID = Sql.of("find_bot_token_id");
   private static final Sql DELETE = Sql.of("delete_bot");
   private static final Sql RELEASE_BOT_USERNAME = Sql.of("release_bot_username");
 
@@ -55,8 +60,10 @@ public record BotStore(ChatDatabase database) {
           statement.set("now", account.now());
           statement.update();
           insertToken(connection, user, token);
+          String detail =
+              account.username() + (bot.grants().isEmpty() ? "" : "; " + bot.auditDetail());
           new AuditLogWriter(connection, by, account.now())
-              .add(Action.BOT_ADDED, user.toString(), account.username());
+              .add(Action.BOT_ADDED, user.toString(), detail);
           return true;
         });
   }
@@ -65,6 +72,8 @@ public record BotStore(ChatDatabase database) {
     statement.set("user_id", user);
     bind(statement, bot.callback());
     statement.setTexts("rights", bot.rights(), SqlValues::toColumnValue);
+    statement.setTexts("grants", bot.grants(), SqlValues::toColumnValue);
+    statement.set("protocol", bot.protocol());
     statement.set("commands", CommandsJson.write(bot.commands()));
   }
 
@@ -106,7 +115,9 @@ public record BotStore(ChatDatabase database) {
         readRights(row, 6),
         CommandsJson.read(row.getString(7)),
         SqlValues.instant(row, 8),
-        SqlValues.instantOrNull(row, 9));
+        SqlValues.instantOrNull(row, 9),
+        readGrants(row, 10),
+        BotProtocol.valueOf(row.getString(11).toUpperCase(Locale.ROOT)));
   }
 
   /** Reads an endpoint from two adjacent columns: its URL and its secret. */
@@ -118,6 +129,20 @@ public record BotStore(ChatDatabase database) {
 
   private static Set<Right> readRights(ResultSet row, int column) throws SQLException {
     return Rows.parsePermissions(row.getArray(column));
+  }
+
+  /** Ignores unknown values, so that a later release can add some. */
+  private static Set<BotGrant> readGrants(ResultSet row, int column) throws SQLException {
+    List<String> stored = List.of((String[]) row.getArray(column).getArray());
+    Set<BotGrant> grants = EnumSet.allOf(BotGrant.class);
+    grants.removeIf(grant -> !stored.contains(SqlValues.toColumnValue(grant)));
+    return grants;
+  }
+
+  private static List<String> names(Set<Right> rights, Set<BotGrant> grants) {
+    return Stream.<Enum<?>>concat(rights.stream().sorted(), grants.stream().sorted())
+        .map(SqlValues::toColumnValue)
+        .toList();
   }
 
   /** Updates a bot. Returns false if it does not exist. */
@@ -133,7 +158,22 @@ public record BotStore(ChatDatabase database) {
           if (change.displayName() != null) {
             UserStore.rename(connection, user, change.displayName());
           }
-          new AuditLogWriter(connection, by, now).add(Action.BOT_CHANGED, user.toString());
+          new AuditLogWriter(connection, by, now)
+              .add(Action.BOT_CHANGED, user.toString(), change.auditDetail());
+          return true;
+        });
+  }
+
+  /** Switches a bot without a URL to the Slack protocol. Returns whether the bot changed. */
+  boolean useSocketMode(UserId user, Actor by, Instant now) {
+    return database.transact(
+        "switch a bot to Socket Mode",
+        connection -> {
+          if (!SWITCH_TO_SOCKET_MODE.on(connection).set("user_id", user).updateAny()) {
+            return false;
+          }
+          new AuditLogWriter(connection, by, now)
+              .add(Action.BOT_CHANGED, user.toString(), "protocol: slack");
           return true;
         });
   }
@@ -174,7 +214,12 @@ public record BotStore(ChatDatabase database) {
                     new UserId(row.getLong(1)),
                     row.getLong(2),
                     readRights(row, 3),
-                    SqlValues.instantOrNull(row, 4)));
+                    readGrants(row, 4),
+                    SqlValues.instantOrNull(row, 5)));
+  }
+
+  Optional<Long> findTokenId(UserId user) {
+    return database.query(FIND_TOKEN_ID).set("user_id", user).one(row -> row.getLong(1));
   }
 
   /** Records the time of last use. */
@@ -214,7 +259,15 @@ public record BotStore(ChatDatabase database) {
       Set<Right> rights,
       List<Command> commands,
       Instant createdAt,
-      @Nullable Instant usedAt) {}
+      @Nullable Instant usedAt,
+      Set<BotGrant> grants,
+      BotProtocol protocol) {
+
+    /** Returns the rights and the grants, as the API names them. */
+    public List<String> rightNames() {
+      return names(rights, grants);
+    }
+  }
 
   /**
    * A slash command.
@@ -234,7 +287,11 @@ public record BotStore(ChatDatabase database) {
 
   /** The bot that a token belongs to. */
   public record TokenOwner(
-      UserId userId, long tokenId, Set<Right> rights, @Nullable Instant usedAt) {}
+      UserId userId,
+      long tokenId,
+      Set<Right> rights,
+      Set<BotGrant> grants,
+      @Nullable Instant usedAt) {}
 
   /**
    * The new settings of a bot.
@@ -245,5 +302,22 @@ public record BotStore(ChatDatabase database) {
       @Nullable String displayName,
       @Nullable CallbackEndpoint callback,
       Set<Right> rights,
-      List<Command> commands) {}
+      List<Command> commands,
+      Set<BotGrant> grants,
+      BotProtocol protocol) {
+
+    /** The settings of a bot with the default protocol and no grants. */
+    public Update(
+        @Nullable String displayName,
+        @Nullable CallbackEndpoint callback,
+        Set<Right> rights,
+        List<Command> commands) {
+      this(displayName, callback, rights, commands, Set.of(), BotProtocol.KODAMA);
+    }
+
+    private String auditDetail() {
+      return "rights: %s; protocol: %s"
+          .formatted(String.join(", ", names(rights, grants)), SqlValues.toColumnValue(protocol));
+    }
+  }
 }

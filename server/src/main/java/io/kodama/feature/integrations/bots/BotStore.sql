@@ -1,18 +1,18 @@
 -- name: insert_bot
 WITH program AS (UPDATE users SET is_bot = true WHERE user_id = :user_id)
-INSERT INTO bots (user_id, url, secret, rights, commands, created_at)
-VALUES (:user_id, :url, :secret, :rights::text[], :commands::jsonb, :now)
+INSERT INTO bots (user_id, url, secret, rights, commands, created_at, grants, protocol)
+VALUES (:user_id, :url, :secret, :rights::text[], :commands::jsonb, :now, :grants::text[], :protocol)
 
 -- name: list_bots
-SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at
+SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol
 FROM bots b JOIN users u ON u.user_id = b.user_id WHERE NOT u.former ORDER BY u.username_key
 
 -- name: find_bot
-SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at
+SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol
 FROM bots b JOIN users u ON u.user_id = b.user_id WHERE b.user_id = :user_id AND NOT u.former
 
 -- name: list_bots_in_room
-SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at
+SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol
 FROM bots b
 JOIN room_members m ON m.user_id = b.user_id AND m.room_id = :room_id AND m.left_at IS NULL
 JOIN users u ON u.user_id = b.user_id AND NOT u.deactivated
@@ -22,10 +22,15 @@ ORDER BY u.username_key
 -- Updates standing_at if the permissions change, so that servers that poll account statuses detect it.
 WITH noted AS (UPDATE users SET standing_at = clock_timestamp() WHERE user_id = :user_id
   AND EXISTS (SELECT FROM bots WHERE user_id = :user_id AND rights <> :rights::text[]))
-UPDATE bots SET url = :url, secret = :secret, rights = :rights::text[], commands = :commands::jsonb WHERE user_id = :user_id
+UPDATE bots SET url = :url, secret = :secret, rights = :rights::text[], commands = :commands::jsonb, grants = :grants::text[],
+  protocol = :protocol
+WHERE user_id = :user_id
 
 -- name: update_bot_endpoint
 UPDATE bots SET url = :url, secret = :secret WHERE user_id = :user_id
+
+-- name: switch_bot_to_socket_mode
+UPDATE bots SET protocol = 'slack' WHERE user_id = :user_id AND url IS NULL AND protocol <> 'slack'
 
 -- name: record_bot_use
 UPDATE bots SET used_at = :now WHERE user_id = :user_id
@@ -39,9 +44,13 @@ UPDATE bot_tokens SET ended_at = :now WHERE user_id = :user_id AND ended_at IS N
 INSERT INTO bot_tokens (token_id, hash, user_id) VALUES (:token_id, :hash, :user_id)
 
 -- name: find_bot_by_token
-SELECT b.user_id, t.token_id, b.rights, b.used_at
+SELECT b.user_id, t.token_id, b.rights, b.grants, b.used_at
 FROM bot_tokens t JOIN bots b ON b.user_id = t.user_id JOIN users u ON u.user_id = b.user_id
 WHERE t.hash = :hash AND t.ended_at IS NULL AND NOT u.deactivated
+
+-- name: find_bot_token_id
+SELECT t.token_id FROM bot_tokens t JOIN users u ON u.user_id = t.user_id
+WHERE t.user_id = :user_id AND t.ended_at IS NULL AND NOT u.deactivated
 
 -- name: delete_bot
 DELETE FROM bots WHERE user_id = :user_id

@@ -68,16 +68,39 @@ public abstract class BotStoreContractTest {
   void shouldStoreAndUpdateBot() {
     UserId user = add(bot());
 
-    Bot expected = new Bot(user, "bot" + user, "Bot", ENDPOINT, READ_WRITE, COMMANDS, NOW, null);
+    Bot expected =
+        new Bot(
+            user,
+            "bot" + user,
+            "Bot",
+            ENDPOINT,
+            READ_WRITE,
+            COMMANDS,
+            NOW,
+            null,
+            Set.of(),
+            BotProtocol.KODAMA);
     assertThat(stores().bots().find(user)).contains(expected);
     assertThat(stores().bots().list()).contains(expected);
     assertThat(stores().profiles().getProfile(user).bot()).isTrue();
 
-    Update change = new Update("Other", null, EnumSet.of(Right.READ), List.of());
+    Set<BotGrant> grants = Set.of(BotGrant.ROOMS);
+    Update change =
+        new Update("Other", null, EnumSet.of(Right.READ), List.of(), grants, BotProtocol.SLACK);
     assertThat(stores().bots().update(user, change, Actor.OPERATOR, NOW)).isTrue();
     assertThat(stores().bots().find(user))
         .contains(
-            new Bot(user, "bot" + user, "Other", null, Set.of(Right.READ), List.of(), NOW, null));
+            new Bot(
+                user,
+                "bot" + user,
+                "Other",
+                null,
+                Set.of(Right.READ),
+                List.of(),
+                NOW,
+                null,
+                grants,
+                BotProtocol.SLACK));
   }
 
   @Test
