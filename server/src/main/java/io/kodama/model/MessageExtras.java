@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param links the link previews, in text order
  * @param linksRemoved whether the author has removed the link previews permanently
  * @param call null unless the server posted the message at the end of a call
+ * @param streaming whether the content is a placeholder for an answer that is still being written
+ * @param source the JSON from which the content was converted, so that a Slack bot can read back
+ *     what it sent. Clients never receive it, and an edit removes it.
  */
 public record MessageExtras(
     List<GroupMention> groupMentions,
@@ -21,9 +24,11 @@ public record MessageExtras(
     @Nullable Forwarded forwarded,
     List<Link> links,
     boolean linksRemoved,
-    @Nullable Call call) {
+    @Nullable Call call,
+    boolean streaming,
+    @Nullable String source) {
   public static final MessageExtras NONE =
-      new MessageExtras(List.of(), null, null, null, List.of(), false, null);
+      new MessageExtras(List.of(), null, null, null, List.of(), false, null, false, null);
 
   public boolean isEmpty() {
     return groupMentions.isEmpty()
@@ -31,7 +36,9 @@ public record MessageExtras(
         && forwarded == null
         && links.isEmpty()
         && !linksRemoved
-        && call == null;
+        && call == null
+        && !streaming
+        && source == null;
   }
 
   /** Returns true for a poll or a confirmation request. */
@@ -55,34 +62,72 @@ public record MessageExtras(
   }
 
   public MessageExtras withGroupMentions(List<GroupMention> mentions) {
-    return new MessageExtras(mentions, poll, confirmations, forwarded, links, linksRemoved, call);
+    return new MessageExtras(
+        mentions, poll, confirmations, forwarded, links, linksRemoved, call, streaming, source);
   }
 
   public MessageExtras withPoll(@Nullable Poll value) {
     return new MessageExtras(
-        groupMentions, value, confirmations, forwarded, links, linksRemoved, call);
+        groupMentions,
+        value,
+        confirmations,
+        forwarded,
+        links,
+        linksRemoved,
+        call,
+        streaming,
+        source);
   }
 
   public MessageExtras withConfirmations(@Nullable Confirmations value) {
-    return new MessageExtras(groupMentions, poll, value, forwarded, links, linksRemoved, call);
+    return new MessageExtras(
+        groupMentions, poll, value, forwarded, links, linksRemoved, call, streaming, source);
   }
 
   public MessageExtras withForwarded(@Nullable Forwarded value) {
-    return new MessageExtras(groupMentions, poll, confirmations, value, links, linksRemoved, call);
+    return new MessageExtras(
+        groupMentions, poll, confirmations, value, links, linksRemoved, call, streaming, source);
   }
 
   public MessageExtras withLinks(List<Link> value) {
     return new MessageExtras(
-        groupMentions, poll, confirmations, forwarded, value, linksRemoved, call);
+        groupMentions,
+        poll,
+        confirmations,
+        forwarded,
+        value,
+        linksRemoved,
+        call,
+        streaming,
+        source);
   }
 
   public MessageExtras withLinksRemoved() {
-    return new MessageExtras(groupMentions, poll, confirmations, forwarded, List.of(), true, call);
+    return new MessageExtras(
+        groupMentions, poll, confirmations, forwarded, List.of(), true, call, streaming, source);
   }
 
   public MessageExtras withCall(@Nullable Call value) {
     return new MessageExtras(
-        groupMentions, poll, confirmations, forwarded, links, linksRemoved, value);
+        groupMentions,
+        poll,
+        confirmations,
+        forwarded,
+        links,
+        linksRemoved,
+        value,
+        streaming,
+        source);
+  }
+
+  public MessageExtras withStreaming(boolean value) {
+    return new MessageExtras(
+        groupMentions, poll, confirmations, forwarded, links, linksRemoved, call, value, source);
+  }
+
+  public MessageExtras withSource(@Nullable String value) {
+    return new MessageExtras(
+        groupMentions, poll, confirmations, forwarded, links, linksRemoved, call, streaming, value);
   }
 
   /**

@@ -36,6 +36,18 @@ public final class MessageText {
    * @param type null for {@link #DEFAULT_TYPE}
    */
   public static Check check(@Nullable String type, String content) {
+    return check(content, !isText(type));
+  }
+
+  /**
+   * Validates content against {@link #MAX_OTHER_BYTES}, whatever its type. This is the limit of the
+   * store, of streamed answers and of messages from Slack bots.
+   */
+  public static Check checkLong(String content) {
+    return check(content, true);
+  }
+
+  private static Check check(String content, boolean mayBeLong) {
     if (content.isEmpty()) {
       return Check.EMPTY;
     }
@@ -54,7 +66,7 @@ public final class MessageText {
         }
       }
     }
-    boolean fits = isText(type) ? codePoints <= MAX_CODE_POINTS : bytes <= MAX_OTHER_BYTES;
+    boolean fits = mayBeLong ? bytes <= MAX_OTHER_BYTES : codePoints <= MAX_CODE_POINTS;
     return fits ? Check.OK : Check.TOO_LONG;
   }
 

@@ -5,9 +5,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The poll, confirmation request and forward that a sender adds to a message. Not yet validated.
+ *
+ * @param preset extras that the server sets on the sender's behalf
  */
-public record SendOptions(@Nullable Poll poll, boolean confirm, @Nullable ForwardSource forward) {
+public record SendOptions(
+    @Nullable Poll poll, boolean confirm, @Nullable ForwardSource forward, MessageExtras preset) {
   public static final SendOptions NONE = new SendOptions(null, false, null);
+
+  /** The options of the placeholder of a streamed answer. */
+  public static final SendOptions STREAMING = of(MessageExtras.NONE.withStreaming(true));
+
+  public SendOptions(@Nullable Poll poll, boolean confirm, @Nullable ForwardSource forward) {
+    this(poll, confirm, forward, MessageExtras.NONE);
+  }
+
+  public static SendOptions of(MessageExtras preset) {
+    return new SendOptions(null, false, null, preset);
+  }
 
   /** The message to forward. */
   public record ForwardSource(RoomId roomId, long seq) {}
@@ -20,8 +34,8 @@ public record SendOptions(@Nullable Poll poll, boolean confirm, @Nullable Forwar
   /** Returns the extras of the new message, without the forward, which needs the store. */
   public MessageExtras toExtras() {
     return poll == null && !confirm
-        ? MessageExtras.NONE
-        : MessageExtras.NONE
+        ? preset
+        : preset
             .withPoll(poll)
             .withConfirmations(confirm ? MessageExtras.Confirmations.REQUESTED : null);
   }

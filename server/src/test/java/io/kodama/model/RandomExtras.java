@@ -46,6 +46,8 @@ public final class RandomExtras {
         random.nextBoolean(),
         random.nextBoolean()
             ? null
-            : new MessageExtras.Call(random.nextInt(100_000), List.of(new UserId(id)), full));
+            : new MessageExtras.Call(random.nextInt(100_000), List.of(new UserId(id)), full),
+        random.nextBoolean(),
+        random.nextBoolean() ? null : "{\"text\":\"*a*\"}");
   }
 }

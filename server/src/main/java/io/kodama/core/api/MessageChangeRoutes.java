@@ -17,9 +17,7 @@ import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
-import io.kodama.model.Role;
 import io.kodama.model.RoomId;
-import io.kodama.model.RoomType;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -84,12 +82,7 @@ public record MessageChangeRoutes(
   }
 
   private ApiResponse pin(ApiRequest request, boolean pinned) {
-    Membership membership = requireMembership(request);
-    if (membership.room().type() == RoomType.CHANNEL && membership.role() == Role.MEMBER) {
-      throw ApiException.notAllowed(
-          "Only the room owner and room admins can pin or unpin messages in a channel.");
-    }
-    changes.submit(membership, request.seqInPath(), new Change.Pin(pinned));
+    changes.submit(requireMembership(request), request.seqInPath(), new Change.Pin(pinned));
     return ApiResponse.noContent();
   }
 

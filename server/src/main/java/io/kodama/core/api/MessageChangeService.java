@@ -77,6 +77,12 @@ public final class MessageChangeService {
    * ApiException} if the change is rejected.
    */
   public Message submit(Membership member, long seq, Change change) {
+    if (change instanceof Change.Pin
+        && member.room().type() == RoomType.CHANNEL
+        && member.role() == Role.MEMBER) {
+      throw ApiException.notAllowed(
+          "Only the room owner and room admins can pin or unpin messages in a channel.");
+    }
     UserId user = member.userId();
     limits.checkMessageChange(user);
     Room room = member.room();
@@ -94,7 +100,7 @@ public final class MessageChangeService {
   private void checkRules(RoomId room, Change change) {
     boolean addsContent =
         switch (change) {
-          case Change.Edit _, Change.BotUpdate _ -> true;
+          case Change.Edit _, Change.BotUpdate _, Change.FinishStream _ -> true;
           case Change.React react -> react.on();
           case Change.Pin pin -> pin.on();
           case Change.Response response -> response.choices() != 0;

@@ -12,27 +12,44 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.TimedWaits;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.rules.SendingRules;
+import io.kodama.core.store.MessageStore;
 import io.kodama.model.Draft;
+import io.kodama.model.Message;
+import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Submits a message from the HTTP API to the intake and waits until it is durable. */
 public final class MessageSubmitter {
 
+  private static final Logger LOG = LoggerFactory.getLogger(MessageSubmitter.class);
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   private final SendingRules rules;
   private final Intake intake;
+  private final CommitWaiter commits;
   private final ApiRateLimits limits;
   private final Duration receiptDeadline;
 
   public MessageSubmitter(
-      SendingRules rules, Intake intake, ApiRateLimits limits, Duration receiptTimeout) {
+      SendingRules rules,
+      Intake intake,
+      MessageStore messages,
+      ApiRateLimits limits,
+      Duration receiptTimeout) {
     this.rules = rules;
     this.intake = intake;
+    this.commits = new CommitWaiter(messages::findStored, System::nanoTime);
     this.limits = limits;
     this.receiptDeadline = receiptTimeout.plusSeconds(1);
   }
@@ -54,6 +71,35 @@ public final class MessageSubmitter {
     return submit(submission, new HttpAuthor(author, true));
   }
 
+  /**
+   * Like {@link #send}, but waits for the commit, for about the receipt timeout in total.
+   *
+   * @return empty if the message is or may be accepted, but was not seen in the store in time
+   * @throws ApiException only if this call certainly stores no message
+   */
+  public Optional<Message> sendAndAwaitCommit(MessageSubmission submission, UserId sender) {
+    long deadline = System.nanoTime() + receiptDeadline.toNanos();
+    HttpAuthor author = new HttpAuthor(sender, false);
+    try {
+      SubmissionOutcome outcome =
+          intake
+              .submit(submission, author)
+              .toCompletableFuture()
+              .get(receiptDeadline.toNanos(), TimeUnit.NANOSECONDS);
+      if (!(outcome instanceof SubmissionOutcome.Busy && author.mayBeStored)) {
+        requireAccepted(outcome);
+      }
+      RoomId room = Objects.requireNonNull(submission.roomId());
+      return commits.await(new MessageKey(room, sender, submission.clientId()), deadline);
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn("The outcome of a message submission is unknown: {}", e.toString());
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
   /** Throws if a text contains a blocked word. For callers that split a text into messages. */
   public void requireNoBlockedWord(String text) {
     if (rules.hasBlockedWord(text)) {
@@ -65,6 +111,10 @@ public final class MessageSubmitter {
     SubmissionOutcome outcome =
         TimedWaits.await(intake.submit(submission, author), receiptDeadline, "Message submission")
             .orElseGet(() -> new SubmissionOutcome.Busy(RETRY_AFTER));
+    return requireAccepted(outcome);
+  }
+
+  private static Instant requireAccepted(SubmissionOutcome outcome) {
     return switch (outcome) {
       case SubmissionOutcome.Accepted(Instant timestamp) -> timestamp;
       case SubmissionOutcome.Busy(Duration retryAfter) ->
@@ -111,6 +161,7 @@ public final class MessageSubmitter {
     private final SubmissionQueue line = new SubmissionQueue(Runnable::run);
     private long newestSeq;
     private boolean archived;
+    private volatile boolean mayBeStored;
 
     HttpAuthor(UserId userId, boolean webhook) {
       this.userId = userId;
@@ -164,6 +215,11 @@ public final class MessageSubmitter {
     @Override
     public SubmissionQueue submissionQueue() {
       return line;
+    }
+
+    @Override
+    public void beforeAppend() {
+      mayBeStored = true;
     }
   }
 }

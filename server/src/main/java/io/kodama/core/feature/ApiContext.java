@@ -114,7 +114,11 @@ public record ApiContext(
         membershipNotifier,
         new MembershipPublisher(rooms, roomChanges, membershipNotifier),
         new MessageSubmitter(
-            stores.sendingRules(), intake(core, settings), limits, settings.receiptTimeout()),
+            stores.sendingRules(),
+            intake(core, settings),
+            stores.messages(),
+            limits,
+            settings.receiptTimeout()),
         new MessageChangeService(
             stores.changes(),
             roomChanges,

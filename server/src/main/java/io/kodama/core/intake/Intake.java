@@ -99,7 +99,7 @@ public final class Intake {
     if (hasBlockedWord(submission)) {
       return rejectByRule(message, new Rejected(Reason.BLOCKED_WORD));
     }
-    if (rules.isUpgrading() && !submission.options().equals(SendOptions.NONE)) {
+    if (rules.isUpgrading() && submission.needsUpgradedServers()) {
       return rejectByRule(message, new Rejected(Reason.UPGRADING));
     }
     if (!admissionControl.admits(message)) {
@@ -193,7 +193,7 @@ public final class Intake {
         && !MessageText.isText(submission.messageType())) {
       return Reason.TEXT_TYPE_REQUIRED;
     }
-    return switch (MessageText.check(submission.messageType(), submission.content())) {
+    return switch (submission.checkContent()) {
       case OK -> null;
       case EMPTY -> submission.needsText() ? Reason.EMPTY : null;
       case TOO_LONG -> Reason.TOO_LONG;
@@ -233,6 +233,7 @@ public final class Intake {
       MessageExtras extras,
       MessageAuthor author,
       Instant acceptedAt) {
+    author.beforeAppend();
     int slot = rules.recentMessages().add(message);
     String type = submission.isFilesOnly() ? Message.FILE_TYPE : submission.messageType();
     return ingest

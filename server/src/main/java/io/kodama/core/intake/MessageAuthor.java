@@ -48,4 +48,10 @@ public interface MessageAuthor {
 
   /** Returns the queue that orders the author's in-flight messages. */
   SubmissionQueue submissionQueue();
+
+  /**
+   * Called on any thread when a message has passed all checks. From then on, it may be stored even
+   * if the outcome is busy.
+   */
+  default void beforeAppend() {}
 }

@@ -66,6 +66,28 @@ public record MessageSubmission(
     this(roomId, clientId, messageType, content, placement, List.of());
   }
 
+  /**
+   * Validates the content. Converted text may be long, because its sender does not know the limit.
+   */
+  MessageText.Check checkContent() {
+    return options.preset().source() == null
+        ? MessageText.check(messageType, content)
+        : MessageText.checkLong(content);
+  }
+
+  /**
+   * Returns true if a worker of the previous release would reject the message or change its
+   * meaning.
+   */
+  boolean needsUpgradedServers() {
+    return options.poll() != null
+        || options.confirm()
+        || options.forward() != null
+        || options.preset().streaming()
+        || (options.preset().source() != null
+            && MessageText.check(messageType, content) == MessageText.Check.TOO_LONG);
+  }
+
   /** Returns true if the message has files and no text. */
   boolean isFilesOnly() {
     return !fileIds.isEmpty()

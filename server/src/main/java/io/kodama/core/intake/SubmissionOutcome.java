@@ -47,8 +47,8 @@ public sealed interface SubmissionOutcome {
     BLOCKED("This conversation is read-only because one user has blocked the other."),
     ADMINS_ONLY("Only room admins can post in this room. You can reply in a thread."),
     UPGRADING(
-        "Polls, confirmation requests and forwards are unavailable until all servers are upgraded."
-            + " Try again later."),
+        "Polls, confirmation requests, forwards, streamed answers and long messages are"
+            + " unavailable until all servers are upgraded. Try again later."),
     BLOCKED_WORD("The message contains a blocked word. Remove it and try again."),
     EMPTY("content must contain visible characters"),
     TOO_LONG(

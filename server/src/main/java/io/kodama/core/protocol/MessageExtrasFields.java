@@ -36,6 +36,7 @@ final class MessageExtrasFields {
     if (extras.call() != null) {
       writeCall(json, extras.call());
     }
+    writeFlag(json, "streaming", extras.streaming());
   }
 
   private static void writeCall(JsonGenerator json, Call call) throws IOException {

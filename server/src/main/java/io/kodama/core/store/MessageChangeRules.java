@@ -10,6 +10,7 @@ import io.kodama.model.Reaction;
 import io.kodama.model.UserId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,7 @@ public final class MessageChangeRules {
     return switch (request.change()) {
       case Change.Edit edit -> edit(message, request, edit, mentions);
       case Change.BotUpdate update -> applyBotUpdate(message, request, update, mentions);
+      case Change.FinishStream finish -> finishStream(message, request, finish, mentions);
       case Change.Vote vote -> MessageExtrasRules.vote(message, request.userId(), vote, choices);
       case Change.Confirm confirm ->
           MessageExtrasRules.confirm(message, request.userId(), confirm, choices);
@@ -111,18 +113,22 @@ public final class MessageChangeRules {
       return rejected(RejectionReason.TOO_LATE);
     }
     if (leavesFiles) {
-      return new Verdict.Changed(message.withoutText(request.now()));
+      return new Verdict.Changed(withSource(message.withoutText(request.now()), null));
     }
-    RejectionReason violation = validateContent(message, edit.content());
+    RejectionReason violation = validateContent(message, edit.content(), false);
     return violation != null
         ? rejected(violation)
-        : new Verdict.Changed(message.edited(edit.content(), mentions, request.now()));
+        : new Verdict.Changed(
+            withSource(message.edited(edit.content(), mentions, request.now()), null));
   }
 
   /** Returns the reason why the content is invalid for the message, or null if it is valid. */
-  private static @Nullable RejectionReason validateContent(Message message, String content) {
+  private static @Nullable RejectionReason validateContent(
+      Message message, String content, boolean mayBeLong) {
     String type = message.typeWithText();
-    if (MessageText.check(type, content) == MessageText.Check.TOO_LONG) {
+    MessageText.Check check =
+        mayBeLong ? MessageText.checkLong(content) : MessageText.check(type, content);
+    if (check == MessageText.Check.TOO_LONG) {
       return RejectionReason.TOO_LONG;
     }
     return MessageText.isBlank(type, content) ? RejectionReason.BLANK : null;
@@ -140,15 +146,41 @@ public final class MessageChangeRules {
     String content = update.content() == null ? message.content() : update.content();
     if (content.equals(message.content())) {
       return update.buttons().equals(message.buttons())
+              && Objects.equals(update.source(), message.extras().source())
           ? new Verdict.Unchanged()
-          : new Verdict.Changed(message.withButtons(update.buttons()));
+          : new Verdict.Changed(
+              message
+                  .withButtons(update.buttons())
+                  .with(message.extras().withSource(update.source())));
     }
-    RejectionReason violation = validateContent(message, content);
+    RejectionReason violation = validateContent(message, content, update.source() != null);
     if (violation != null) {
       return rejected(violation);
     }
     Message edited = message.edited(content, mentions, request.now());
-    return new Verdict.Changed(edited.withButtons(update.buttons()));
+    return new Verdict.Changed(withSource(edited.withButtons(update.buttons()), update.source()));
+  }
+
+  private static Verdict finishStream(
+      Message message, ChangeRequest request, Change.FinishStream finish, List<Mention> mentions) {
+    if (!message.userId().equals(request.userId())) {
+      return rejected(RejectionReason.NOT_ALLOWED);
+    }
+    if (!message.extras().streaming()) {
+      return new Verdict.Unchanged();
+    }
+    RejectionReason violation = validateContent(message, finish.content(), true);
+    if (violation != null) {
+      return rejected(violation);
+    }
+    Message finished =
+        message.edited(finish.content(), mentions, request.now()).with(message.revision());
+    return new Verdict.Changed(withSource(finished.withButtons(finish.buttons()), finish.source()));
+  }
+
+  /** Sets the source of a message whose text was replaced, which also ends its stream. */
+  private static Message withSource(Message rewritten, @Nullable String source) {
+    return rewritten.with(rewritten.extras().withStreaming(false).withSource(source));
   }
 
   private static Verdict delete(Message message, ChangeRequest request) {

@@ -39,12 +39,26 @@ public interface MessageChangeStore {
     record Edit(String content, @Nullable Long rev) implements Change {}
 
     /**
-     * A bot's update of its own message in response to a button press.
+     * A bot's update of its own message. The edit window does not apply.
      *
      * @param content null to keep the text
      * @param buttons replace the current buttons
+     * @param source replaces {@link MessageExtras#source}; with one, the text may be {@linkplain
+     *     io.kodama.model.MessageText#checkLong long}
      */
-    record BotUpdate(@Nullable String content, List<Button> buttons) implements Change {}
+    record BotUpdate(@Nullable String content, List<Button> buttons, @Nullable String source)
+        implements Change {
+      public BotUpdate(@Nullable String content, List<Button> buttons) {
+        this(content, buttons, null);
+      }
+    }
+
+    /**
+     * Replaces the placeholder of a streamed answer with the final text, without marking the
+     * message as edited. Does nothing if the message is no longer streaming.
+     */
+    record FinishStream(String content, List<Button> buttons, @Nullable String source)
+        implements Change {}
 
     record Delete() implements Change {}
 

@@ -61,6 +61,12 @@ public final class MessageExtrasJson {
     if (extras.call() != null) {
       write(json.putObject("call"), extras.call());
     }
+    if (extras.streaming()) {
+      json.put("streaming", true);
+    }
+    if (extras.source() != null) {
+      json.put("source", extras.source());
+    }
     return json.toString();
   }
 
@@ -122,7 +128,9 @@ public final class MessageExtrasJson {
           json.has("forwarded") ? forwarded(json.path("forwarded")) : null,
           json.path("links").valueStream().map(MessageExtrasJson::link).toList(),
           json.path("links_removed").booleanValue(),
-          json.has("call") ? call(json.path("call")) : null);
+          json.has("call") ? call(json.path("call")) : null,
+          json.path("streaming").booleanValue(),
+          json.path("source").textValue());
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("The stored extras of a message are not valid JSON", e);
     }

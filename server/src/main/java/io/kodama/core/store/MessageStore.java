@@ -62,6 +62,9 @@ public interface MessageStore {
   /** Returns the given keys whose messages are stored. */
   Set<MessageKey> findStoredKeys(Collection<MessageKey> keys);
 
+  /** Returns the current state of the stored messages that have these keys, in any order. */
+  List<Message> findStored(Collection<MessageKey> keys);
+
   /**
    * Returns whether a text mentions all members of a room that has more than {@link
    * MessageChangeRules#MAX_MENTIONED_USERS} other members and of which the author is not an admin.

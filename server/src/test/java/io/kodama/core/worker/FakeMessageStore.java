@@ -139,6 +139,11 @@ final class FakeMessageStore implements MessageStore {
   }
 
   @Override
+  public List<Message> findStored(Collection<MessageKey> keys) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
   public boolean isQueuedForward(MessageKey message) {
     throw new UnsupportedOperationException();
   }

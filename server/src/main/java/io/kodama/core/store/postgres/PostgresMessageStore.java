@@ -19,8 +19,6 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.UnstorableException;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,7 +43,7 @@ public final class PostgresMessageStore implements MessageStore {
   private static final Sql INSERT_QUEUED_FORWARD = Sql.of("insert_queued_forward");
   private static final Sql IS_QUEUED_FORWARD = Sql.of("is_queued_forward");
   private static final Sql FIND_ROOM_HEADS = Sql.of("find_room_heads");
-  private static final Sql FIND_STORED_KEYS = Sql.of("find_stored_keys");
+  private static final Sql FIND_STORED = Sql.of("find_stored");
 
   private final ChatDatabase database;
   private final LongSupplier ids;
@@ -137,7 +134,7 @@ public final class PostgresMessageStore implements MessageStore {
    * Validates a draft. The driver would silently store an unpaired surrogate as a question mark.
    */
   private static void requireValidText(Draft draft) {
-    MessageText.Check check = MessageText.check(draft.messageType(), draft.content());
+    MessageText.Check check = MessageText.checkLong(draft.content());
     boolean isValid =
         check == MessageText.Check.OK
             || (check == MessageText.Check.EMPTY && !draft.fileIds().isEmpty());
@@ -277,42 +274,38 @@ public final class PostgresMessageStore implements MessageStore {
 
   @Override
   public Set<MessageKey> findStoredKeys(Collection<MessageKey> keys) {
-    if (keys.isEmpty()) {
-      return Set.of();
-    }
-    Set<MessageKey> local = findLocalKeys(keys);
+    return findStored(keys).stream().map(MessageKey::of).collect(Collectors.toSet());
+  }
+
+  @Override
+  public List<Message> findStored(Collection<MessageKey> keys) {
+    Set<MessageKey> missing = new HashSet<>(keys);
+    List<Message> found = new ArrayList<>(findLocal(missing));
     RemoteTier remote = database.remote();
-    return remote == null || local.size() == keys.size() ? local : withRemote(remote, keys, local);
-  }
-
-  private Set<MessageKey> findLocalKeys(Collection<MessageKey> keys) {
-    return Set.copyOf(
-        database
-            .query(FIND_STORED_KEYS)
-            .setLongs("room_ids", keys, key -> key.roomId().value())
-            .setLongs("user_ids", keys, key -> key.userId().value())
-            .setUuids("client_ids", keys, MessageKey::clientId)
-            .all(PostgresMessageStore::readKey));
-  }
-
-  /**
-   * Adds the keys of messages that are in the external store or have moved back since the local
-   * lookup.
-   */
-  private Set<MessageKey> withRemote(
-      RemoteTier remote, Collection<MessageKey> keys, Set<MessageKey> local) {
-    Set<MessageKey> others = new HashSet<>(keys);
-    others.removeAll(local);
-    Map<RoomId, Long> ends = new HashMap<>();
-    findHeads(others.stream().map(MessageKey::roomId).collect(Collectors.toSet()))
-        .forEach((room, head) -> ends.put(room, head.seq()));
-    Set<MessageKey> all = new HashSet<>(local);
-    remote.reader().find(others, ends).forEach(message -> all.add(MessageKey.of(message)));
-    others.removeAll(all);
-    if (!others.isEmpty()) {
-      all.addAll(findLocalKeys(others));
+    if (remote == null || found.size() == missing.size()) {
+      return found;
     }
-    return all;
+    found.forEach(message -> missing.remove(MessageKey.of(message)));
+    Map<RoomId, Long> ends = new HashMap<>();
+    findHeads(missing.stream().map(MessageKey::roomId).collect(Collectors.toSet()))
+        .forEach((room, head) -> ends.put(room, head.seq()));
+    found.addAll(remote.reader().find(missing, ends));
+    found.forEach(message -> missing.remove(MessageKey.of(message)));
+    // A message may have moved back from the external store since the first lookup.
+    found.addAll(findLocal(missing));
+    return found;
+  }
+
+  private List<Message> findLocal(Set<MessageKey> keys) {
+    if (keys.isEmpty()) {
+      return List.of();
+    }
+    return database
+        .query(FIND_STORED)
+        .setLongs("room_ids", keys, key -> key.roomId().value())
+        .setLongs("user_ids", keys, key -> key.userId().value())
+        .setUuids("client_ids", keys, MessageKey::clientId)
+        .all(Rows::messageWithDetails);
   }
 
   @Override
@@ -378,10 +371,5 @@ public final class PostgresMessageStore implements MessageStore {
         .set("user_id", message.userId())
         .set("client_id", message.clientId().toString())
         .single(row -> row.getBoolean(1));
-  }
-
-  private static MessageKey readKey(ResultSet row) throws SQLException {
-    return new MessageKey(
-        new RoomId(row.getLong(1)), new UserId(row.getLong(2)), row.getObject(3, UUID.class));
   }
 }

@@ -25,12 +25,13 @@ LEFT JOIN LATERAL (
   SELECT * FROM message_changes WHERE r.has_details AND room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
 WHERE r.room_id = :room_id ORDER BY m.seq DESC
 
--- name: find_stored_keys
--- Returns the given keys whose messages are stored. LIMIT: see append_messages.
-SELECT d.room_id, d.user_id, d.client_id
+-- name: find_stored
+-- The messages with the given keys. LIMIT: see append_messages.
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
 FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[]) AS d (room_id, user_id, client_id)
 CROSS JOIN LATERAL (
-  SELECT 1 FROM messages WHERE room_id = d.room_id AND user_id = d.user_id AND client_id = d.client_id LIMIT 1) m
+  SELECT * FROM messages WHERE room_id = d.room_id AND user_id = d.user_id AND client_id = d.client_id LIMIT 1) m
+LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
 
 -- name: find_room_heads
 SELECT room_id, last_seq, last_rev FROM rooms WHERE room_id = ANY (:room_ids)

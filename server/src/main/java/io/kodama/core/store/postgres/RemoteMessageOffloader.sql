@@ -53,11 +53,12 @@ WHERE c.room_id = d.room_id AND c.seq = d.seq AND c.sent_by IS NULL AND (c.threa
   OR c.extras -> 'forwarded' IS NOT NULL)
 
 -- name: delete_details
--- Retains the rows that threads, file lists and unread counts need to find or count a message, and those whose
+-- Retains the rows that threads, file lists, unread counts and streams need to find or count a message, and those whose
 -- deletion removes votes, confirmations or forwarded files (V61).
 DELETE FROM message_changes c USING unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT expired_seq FROM rooms WHERE room_id = d.room_id LIMIT 1) r
 WHERE c.room_id = d.room_id AND c.seq = d.seq AND num_nonnulls(c.thread_seq, c.replies, c.files, c.skipped, c.shown_seq) = 0
+  AND c.extras -> 'streaming' IS NULL
   AND c.quiet IS NOT TRUE AND NOT has_sent_extras(c.extras) AND (NOT c.deleted OR c.seq <= r.expired_seq)
 
 -- name: delete_moved_messages
