@@ -5,6 +5,7 @@ import io.kodama.model.Button;
 import io.kodama.model.DeviceId;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.FileId;
+import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
@@ -209,6 +210,17 @@ public final class RequestFields {
               + " characters, at least one of them visible, and no control characters");
     }
     return name;
+  }
+
+  public static String topic(String text) {
+    String topic = text.strip();
+    if (topic.codePointCount(0, topic.length()) > Room.MAX_TOPIC_LENGTH
+        || topic.chars().anyMatch(c -> Character.isISOControl(c) && c != '\n')) {
+      throw ApiException.invalid(
+          "topic must have at most %d characters, and no control characters except line feeds"
+              .formatted(Room.MAX_TOPIC_LENGTH));
+    }
+    return topic;
   }
 
   /** Parses user ids, removing duplicates and preserving order. */

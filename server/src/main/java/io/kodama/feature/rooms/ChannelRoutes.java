@@ -5,37 +5,22 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.api.MembershipNotifier;
-import io.kodama.core.api.RoomAccess;
-import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
-import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.core.store.RoomStore.RoomPosition;
-import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
-import io.kodama.model.UserId;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Searches channels, joins channels and leaves rooms. */
-record ChannelRoutes(
-    RoomStore rooms,
-    RoomAccess access,
-    RoomChangePublisher publisher,
-    MembershipNotifier membershipNotifier,
-    InstantSource clock)
-    implements Routes {
+record ChannelRoutes(RoomStore rooms, MembershipService memberships) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {
@@ -89,38 +74,12 @@ record ChannelRoutes(
   }
 
   private ApiResponse join(ApiRequest request) {
-    RoomId id = request.roomInPath();
-    UserId user = request.userId();
-    Optional<Membership> membership = rooms.findMembership(id, user);
-    if (membership.isPresent()) {
-      // Only a user who could join without the group may stay after leaving the group.
-      if (membership.get().room().type() == RoomType.CHANNEL
-          && !access.visibility().isGuest(user)) {
-        rooms.detachFromGroups(id, user);
-      }
-      return ApiResponse.noContent();
-    }
-    access.requireChannel(id, user);
-    PutMemberResult added = rooms.putMember(id, user, Role.MEMBER, clock.instant());
-    if (added == PutMemberResult.BANNED) {
-      throw RoomAccess.banned();
-    }
-    if (added == PutMemberResult.ADDED) {
-      rooms
-          .find(id)
-          .ifPresent(
-              room -> publisher.publish(RoomChangePublisher.membersAdded(room, List.of(user))));
-      membershipNotifier.membersChanged(id);
-    }
+    memberships.join(request.roomInPath(), request.userId());
     return ApiResponse.noContent();
   }
 
   private ApiResponse leave(ApiRequest request) {
-    RoomId id = request.roomInPath();
-    UserId user = request.userId();
-    access.requireNonDirectMember(id, user);
-    publisher.publishRemoval(id, user, rooms.removeMember(id, user, clock.instant()));
-    membershipNotifier.membersChanged(id);
+    memberships.leave(request.roomInPath(), request.userId());
     return ApiResponse.noContent();
   }
 }

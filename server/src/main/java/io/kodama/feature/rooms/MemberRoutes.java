@@ -5,10 +5,7 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.kodama.core.api.MembershipNotifier;
 import io.kodama.core.api.RoomAccess;
-import io.kodama.core.api.RoomChangePublisher;
-import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -24,7 +21,6 @@ import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +34,8 @@ public record MemberRoutes(
     RoomStore rooms,
     ProfileStore profiles,
     RoomAccess access,
-    RoomChangePublisher publisher,
-    MembershipNotifier membershipNotifier,
-    RoomAdminService roomAdmin,
-    InstantSource clock)
+    MembershipService memberships,
+    RoomAdminService roomAdmin)
     implements Routes {
 
   @Override
@@ -123,16 +117,8 @@ public record MemberRoutes(
     if (actor.role() != Role.OWNER && (requestedRole == Role.ADMIN || currentRole.isPresent())) {
       throw ApiException.notAllowed("Only the room owner can add or remove room admins.");
     }
-    switch (rooms.putMember(id, user, requestedRole, request.userId(), clock.instant())) {
-      case ADDED -> {
-        rooms
-            .find(id)
-            .ifPresent(
-                room -> publisher.publish(RoomChangePublisher.membersAdded(room, List.of(user))));
-        membershipNotifier.membersChanged(id);
-      }
-      case ROLE_CHANGED -> publisher.publish(new RoomChange.RoleChanged(id, user, requestedRole));
-      case UNCHANGED -> {}
+    switch (memberships.put(id, user, requestedRole, request.userId())) {
+      case ADDED, ROLE_CHANGED, UNCHANGED -> {}
       case BANNED -> throw RoomAccess.banned();
       case OWNS_IT -> throw ownerRoleIsFixed();
       case UNKNOWN_USER -> throw ApiException.notFound("user");
@@ -160,9 +146,7 @@ public record MemberRoutes(
         throw ApiException.notAllowed("Only the room owner can remove a room admin from the room.");
       }
     }
-    publisher.publishRemoval(
-        id, user, rooms.removeMember(id, user, request.userId(), clock.instant()));
-    membershipNotifier.membersChanged(id);
+    memberships.remove(id, user, request.userId());
     return ApiResponse.noContent();
   }
 

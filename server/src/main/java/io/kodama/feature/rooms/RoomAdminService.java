@@ -35,7 +35,7 @@ public record RoomAdminService(
   }
 
   /** Archives a room, which makes it read-only, or unarchives it. */
-  void setArchived(RoomId room, boolean archived, Actor actor) {
+  public void setArchived(RoomId room, boolean archived, Actor actor) {
     if (store.setArchived(room, archived, actor, clock.instant())) {
       publishUpdate(room);
     }
@@ -47,7 +47,7 @@ public record RoomAdminService(
     }
   }
 
-  void setTopic(RoomId room, String topic) {
+  public void setTopic(RoomId room, String topic) {
     if (store.setTopic(room, topic)) {
       publishUpdate(room);
     }
@@ -69,7 +69,7 @@ public record RoomAdminService(
     rooms.find(room).ifPresent(found -> publisher.publish(new RoomChange.Updated(found)));
   }
 
-  void transferOwnership(RoomId room, UserId newOwner, Actor actor) {
+  public void transferOwnership(RoomId room, UserId newOwner, Actor actor) {
     switch (store.transferOwnership(room, newOwner, actor, clock.instant())) {
       case TransferResult.Done(Optional<UserId> previousOwner, boolean joined) -> {
         List<RoomChange> changes = new ArrayList<>();

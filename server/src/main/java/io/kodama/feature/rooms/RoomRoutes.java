@@ -5,44 +5,30 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
-import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.RoomView;
 import io.kodama.core.rest.ApiException;
-import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and lists the caller's rooms. */
-public record RoomRoutes(
-    RoomStore rooms,
-    RoomAccess access,
-    SendingRuleStore rules,
-    RoomViews views,
-    RoomChangePublisher publisher,
-    ApiRateLimits limits,
-    LongSupplier ids,
-    InstantSource clock)
+public record RoomRoutes(RoomStore rooms, RoomAccess access, RoomViews views, RoomCreator creator)
     implements Routes {
 
   @Override
@@ -75,34 +61,12 @@ public record RoomRoutes(
       throw ApiException.invalid(
           "member_ids must contain exactly one other user for a direct room");
     }
-    if (type == RoomType.DIRECT) {
-      if (!access.visibility().canSee(request.userId(), members.iterator().next())) {
-        throw unknownUsers(List.copyOf(members));
-      }
-      if (rules.isBlockedPair(request.userId(), members.iterator().next())) {
-        throw ApiException.notAllowed(
-            "You cannot start this conversation because one user has blocked the other.");
-      }
-      // Returning an existing direct room does not count against the rate limit.
-      Optional<Room> existing = rooms.findDirect(request.userId(), members.iterator().next());
-      if (existing.isPresent()) {
-        return ApiResponse.ok(viewFor(request, existing.get()));
-      }
-    }
-    limits.checkRoomCreation(request.userId());
-    RoomId id = new RoomId(ids.getAsLong());
     CreateResult created =
         type == RoomType.DIRECT
-            ? rooms.getOrCreateDirect(
-                id, request.userId(), members.iterator().next(), clock.instant())
-            : rooms.create(
-                new NewRoom(
-                    id, type, name, request.userId(), List.copyOf(members), clock.instant()));
+            ? creator.openDirect(request.userId(), members.iterator().next())
+            : creator.create(request.userId(), type, name, List.copyOf(members));
     return switch (created) {
-      case CreateResult.New(Room room, List<UserId> all) -> {
-        publisher.publish(RoomChangePublisher.membersAdded(room, all));
-        yield ApiResponse.created(viewFor(request, room));
-      }
+      case CreateResult.New(Room room, _) -> ApiResponse.created(viewFor(request, room));
       case CreateResult.Existing(Room room) -> ApiResponse.ok(viewFor(request, room));
       case CreateResult.UnknownUsers(List<UserId> unknown) -> throw unknownUsers(unknown);
     };

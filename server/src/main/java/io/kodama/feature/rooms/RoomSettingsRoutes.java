@@ -57,7 +57,7 @@ public record RoomSettingsRoutes(
     if (slowMode != null && (slowMode < 0 || slowMode > MAX_SLOW_MODE_SECONDS)) {
       throw ApiException.invalid("slow_mode_s must be between 0 and " + MAX_SLOW_MODE_SECONDS);
     }
-    String topic = body.topic() == null ? null : parseTopic(body.topic());
+    String topic = body.topic() == null ? null : RequestFields.topic(body.topic());
     PostsFrom postsFrom = body.postsFrom() == null ? null : parsePostsFrom(body.postsFrom());
     if (slowMode != null) {
       roomAdmin.setSlowMode(id, slowMode.intValue(), request.actor());
@@ -79,17 +79,6 @@ public record RoomSettingsRoutes(
     }
     return ApiResponse.ok(
         views.afterChange(access.requireMember(id, request.userId()), request.requireUser()));
-  }
-
-  private static String parseTopic(String text) {
-    String topic = text.strip();
-    if (topic.codePointCount(0, topic.length()) > Room.MAX_TOPIC_LENGTH
-        || topic.chars().anyMatch(c -> Character.isISOControl(c) && c != '\n')) {
-      throw ApiException.invalid(
-          "topic must have at most %d characters, and no control characters except line feeds"
-              .formatted(Room.MAX_TOPIC_LENGTH));
-    }
-    return topic;
   }
 
   private static PostsFrom parsePostsFrom(String text) {

@@ -20,20 +20,25 @@ public record RoomsFeature(CoreServices core) implements Feature {
         core.clock());
   }
 
+  public RoomCreator creator(ApiContext api) {
+    return new RoomCreator(
+        core.stores(), api.roomChanges(), api.limits(), core.ids(), core.clock());
+  }
+
+  public MembershipService memberships(ApiContext api) {
+    return new MembershipService(
+        core.stores().rooms(),
+        api.access(),
+        api.roomChanges(),
+        api.membershipPublisher(),
+        core.clock());
+  }
+
   @Override
   public void registerRoutes(ApiContext api) {
     RoomStore rooms = core.stores().rooms();
     RoomAdminService administration = administration(api);
-    api.add(
-        new RoomRoutes(
-            rooms,
-            api.access(),
-            core.stores().sendingRules().store(),
-            api.views(),
-            api.roomChanges(),
-            api.limits(),
-            core.ids(),
-            core.clock()));
+    api.add(new RoomRoutes(rooms, api.access(), api.views(), creator(api)));
     api.add(new RoomSettingsRoutes(rooms, api.access(), api.views(), administration));
     api.add(
         new RoomManagementRoutes(
@@ -41,18 +46,10 @@ public record RoomsFeature(CoreServices core) implements Feature {
             core.stores().users(),
             api.views(),
             administration));
-    api.add(
-        new ChannelRoutes(
-            rooms, api.access(), api.roomChanges(), api.membershipNotifier(), core.clock()));
+    api.add(new ChannelRoutes(rooms, memberships(api)));
     api.add(
         new MemberRoutes(
-            rooms,
-            core.stores().profiles(),
-            api.access(),
-            api.roomChanges(),
-            api.membershipNotifier(),
-            administration,
-            core.clock()));
+            rooms, core.stores().profiles(), api.access(), memberships(api), administration));
     api.add(new RoomEventRoutes(rooms, api.access()));
     api.add(
         new ReaderRoutes(

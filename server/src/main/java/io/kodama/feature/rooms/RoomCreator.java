@@ -1,0 +1,65 @@
+package io.kodama.feature.rooms;
+
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.store.RoomStore.CreateResult;
+import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Creates rooms and notifies their members. Thread-safe and blocking. */
+public record RoomCreator(
+    CoreStores stores,
+    RoomChangePublisher publisher,
+    ApiRateLimits limits,
+    LongSupplier ids,
+    InstantSource clock) {
+  /**
+   * Creates a group or a channel. The creator, who must not be a guest, owns it. A room that a bot
+   * creates has no owner.
+   */
+  public CreateResult create(
+      UserId creator, RoomType type, @Nullable String name, List<UserId> members) {
+    limits.checkRoomCreation(creator);
+    return publish(
+        stores.rooms().create(new NewRoom(newId(), type, name, creator, members, clock.instant())));
+  }
+
+  /** Returns the direct room of two different users, and creates it if necessary. */
+  public CreateResult openDirect(UserId user, UserId peer) {
+    if (!stores.visibility().canSee(user, peer)) {
+      return new CreateResult.UnknownUsers(List.of(peer));
+    }
+    if (stores.sendingRules().store().isBlockedPair(user, peer)) {
+      throw ApiException.notAllowed(
+          "You cannot start this conversation because one user has blocked the other.");
+    }
+    // Returning an existing direct room does not count against the rate limit.
+    Optional<Room> existing = stores.rooms().findDirect(user, peer);
+    if (existing.isPresent()) {
+      return new CreateResult.Existing(existing.get());
+    }
+    limits.checkRoomCreation(user);
+    return publish(stores.rooms().getOrCreateDirect(newId(), user, peer, clock.instant()));
+  }
+
+  private RoomId newId() {
+    return new RoomId(ids.getAsLong());
+  }
+
+  private CreateResult publish(CreateResult result) {
+    if (result instanceof CreateResult.New(Room room, List<UserId> members)) {
+      publisher.publish(RoomChangePublisher.membersAdded(room, members));
+    }
+    return result;
+  }
+}
