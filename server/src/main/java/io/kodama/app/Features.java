@@ -25,6 +25,7 @@ import io.kodama.feature.scim.ScimFeature;
 import io.kodama.feature.search.SearchFeature;
 import io.kodama.feature.sidebar.SidebarFeature;
 import io.kodama.feature.signin.SignInFeature;
+import io.kodama.feature.slack.SlackFeature;
 import io.kodama.feature.users.UsersFeature;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class Features {
     add(new EmojiFeature(core));
     add(new ComplianceFeature(core, attachments));
     add(new ImportExportFeature(core, attachments));
+    add(new SlackFeature(core, rooms, integrations));
     add(new AdminFeature(core, users, signIn, rooms, email, integrations));
     add(new McpFeature(core));
   }

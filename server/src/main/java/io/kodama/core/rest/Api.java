@@ -74,7 +74,15 @@ public final class Api {
     EndpointTable table =
         new EndpointTable(
             base, Stream.of(routes).flatMap(some -> some.endpoints().stream()).toList());
-    mounts.put(base, routing -> dispatch(routing, table, format));
+    mountHandler(base, routing -> dispatch(routing, table, format));
+  }
+
+  /**
+   * Passes the requests for a path outside {@link #BASE}, and for all paths below it, to a handler
+   * on the event loop. No authentication or limit applies.
+   */
+  public void mountHandler(String base, Handler<RoutingContext> handler) {
+    mounts.put(base, handler);
   }
 
   /** Runs a handler on the event loop before each request to a path below {@link #BASE}. */

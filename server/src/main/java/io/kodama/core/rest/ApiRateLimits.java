@@ -57,7 +57,7 @@ public record ApiRateLimits(RateLimiter limiter, Rate login, Rate rooms, Rate me
     };
   }
 
-  private void acquireOrThrow(String key, Rate rate) {
+  public void acquireOrThrow(String key, Rate rate) {
     switch (tryAcquire(key, rate)) {
       case Decision.Allowed() -> {}
       case Decision.Limited(Duration retryAfter) -> throw ApiException.rateLimited(retryAfter);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Limits how much of a shared pool one user occupies at a time, so that the rest stays available to
  * other users. Thread-safe; never blocks.
  */
-final class UserConcurrencyLimit {
+public final class UserConcurrencyLimit {
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
@@ -20,13 +20,13 @@ final class UserConcurrencyLimit {
   /**
    * @param resourceName the plural name of the counted resource, for the error message
    */
-  UserConcurrencyLimit(int max, String resourceName) {
+  public UserConcurrencyLimit(int max, String resourceName) {
     this.max = max;
     this.resourceName = resourceName;
   }
 
   /** One unit of the pool; close it exactly once. */
-  interface Permit extends AutoCloseable {
+  public interface Permit extends AutoCloseable {
     @Override
     void close();
   }
@@ -37,7 +37,7 @@ final class UserConcurrencyLimit {
    * @param user null for a caller that is not a user, which is not limited
    * @throws ApiException 429 if the user already holds the maximum
    */
-  Permit acquire(@Nullable UserId user) {
+  public Permit acquire(@Nullable UserId user) {
     if (user == null) {
       return () -> {};
     }

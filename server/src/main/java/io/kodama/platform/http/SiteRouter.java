@@ -3,6 +3,7 @@ package io.kodama.platform.http;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 
 /**
  * Routes the requests of the API role to the HTTP API or, for all other paths, to the web app.
@@ -11,7 +12,14 @@ import io.vertx.core.http.HttpServerRequest;
 public final class SiteRouter implements Handler<HttpServerRequest> {
 
   private static final String API = "/api";
-  private static final String SCIM = "/scim/";
+  private static final List<String> API_PREFIXES =
+      List.of(
+          API + "/",
+          "/scim/",
+          "/slack/",
+          "/oauth/",
+          "/.well-known/oauth-",
+          "/.well-known/openid-configuration");
   private static final String API_DESCRIPTION = "/openapi.yaml";
 
   private final Handler<HttpServerRequest> api;
@@ -38,8 +46,7 @@ public final class SiteRouter implements Handler<HttpServerRequest> {
 
   private static boolean isApi(String path) {
     return path.equals(API)
-        || path.startsWith(API + "/")
         || path.equals(API_DESCRIPTION)
-        || path.startsWith(SCIM);
+        || API_PREFIXES.stream().anyMatch(path::startsWith);
   }
 }

@@ -1,0 +1,36 @@
+package io.kodama.feature.slack.api;
+
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds rooms by name, ignoring case and treating spaces as hyphens. Names are not unique. */
+public record ChannelNameStore(Database database) {
+  private static final Sql LIST_JOINED = Sql.of("list_joined_by_name");
+  private static final Sql FIND_CHANNEL = Sql.of("find_channel_by_name");
+
+  public static String normalize(String name) {
+    return SqlValues.nameKey(name).replace(' ', '-');
+  }
+
+  /** Returns up to two rooms of a user with this name. Archived rooms come last. */
+  public List<RoomId> listJoined(UserId user, String name) {
+    return database
+        .query(LIST_JOINED)
+        .set("user_id", user)
+        .set("name", normalize(name))
+        .all(row -> new RoomId(row.getLong(1)));
+  }
+
+  /** Returns any public channel with this name. */
+  public Optional<RoomId> findChannel(String name) {
+    return database
+        .query(FIND_CHANNEL)
+        .set("name", normalize(name))
+        .one(row -> new RoomId(row.getLong(1)));
+  }
+}

@@ -1,0 +1,108 @@
+package io.kodama.feature.slack.api;
+
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.CreateResult;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.feature.integrations.bots.BotGrant;
+import io.kodama.feature.rooms.RoomCreator;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Resolves the {@code channel} argument: an ID, {@code #name}, {@code name}, or a user ID for a
+ * direct room. A private room of which the bot is not a member appears not to exist.
+ */
+public record SlackChannels(
+    RoomStore rooms, RoomAccess access, RoomCreator creator, ChannelNameStore names) {
+  /** Returns a name for any room, including those that have none in Kodama. */
+  public static String nameOf(Room room) {
+    String name = room.name();
+    if (name != null) {
+      return name;
+    }
+    return room.type() == RoomType.DIRECT ? "directmessage" : "mpdm-" + room.roomId();
+  }
+
+  /**
+   * Returns the bot's membership, or throws {@code channel_not_found} or {@code not_in_channel}.
+   */
+  public Membership requireMember(SlackRequest request, String channel) {
+    Optional<Membership> membership = findMembership(request, channel);
+    if (membership.isPresent()) {
+      return membership.get();
+    }
+    requirePublic(request, channel);
+    throw new SlackException("not_in_channel", "Add the bot to the channel first.");
+  }
+
+  /** Like {@link #requireMember}, but opens the direct room for a user ID. */
+  public Membership requireDestination(SlackRequest request, String channel) {
+    Optional<UserId> user = SlackIds.parseUser(channel);
+    if (user.isEmpty()) {
+      return requireMember(request, channel);
+    }
+    return findMembership(request, channel).orElseGet(() -> openDirect(request, user.get()));
+  }
+
+  /** Returns a room of the bot or a public channel. */
+  public Room requireVisible(SlackRequest request, String channel) {
+    return findMembership(request, channel)
+        .map(Membership::room)
+        .orElseGet(() -> requirePublic(request, channel));
+  }
+
+  private Membership openDirect(SlackRequest request, UserId user) {
+    request.requireGrant(BotGrant.ROOMS);
+    if (user.equals(request.userId())) {
+      throw new SlackException("cannot_dm_bot");
+    }
+    Room room =
+        switch (creator.openDirect(request.userId(), user)) {
+          case CreateResult.New created -> created.room();
+          case CreateResult.Existing existing -> existing.room();
+          case CreateResult.UnknownUsers _ -> throw RoomAccess.notFound();
+        };
+    return access.requireMember(room.roomId(), request.userId());
+  }
+
+  private Optional<Membership> findMembership(SlackRequest request, String channel) {
+    UserId bot = request.userId();
+    Optional<RoomId> id =
+        SlackIds.parseChannel(channel)
+            .or(
+                () ->
+                    SlackIds.parseUser(channel)
+                        .flatMap(user -> rooms.findDirect(bot, user))
+                        .map(Room::roomId));
+    // An ID never matches a name, or a user could divert messages by naming a room after the ID.
+    if (id.isPresent() || SlackIds.parseUser(channel).isPresent()) {
+      return id.flatMap(room -> rooms.findMembership(room, bot));
+    }
+    List<Membership> matches =
+        names.listJoined(bot, withoutHash(channel)).stream()
+            .flatMap(room -> rooms.findMembership(room, bot).stream())
+            .toList();
+    if (matches.size() > 1 && !matches.getLast().room().archived()) {
+      throw new SlackException(
+          "channel_not_found", "Several rooms of this bot have this name. Use the channel ID.");
+    }
+    return matches.stream().findFirst();
+  }
+
+  private Room requirePublic(SlackRequest request, String channel) {
+    Optional<RoomId> id = SlackIds.parseChannel(channel);
+    if (id.isEmpty() && request.hasGrant(BotGrant.ROOMS)) {
+      id = names.findChannel(withoutHash(channel));
+    }
+    return access.requireChannel(id.orElseThrow(RoomAccess::notFound), request.userId());
+  }
+
+  private static String withoutHash(String name) {
+    return name.startsWith("#") ? name.substring(1) : name;
+  }
+}
