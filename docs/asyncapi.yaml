@@ -276,6 +276,7 @@ channels:
       presence: {$ref: "#/components/messages/presence"}
       people: {$ref: "#/components/messages/people"}
       state: {$ref: "#/components/messages/state"}
+      ephemeral: {$ref: "#/components/messages/ephemeral"}
       sidebar: {$ref: "#/components/messages/sidebar"}
       event_told: {$ref: "#/components/messages/event_told"}
       call: {$ref: "#/components/messages/call"}
@@ -387,6 +388,7 @@ operations:
       - $ref: "#/channels/live/messages/presence"
       - $ref: "#/channels/live/messages/people"
       - $ref: "#/channels/live/messages/state"
+      - $ref: "#/channels/live/messages/ephemeral"
       - $ref: "#/channels/live/messages/sidebar"
       - $ref: "#/channels/live/messages/event_told"
       - $ref: "#/channels/live/messages/call"
@@ -422,7 +424,7 @@ components:
             type: [array, "null"]
             items: {type: string}
             description: |
-              The optional features to use: `state`, `focus`, `sidebar` and `calls`. Unknown values are ignored. Only the first `hello` sets this field.
+              The optional features to use: `state`, `focus`, `ephemeral`, `sidebar` and `calls`. Unknown values are ignored. Only the first `hello` sets this field.
       examples:
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1}
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1, batch: true, changes: true, people: true}
@@ -873,6 +875,35 @@ components:
           room_id: {$ref: "#/components/schemas/Id"}
       examples:
         - payload: {type: state, changed: mentions, room_id: "18236051738700"}
+    ephemeral:
+      summary: |
+        Delivers a bot's message that only this user sees. Sent at most once to the user's open connections that requested the
+        `ephemeral` feature. It is not stored. A frame with a known `ephemeral_id` replaces that message.
+      payload:
+        type: object
+        required: [type, room_id, ephemeral_id, user_id, content, timestamp]
+        properties:
+          type: {const: ephemeral}
+          room_id: {$ref: "#/components/schemas/Id"}
+          ephemeral_id: {type: string}
+          user_id:
+            $ref: "#/components/schemas/Id"
+            description: The bot.
+          content: {type: string, description: Markdown of up to 32 KiB. An empty string removes the message.}
+          timestamp: {$ref: "#/components/schemas/Timestamp"}
+          thread_seq: {$ref: "#/components/schemas/ThreadSeq"}
+          buttons: {$ref: "#/components/schemas/Buttons"}
+          button_token:
+            type: string
+            description: Present with `buttons`. To press one, send it to `POST /rooms/{room_id}/ephemeral-messages/buttons`.
+      examples:
+        - payload:
+            type: ephemeral
+            room_id: "18236051738700"
+            ephemeral_id: "18236051739900"
+            user_id: "18236051738624"
+            content: Your build failed.
+            timestamp: "2026-05-01T12:00:00.123Z"
     sidebar:
       summary: |
         Reports that the user's favorites or sidebar sections changed. Sent to the user's connections that requested the `sidebar`

@@ -2759,6 +2759,80 @@ paths:
         "500": {$ref: "#/components/responses/Internal"}
         "502": {$ref: "#/components/responses/BotFailed"}
         "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/ephemeral-messages:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: sendEphemeralMessage
+      x-permission: write
+      tags: [messages]
+      summary: Send an ephemeral message
+      description: |
+        Sends a message to the open connections of one member, as an `ephemeral` frame. It is not stored, so a member who is offline
+        never receives it. It counts toward the sender's message rate limit.
+
+        Returns 403 unless the caller is a bot, and 404 if the recipient is not a member of the room.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/EphemeralMessageRequest"}
+            examples:
+              text:
+                value: {user_id: "18236051738624", content: Your build failed.}
+      responses:
+        "200":
+          description: The message was published.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/SentEphemeralMessage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/ephemeral-messages/buttons:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: pressEphemeralButton
+      x-permission: write
+      tags: [messages]
+      summary: Press a button of an ephemeral message
+      description: |
+        Calls the bot as for a stored message, with `ephemeral_id` instead of `seq`, `message_id` and `content`. A `message` in the
+        bot's response replaces the ephemeral message, or removes it if `content` is omitted.
+
+        Returns 404 if the caller is not the recipient, the message is more than 24 hours old, the bot has left the room, or its token
+        was replaced.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/EphemeralButtonPress"}
+            examples:
+              press:
+                value: {button_token: token-from-the-frame, button_id: retry}
+      responses:
+        "200":
+          description: The integration's reply to the caller.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BotAnswer"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/messages/{seq}/pin:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -9653,6 +9727,35 @@ components:
       type: object
       properties:
         text: {type: string, description: A reply shown only to the caller. Absent if there is none.}
+        ephemeral_id:
+          type: string
+          description: |
+            Present if the reply has buttons and was therefore also sent as an `ephemeral` frame. A client that receives those frames
+            ignores `text`.
+    EphemeralMessageRequest:
+      type: object
+      required: [user_id, content]
+      properties:
+        user_id:
+          $ref: "#/components/schemas/Id"
+          description: The recipient.
+        content: {type: string, minLength: 1, description: Markdown of up to 32 KiB.}
+        thread_seq:
+          description: The root message of the thread in which the message is shown.
+          oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
+        buttons:
+          oneOf: [{type: array, maxItems: 5, items: {$ref: "#/components/schemas/Button"}}, {type: "null"}]
+    SentEphemeralMessage:
+      type: object
+      required: [ephemeral_id]
+      properties:
+        ephemeral_id: {type: string}
+    EphemeralButtonPress:
+      type: object
+      required: [button_token, button_id]
+      properties:
+        button_token: {type: string, description: The token from the `ephemeral` frame.}
+        button_id: {type: string}
     Button:
       type: object
       required: [id, label]

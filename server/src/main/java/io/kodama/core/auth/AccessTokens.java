@@ -204,6 +204,11 @@ public final class AccessTokens {
     return new SignInTickets(keys, store, clock);
   }
 
+  /** Returns a signer with the same keys, for tokens that have their own {@code typ} header. */
+  public TokenSigner signer(String type) {
+    return new TokenSigner(keys, new JOSEObjectType(type));
+  }
+
   /** Registers a listener for deactivated users. It is called on any thread and must not block. */
   public void onDeactivated(Consumer<UserId> listener) {
     revocations.onDeactivated(listener);

@@ -37,6 +37,13 @@ public sealed interface RoomSignal {
   /** Messages changed. Their current state must be read from the store. */
   record MessagesChanged(RoomId roomId, long rev) implements RoomSignal {}
 
+  /**
+   * A bot's message for one member's connections. Never stored.
+   *
+   * @param frame the JSON of the {@code ephemeral} frame
+   */
+  record Ephemeral(RoomId roomId, UserId recipient, String frame) implements RoomSignal {}
+
   /** A member started or stopped typing. Never stored, and not sent to that member. */
   record Typing(RoomId roomId, UserId userId, boolean isTyping) implements RoomSignal {}
 }

@@ -17,9 +17,11 @@ import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** Dispatches each kind of delivery hint to its handler. */
 public final class DeliveryDispatcher implements Receiver {
@@ -62,14 +64,24 @@ public final class DeliveryDispatcher implements Receiver {
       case RoomSignal.ReadMoved(var room, var user, long seq) -> {
         ActivityFrame frame = ActivityFrame.read(room, user, seq);
         feeds.broadcast(frame);
-        sendToUser(room, user, false, frame.bytes());
+        sendToUser(room, user, _ -> true, frame.bytes());
       }
       case RoomSignal.ReadAgain(var room, var user, long seq) ->
-          sendToUser(room, user, false, ServerFrames.read(room, user, seq));
+          sendToUser(room, user, _ -> true, ServerFrames.read(room, user, seq));
       case RoomSignal.MarkedUnread(var room, var user, long readSeq, long unread) ->
-          sendToUser(room, user, true, ServerFrames.unread(room, readSeq, unread));
+          sendToUser(
+              room,
+              user,
+              GatewayConnection::wantsChanges,
+              ServerFrames.unread(room, readSeq, unread));
       case RoomSignal.Typing(var room, var user, boolean isTyping) ->
           feeds.broadcast(ActivityFrame.typing(room, user, isTyping));
+      case RoomSignal.Ephemeral(var room, var user, String frame) ->
+          sendToUser(
+              room,
+              user,
+              connection -> connection.features().contains(ProtocolFeature.EPHEMERAL),
+              frame.getBytes(StandardCharsets.UTF_8));
       case RoomSignal.MessagesChanged(var room, long rev) -> revisions.onRevision(room, rev);
     }
   }
@@ -77,15 +89,16 @@ public final class DeliveryDispatcher implements Receiver {
   /**
    * Sends a frame to a member's own connections.
    *
-   * @param requiresChanges whether to send only to connections that subscribed to changes
+   * @param wantsFrame is called on the connection's event loop
    */
-  private void sendToUser(RoomId room, UserId user, boolean requiresChanges, byte[] frame) {
+  private void sendToUser(
+      RoomId room, UserId user, Predicate<GatewayConnection> wantsFrame, byte[] frame) {
     for (GatewayConnection connection : connections.ofUser(user)) {
       connection
           .shard()
           .execute(
               () -> {
-                if (connection.isMember(room) && (connection.wantsChanges() || !requiresChanges)) {
+                if (connection.isMember(room) && wantsFrame.test(connection)) {
                   connection.send(frame);
                 }
               });

@@ -59,7 +59,7 @@ public final class MessageJson {
     }
   }
 
-  private static void writeButtons(JsonGenerator json, List<Button> buttons) throws IOException {
+  static void writeButtons(JsonGenerator json, List<Button> buttons) throws IOException {
     json.writeArrayFieldStart("buttons");
     for (Button button : buttons) {
       json.writeStartObject();

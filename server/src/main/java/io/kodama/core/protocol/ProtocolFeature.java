@@ -16,7 +16,10 @@ public enum ProtocolFeature {
   SIDEBAR,
 
   /** {@code call} and {@code signal} frames. */
-  CALLS;
+  CALLS,
+
+  /** {@code ephemeral} frames. */
+  EPHEMERAL;
 
   public String wireName() {
     return name().toLowerCase(Locale.ROOT);

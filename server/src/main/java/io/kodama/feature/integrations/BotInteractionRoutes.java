@@ -25,9 +25,11 @@ import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.BotStore.Command;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.feature.integrations.incoming.IncomingWebhookService;
+import io.kodama.feature.integrations.interactions.EphemeralMessageRoutes;
+import io.kodama.feature.integrations.interactions.EphemeralMessageService.Press;
 import io.kodama.feature.integrations.interactions.Interaction;
 import io.kodama.feature.integrations.interactions.InteractionHandler.Reply;
-import io.kodama.feature.integrations.interactions.KodamaInteractionHandler;
+import io.kodama.feature.integrations.interactions.InteractionServices;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
@@ -46,7 +48,7 @@ public record BotInteractionRoutes(
     CoreStores stores,
     BotService bots,
     IncomingWebhookService webhooks,
-    KodamaInteractionHandler kodama,
+    InteractionServices services,
     RoomAccess access,
     ApiRateLimits limits,
     PublicUrls urls)
@@ -63,7 +65,9 @@ public record BotInteractionRoutes(
             "POST",
             MessageChangeRoutes.MESSAGE_PATH + "/buttons/:button_id",
             WRITE,
-            this::pressButton));
+            this::pressButton),
+        Endpoint.of(
+            "POST", EphemeralMessageRoutes.PATH + "/buttons", WRITE, this::pressEphemeralButton));
   }
 
   /**
@@ -79,6 +83,8 @@ public record BotInteractionRoutes(
    * @param text the text after the command name
    */
   public record RunCommandRequest(@Nullable String name, @Nullable String text) {}
+
+  public record EphemeralPressRequest(@Nullable String buttonToken, @Nullable String buttonId) {}
 
   /** Lists the room's commands. If two bots use the same command name, the first one wins. */
   private ApiResponse listCommands(ApiRequest request) {
@@ -107,7 +113,8 @@ public record BotInteractionRoutes(
     for (Bot bot : bots.listInRoom(room.roomId())) {
       for (Command command : bot.commands()) {
         if (command.name().equalsIgnoreCase(name)) {
-          return ApiResponse.ok(kodama.runCommand(begin(request, room), bot, command, text));
+          return ApiResponse.ok(
+              services.handlerFor(bot).runCommand(begin(request, room), bot, command, text));
         }
       }
     }
@@ -132,16 +139,36 @@ public record BotInteractionRoutes(
 
   private Reply pressButton(ApiRequest request, Room room, Message message, Button button) {
     UserId author = message.userId();
-    if (stores.rooms().findMembership(room.roomId(), author).isEmpty()) {
-      throw buttonNotFound();
-    }
+    requireAuthorInRoom(room, author);
     Bot bot = bots.find(author).orElse(null);
     if (bot != null) {
-      return kodama.pressButton(begin(request, room), bot, message, button);
+      return services.handlerFor(bot).pressButton(begin(request, room), bot, message, button);
     }
     CallbackEndpoint endpoint =
         webhooks.findBySender(author).orElseThrow(BotInteractionRoutes::buttonNotFound).callback();
-    return kodama.pressWebhookButton(begin(request, room), endpoint, message, button);
+    return services.kodama().pressWebhookButton(begin(request, room), endpoint, message, button);
+  }
+
+  private ApiResponse pressEphemeralButton(ApiRequest request) {
+    EphemeralPressRequest body = request.body(EphemeralPressRequest.class);
+    String token = RequestFields.required(body.buttonToken(), "button_token");
+    String id = RequestFields.required(body.buttonId(), "button_id");
+    Membership member = access.requireMember(request.roomInPath(), request.userId());
+    Room room = requireWritable(member);
+    Press press =
+        services
+            .ephemeral()
+            .findPress(member, token, id)
+            .orElseThrow(BotInteractionRoutes::buttonNotFound);
+    requireAuthorInRoom(room, press.bot().userId());
+    return ApiResponse.ok(
+        services.handlerFor(press.bot()).pressEphemeralButton(begin(request, room), press));
+  }
+
+  private void requireAuthorInRoom(Room room, UserId author) {
+    if (stores.rooms().findMembership(room.roomId(), author).isEmpty()) {
+      throw buttonNotFound();
+    }
   }
 
   /** Returns the room unless it is archived. */
@@ -156,7 +183,7 @@ public record BotInteractionRoutes(
   private Interaction begin(ApiRequest request, Room room) {
     limits.checkBotInteraction(request.userId());
     User user = stores.users().find(request.userId()).orElseThrow(ApiException::userDeleted);
-    return new Interaction(room, user, urls.apiUrl(request, ""));
+    return new Interaction(room, user, urls.baseUrl(request));
   }
 
   private static ApiException buttonNotFound() {

@@ -12,8 +12,8 @@ import io.kodama.feature.integrations.incoming.IncomingWebhookRoutes;
 import io.kodama.feature.integrations.incoming.IncomingWebhookService;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore;
 import io.kodama.feature.integrations.incoming.WebhookSenderResolver;
-import io.kodama.feature.integrations.interactions.BotCalls;
-import io.kodama.feature.integrations.interactions.KodamaInteractionHandler;
+import io.kodama.feature.integrations.interactions.EphemeralMessageRoutes;
+import io.kodama.feature.integrations.interactions.InteractionServices;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookDispatcher;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
@@ -22,13 +22,16 @@ import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.OutboundSettings;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Incoming webhooks, outgoing webhooks, bots, slash commands and buttons. */
 public final class IntegrationsFeature implements Feature {
 
   private final CoreServices core;
   private final Supplier<BotClient> botClient;
+  private @Nullable InteractionServices interactions;
 
   public IntegrationsFeature(CoreServices core) {
     this(core, () -> openBotClient(core));
@@ -41,6 +44,11 @@ public final class IntegrationsFeature implements Feature {
 
   public BotService bots() {
     return new BotService(new BotStore(core.database()), core.ids(), core.clock());
+  }
+
+  /** Available after {@link #registerRoutes}. */
+  public InteractionServices interactions() {
+    return Objects.requireNonNull(interactions, "the routes are not registered yet");
   }
 
   public WebhookSenderResolver incomingWebhookAccounts(ApiContext api) {
@@ -93,13 +101,11 @@ public final class IntegrationsFeature implements Feature {
             core.clock()));
     api.add(new OutgoingWebhookRoutes(outgoingWebhooks(), api.access(), core.ids(), core.clock()));
     api.add(new BotRoutes(bots, stores.rooms(), api.membershipPublisher(), core.clock()));
-    BotCalls calls = new BotCalls(botClient.get(), core.metrics());
-    KodamaInteractionHandler kodama =
-        new KodamaInteractionHandler(
-            calls, api.access(), api.messageSubmitter(), api.messageChanges(), core.clock());
+    interactions = new InteractionServices(core, api, bots, botClient.get());
+    api.add(new EphemeralMessageRoutes(interactions.ephemeral(), bots, api.access()));
     api.add(
         new BotInteractionRoutes(
-            stores, bots, incoming, kodama, api.access(), api.limits(), api.urls()));
+            stores, bots, incoming, interactions, api.access(), api.limits(), api.urls()));
   }
 
   private IncomingWebhookService incomingWebhooks() {

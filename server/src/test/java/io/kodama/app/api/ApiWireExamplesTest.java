@@ -32,6 +32,7 @@ import io.kodama.feature.groups.AdminGroupRoutes;
 import io.kodama.feature.integrations.BotInteractionRoutes;
 import io.kodama.feature.integrations.bots.BotRoutes;
 import io.kodama.feature.integrations.incoming.IncomingWebhookRoutes;
+import io.kodama.feature.integrations.interactions.EphemeralMessageRoutes;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
 import io.kodama.feature.invitations.InvitationRoutes;
 import io.kodama.feature.ldap.LdapRoutes;
@@ -177,6 +178,8 @@ class ApiWireExamplesTest {
           entry("askAsAssistant", JsonNode.class),
           entry("addBot", BotRoutes.CreateBotRequest.class),
           entry("changeBot", BotRoutes.UpdateBotRequest.class),
+          entry("sendEphemeralMessage", EphemeralMessageRoutes.SendRequest.class),
+          entry("pressEphemeralButton", BotInteractionRoutes.EphemeralPressRequest.class),
           entry("runCommand", BotInteractionRoutes.RunCommandRequest.class),
           entry("makeWebhook", IncomingWebhookRoutes.CreateWebhookRequest.class),
           entry("writeByWebhook", JsonNode.class),

@@ -208,6 +208,8 @@ final class AuthorizationTables {
       GET     /commands                  | 200 200 200 404 404 404
       POST    /commands                  | 404 404 404 404 404 404
       POST    /messages/{seq}/buttons/{button_id} | 404 404 404 404 404 404
+      POST    /ephemeral-messages        | 403 403 403 404 404 404
+      POST    /ephemeral-messages/buttons | 404 404 404 404 404 404
       GET     /webhooks                  | 200 200 403 404 404 404
       POST    /webhooks                  | 201 201 403 404 404 404
       DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404
@@ -302,6 +304,8 @@ final class AuthorizationTables {
       GET     /commands                  | 404 404 200 404 404 404
       POST    /commands                  | 404 404 404 404 404 404
       POST    /messages/{seq}/buttons/{button_id} | 404 404 404 404 404 404
+      POST    /ephemeral-messages        | 404 404 403 404 404 404
+      POST    /ephemeral-messages/buttons | 404 404 404 404 404 404
       GET     /webhooks                  | 404 404 403 404 404 404
       POST    /webhooks                  | 404 404 403 404 404 404
       DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404

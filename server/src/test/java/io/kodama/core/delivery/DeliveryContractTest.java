@@ -92,6 +92,7 @@ public abstract class DeliveryContractTest {
             new RoomSignal.MarkedUnread(ROOM, USER, 4_000_000_000L, 3),
             new RoomSignal.Typing(ROOM, USER, true),
             new RoomSignal.MessagesChanged(ROOM, 4_000_000_000L),
+            new RoomSignal.Ephemeral(ROOM, USER, "{\"content\":\"木霊\"}"),
             new RoomSignal.Typing(ROOM, USER, false),
             new RoomChange.MembersAdded(room(ROOM, "杉"), users(1, 1000)),
             new RoomChange.MembersAdded(

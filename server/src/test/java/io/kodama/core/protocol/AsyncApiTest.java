@@ -14,6 +14,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.docs.ApiSpecification;
+import io.kodama.model.Button;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
@@ -135,6 +136,11 @@ class AsyncApiTest {
             LiveEventFrames.watchers(ROOM, 12).frame()));
     frames.put(
         "state", List.of(ServerFrames.state("mentions", ROOM), ServerFrames.state("all", null)));
+    List<Button> buttons = List.of(new Button("retry", "Retry", null));
+    frames.put(
+        "ephemeral",
+        List.of(
+            new EphemeralFrame(ROOM, "9", USER, "Failed", TIME, 7L, buttons, "token").encode()));
     frames.put("sidebar", List.of(ServerFrames.sidebar(3)));
     Call call =
         new Call(

@@ -1,6 +1,5 @@
 package io.kodama.core.protocol;
 
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +16,7 @@ import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.Attachment;
 import io.kodama.model.Attachment.Dimensions;
+import io.kodama.model.Button;
 import io.kodama.model.DeviceId;
 import io.kodama.model.FileId;
 import io.kodama.model.Mention;
@@ -84,6 +84,7 @@ final class ExampleFrames {
               user(frame), text(frame, "status").equals("online"), lastSeen(frame));
       case "state" ->
           ServerFrames.state(text(frame, "changed"), frame.has("room_id") ? room(frame) : null);
+      case "ephemeral" -> ephemeral(frame).encode();
       case "sidebar" -> ServerFrames.sidebar(number(frame, "rev"));
       case "call" -> CallFrames.call(call(frame), frame.has("ring"));
       case "signal" ->
@@ -98,6 +99,20 @@ final class ExampleFrames {
       case "pong" -> ServerFrames.pong(time(frame));
       default -> throw new AssertionError("the server has no such frame: " + frame);
     };
+  }
+
+  private static EphemeralFrame ephemeral(JsonNode frame) throws JsonProcessingException {
+    return new EphemeralFrame(
+        room(frame),
+        text(frame, "ephemeral_id"),
+        user(frame),
+        text(frame, "content"),
+        time(frame),
+        frame.has("thread_seq") ? number(frame, "thread_seq") : null,
+        frame.has("buttons")
+            ? List.of(WireJson.read(frame.get("buttons"), Button[].class))
+            : List.of(),
+        frame.path("button_token").textValue());
   }
 
   private static Call call(JsonNode frame) throws JsonProcessingException {

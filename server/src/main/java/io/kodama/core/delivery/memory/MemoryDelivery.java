@@ -102,7 +102,8 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
 
   @Override
   public CompletionStage<Void> publishSignal(RoomSignal signal) {
-    return enqueue(HINT_OVERHEAD_BYTES, receiver -> receiver.onSignal(signal));
+    long bytes = signal instanceof RoomSignal.Ephemeral message ? 2L * message.frame().length() : 0;
+    return enqueue(HINT_OVERHEAD_BYTES + bytes, receiver -> receiver.onSignal(signal));
   }
 
   @Override

@@ -34,6 +34,8 @@ final class HintDecoder {
               new RoomSignal.MarkedUnread(room(in), user(in), in.varint(), in.varint()));
       case TYPING ->
           new ReceivedHint.Signal(new RoomSignal.Typing(room(in), user(in), in.octet() == 1));
+      case EPHEMERAL ->
+          new ReceivedHint.Signal(new RoomSignal.Ephemeral(room(in), user(in), in.text()));
       case MESSAGES_CHANGED ->
           new ReceivedHint.Signal(new RoomSignal.MessagesChanged(room(in), in.varint()));
       case MEMBERS_ADDED -> new ReceivedHint.Changed(in.fixed(), membersAdded(in));

@@ -108,6 +108,8 @@ final class HintEncoder {
           item(HintType.MARKED_UNREAD, body.fixed(user.value()).varint(readSeq).varint(unread));
       case RoomSignal.Typing(var _, UserId user, boolean isTyping) ->
           item(HintType.TYPING, body.fixed(user.value()).octet(isTyping ? 1 : 0));
+      case RoomSignal.Ephemeral(var _, UserId user, String frame) ->
+          item(HintType.EPHEMERAL, body.fixed(user.value()).text(frame));
       case RoomSignal.MessagesChanged(var _, long rev) ->
           item(HintType.MESSAGES_CHANGED, body.varint(rev));
     };

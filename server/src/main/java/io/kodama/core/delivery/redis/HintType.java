@@ -21,7 +21,8 @@ enum HintType {
   READ_AGAIN(12),
   MARKED_UNREAD(13),
   STATE_CHANGED(14),
-  SIDEBAR_CHANGED(15);
+  SIDEBAR_CHANGED(15),
+  EPHEMERAL(16);
 
   private final int code;
 

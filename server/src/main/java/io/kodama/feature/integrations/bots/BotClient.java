@@ -30,7 +30,7 @@ public final class BotClient implements AutoCloseable {
   private final WebhookClient client;
   private final FairShareLimiter<Long> users =
       new FairShareLimiter<>(MAX_CALLS, MAX_CALLS_PER_USER);
-  private final FairShareLimiter<CallbackEndpoint> integrations =
+  private final FairShareLimiter<Object> integrations =
       new FairShareLimiter<>(MAX_CALLS, MAX_CALLS_PER_INTEGRATION);
 
   /**
@@ -74,10 +74,16 @@ public final class BotClient implements AutoCloseable {
    * @param requestBody the JSON request body
    */
   public CallResult invoke(CallbackEndpoint integration, long userId, byte[] requestBody) {
-    return withPermit(
-        users,
-        userId,
-        () -> withPermit(integrations, integration, () -> post(integration, requestBody)));
+    return withinLimits(integration, userId, () -> post(integration, requestBody));
+  }
+
+  /**
+   * Makes a call unless it would exceed a concurrency limit.
+   *
+   * @param integration any value that identifies the receiver
+   */
+  public CallResult withinLimits(Object integration, long userId, Supplier<CallResult> call) {
+    return withPermit(users, userId, () -> withPermit(integrations, integration, call));
   }
 
   private static <K> CallResult withPermit(

@@ -11,6 +11,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Counts calls to integrations, and turns their failures into errors for the waiting user. */
@@ -38,9 +39,14 @@ public record BotCalls(BotClient client, Metrics metrics) {
   /** Posts JSON to an integration, and returns the response body, which may be empty. */
   String post(@Nullable CallbackEndpoint endpoint, UserId caller, byte[] payload) {
     if (endpoint == null) {
-      throw botFailed("The bot has no callback URL.");
+      throw botFailed("The bot is offline: it has no callback URL and is not connected.");
     }
     return responseBody(client.invoke(endpoint, caller.value(), payload));
+  }
+
+  /** Like {@link #post}, for a call over another transport. */
+  public String call(UserId bot, UserId caller, Supplier<CallResult> transport) {
+    return responseBody(client.withinLimits(bot, caller.value(), transport));
   }
 
   private String responseBody(CallResult result) {

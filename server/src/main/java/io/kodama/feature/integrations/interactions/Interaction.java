@@ -7,6 +7,6 @@ import io.kodama.model.Room;
  * The context of a slash command or a button press.
  *
  * @param user the member who waits for the response
- * @param apiUrl the public URL of the HTTP API
+ * @param baseUrl the server's public URL
  */
-public record Interaction(Room room, User user, String apiUrl) {}
+public record Interaction(Room room, User user, String baseUrl) {}

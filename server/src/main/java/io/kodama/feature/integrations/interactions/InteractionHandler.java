@@ -3,6 +3,7 @@ package io.kodama.feature.integrations.interactions;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.BotStore.Command;
+import io.kodama.feature.integrations.interactions.EphemeralMessageService.Press;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +16,16 @@ public interface InteractionHandler {
 
   /**
    * @param text shown only to the caller
+   * @param ephemeralId not null if the text was also sent as an ephemeral message, with buttons
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Reply(@Nullable String text) {
+  record Reply(@Nullable String text, @Nullable String ephemeralId) {
 
     public static final Reply NONE = new Reply(null);
+
+    public Reply(@Nullable String text) {
+      this(text, null);
+    }
   }
 
   /**
@@ -28,4 +34,6 @@ public interface InteractionHandler {
   Reply runCommand(Interaction interaction, Bot bot, Command command, String text);
 
   Reply pressButton(Interaction interaction, Bot bot, Message message, Button button);
+
+  Reply pressEphemeralButton(Interaction interaction, Press press);
 }

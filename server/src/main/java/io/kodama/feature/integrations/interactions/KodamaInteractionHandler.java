@@ -14,10 +14,13 @@ import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.RequestFields.ButtonFields;
 import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.BotStore.Command;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
+import io.kodama.feature.integrations.interactions.EphemeralMessageService.Content;
+import io.kodama.feature.integrations.interactions.EphemeralMessageService.Press;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
@@ -28,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,7 @@ public record KodamaInteractionHandler(
     RoomAccess access,
     MessageSubmitter submitter,
     MessageChangeService changes,
+    EphemeralMessageService ephemeral,
     InstantSource clock)
     implements InteractionHandler {
 
@@ -65,6 +70,15 @@ public record KodamaInteractionHandler(
       String username,
       String displayName) {}
 
+  record EphemeralButtonPayload(
+      RoomId roomId,
+      String ephemeralId,
+      String button,
+      String label,
+      UserId userId,
+      String username,
+      String displayName) {}
+
   /**
    * An integration's response.
    *
@@ -82,7 +96,7 @@ public record KodamaInteractionHandler(
   }
 
   /**
-   * @param content null to keep the content
+   * @param content null to keep the content, or to remove an ephemeral message
    * @param buttons null to remove the buttons
    */
   record MessageUpdate(@Nullable String content, @Nullable List<@Nullable ButtonFields> buttons) {}
@@ -179,6 +193,40 @@ public record KodamaInteractionHandler(
       if (e.code() != Code.DELETED && e.code() != Code.NOT_FOUND) {
         throw asBotFailure(e);
       }
+    }
+  }
+
+  @Override
+  public Reply pressEphemeralButton(Interaction interaction, Press press) {
+    User user = interaction.user();
+    EphemeralButtonPayload data =
+        new EphemeralButtonPayload(
+            press.message().roomId(),
+            press.message().ephemeralId(),
+            press.button().id(),
+            press.button().label(),
+            user.userId(),
+            user.username(),
+            user.displayName());
+    BotResponse response = callBot(press.bot().callback(), user, "button", data);
+    if (response.message() != null) {
+      requireWriteRight(press.bot());
+      updateEphemeralMessage(press, response.message());
+    }
+    return new Reply(response.text());
+  }
+
+  private void updateEphemeralMessage(Press press, MessageUpdate update) {
+    Membership bot = access.requireMember(press.message().roomId(), press.bot().userId());
+    try {
+      if (update.content() == null) {
+        ephemeral.remove(bot, press.message());
+      } else {
+        List<Button> buttons = RequestFields.buttons(update.buttons());
+        ephemeral.replace(bot, press.message(), new Content(update.content(), buttons, Map.of()));
+      }
+    } catch (ApiException e) {
+      throw asBotFailure(e);
     }
   }
 
