@@ -5,6 +5,7 @@ import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { canPost } from "../messages/permissions";
+import { preloadCalls } from "./Calls";
 import { ownCallOf, requestCall } from "./store";
 
 /** Returns the call of a room, and what the user can do about calls there. */
@@ -30,6 +31,7 @@ export function CallButton({ room }: { readonly room: Room }) {
       <IconButton
         label={t(isJoined ? "call.ongoing" : call ? "call.joinCall" : "call.start")}
         disabled={isJoined || !isOnline}
+        onMouseEnter={preloadCalls}
         onClick={() => requestCall(chat, room.roomId)}
         className="max-md:size-11"
       >

@@ -3,8 +3,14 @@ import { useChat, useChatState } from "../../chat/context";
 import { lazyPage, withTexts } from "../../ui/lazy";
 import { ownCallOf } from "./store";
 
+const loadCallLayer = withTexts(() => import("./CallLayer"));
 // Not `lazyComponent`, because Suspense would delay the ringing by 300 ms.
-const CallLayer = lazyPage(withTexts(() => import("./CallLayer")));
+const CallLayer = lazyPage(loadCallLayer);
+
+/** Starts the download before the click. If it fails, the click retries and reports it. */
+export function preloadCalls(): void {
+  loadCallLayer().catch(() => undefined);
+}
 
 /** Loads the call interface when a call rings or the user starts one. */
 export function Calls() {
