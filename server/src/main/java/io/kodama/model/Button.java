@@ -54,7 +54,8 @@ public record Button(String id, String label, @Nullable Style style) {
     return isValidText(id) && isValidText(label) && !VisibleText.isBlank(label);
   }
 
-  private static boolean isValidText(String text) {
+  /** Returns true if an id or label has a valid length and valid characters. */
+  public static boolean isValidText(String text) {
     return !text.isEmpty()
         && text.codePointCount(0, text.length()) <= MAX_LENGTH
         && text.codePoints()

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -129,10 +130,19 @@ public final class FileReceiver {
    * @throws IOException if the file cannot be written
    */
   public Outcome receive(IncomingFile incoming, long maxBytes) throws IOException {
+    return receive(new FileId(ids.getAsLong()), incoming, maxBytes);
+  }
+
+  /**
+   * Receives a file whose ID is already known.
+   *
+   * @throws FileAlreadyExistsException if the file is {@linkplain StagedFileStore staged} and its
+   *     ID has been used
+   */
+  Outcome receive(FileId id, IncomingFile incoming, long maxBytes) throws IOException {
     if (!hasFreeSpace()) {
       return new Outcome.DiskFull();
     }
-    FileId id = new FileId(ids.getAsLong());
     try (Reservation reservation = quotas.newReservation(id, incoming.sender())) {
       Optional<ReservationResult.QuotaExceeded> full =
           incoming.size() < 0 ? reservation.grow(0) : reservation.reserve(incoming.size());
@@ -210,7 +220,12 @@ public final class FileReceiver {
     String type = ContentType.of(readHead(tempFile), name);
     byte[] storedDigest = GpsStripper.strip(tempFile, type) ? digestOf(tempFile) : received;
     // Record the id first, so that the bytes are cleaned up if a later step fails.
-    store.registerPending(id);
+    boolean isStaged = incoming.room().value() == id.value();
+    if (!isStaged) {
+      store.registerPending(id);
+    } else if (!new StagedFileStore(store.database()).claim(id)) {
+      throw new FileAlreadyExistsException(id.toString());
+    }
     MediaInfo media = previewService.inspect(id, tempFile, type);
     Attachment file =
         new Attachment(

@@ -90,20 +90,24 @@ public record FileRoutes(
             body,
             parseDigest(request.headers().get(DIGEST_HEADER)));
     try {
-      return switch (receiver.receive(incoming, maxBytes)) {
-        case Outcome.Stored(Attachment file) -> ApiResponse.created(file);
-        case Outcome.TooLarge() -> throw tooLarge(maxBytes);
-        case Outcome.DigestMismatch() ->
-            throw ApiException.invalid(
-                "The uploaded content does not match Content-Digest. Upload the file again.");
-        case Outcome.OverQuota(ReservationResult.QuotaExceeded full) -> throw overQuota(full);
-        case Outcome.DiskFull() -> throw diskFull();
-      };
+      return ApiResponse.created(requireStored(receiver.receive(incoming, maxBytes), maxBytes));
     } catch (IOException e) {
       LOG.atError().setCause(e).log("Failed to store a file");
       throw ApiException.busy(
           "File storage is temporarily unavailable. Try again later.", RETRY_AFTER);
     }
+  }
+
+  static Attachment requireStored(Outcome outcome, long maxBytes) {
+    return switch (outcome) {
+      case Outcome.Stored(Attachment file) -> file;
+      case Outcome.TooLarge() -> throw tooLarge(maxBytes);
+      case Outcome.DigestMismatch() ->
+          throw ApiException.invalid(
+              "The uploaded content does not match Content-Digest. Upload the file again.");
+      case Outcome.OverQuota(ReservationResult.QuotaExceeded full) -> throw overQuota(full);
+      case Outcome.DiskFull() -> throw diskFull();
+    };
   }
 
   private static @Nullable ByteBuffer parseDigest(@Nullable String header) {

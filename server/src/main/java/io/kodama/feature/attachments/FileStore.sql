@@ -10,11 +10,13 @@ SELECT file_id, :room_id, :user_id, :name, :content_type, :size, :sum, :width, :
 FROM expected
 
 -- name: find_file
--- Visible to the members of its room. An unattached file is visible only to its uploader.
+-- Visible to the members of its room. An unattached or staged file is visible only to its uploader.
 SELECT {file}, f.sha256 FROM files f
 JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL
 JOIN rooms r ON r.room_id = f.room_id
 WHERE f.file_id = :file_id AND (f.seq IS NOT NULL OR f.user_id = :user_id)
+UNION ALL
+SELECT {file}, f.sha256 FROM files f WHERE f.file_id = :file_id AND f.room_id = f.file_id AND f.user_id = :user_id
 
 -- name: find_visible_files
 SELECT {file} FROM files f

@@ -1,9 +1,12 @@
 package io.kodama.platform.slack;
 
+import io.kodama.model.ReactionText;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.fellbaum.jemoji.Emoji;
 import net.fellbaum.jemoji.EmojiManager;
 
@@ -22,6 +25,7 @@ public final class EmojiNames {
       Pattern.compile(
           "_(%1$s)_skin_tone(?:_(%1$s)_skin_tone)?$".formatted(String.join("|", TONES)));
 
+  private static final Pattern MODIFIER = Pattern.compile("\\p{IsEmoji_Modifier}");
   private static final int FIRST_TONE_NUMBER = 2;
   private static final int FIRST_TONE_MODIFIER = 0x1F3FB;
   private static final String EMOJI_STYLE = "\uFE0F";
@@ -115,6 +119,30 @@ public final class EmojiNames {
         : EmojiManager.getEmoji(emoji)
             .flatMap(known -> known.getGithubAliases().stream().findFirst())
             .map(alias -> alias.replace(":", ""));
+  }
+
+  /** Returns Slack's name of a reaction, without colons. A word is returned as it is. */
+  public static String toSlackName(String reaction) {
+    return findSlackName(reaction).or(() -> findName(reaction)).orElse(reaction);
+  }
+
+  /** Returns a name that {@link #findEmoji} maps back to exactly this emoji. */
+  static Optional<String> findSlackName(String emoji) {
+    String tones =
+        emoji
+            .codePoints()
+            .filter(Character::isEmojiModifier)
+            .distinct()
+            .mapToObj(tone -> "-" + (tone - FIRST_TONE_MODIFIER + FIRST_TONE_NUMBER))
+            .collect(Collectors.joining());
+    String plain = ReactionText.emoji(MODIFIER.matcher(emoji).replaceAll("")).orElse(emoji);
+    return Stream.of(plain, emoji)
+        .flatMap(form -> EmojiManager.getEmoji(form).stream())
+        .flatMap(known -> known.getSlackAliases().stream())
+        .map(alias -> alias.substring(1, alias.indexOf(':', 1)))
+        .map(name -> tones.isEmpty() ? name : name + "::skin-tone" + tones)
+        .filter(name -> findEmoji(name).equals(Optional.of(emoji)))
+        .findFirst();
   }
 
   /** Returns the emoji with this name, or the name between colons for a custom emoji. */

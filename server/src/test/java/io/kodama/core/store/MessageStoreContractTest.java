@@ -186,7 +186,7 @@ public abstract class MessageStoreContractTest {
 
   @Test
   void shouldStoreNothingWhenBatchHasUnstorableDraft() {
-    for (String bad : List.of("nul \0", "half \ud83d", "", "x".repeat(4001))) {
+    for (String bad : List.of("nul \0", "half \ud83d", "", "x".repeat(32_769))) {
       assertThatThrownBy(
               () ->
                   stores()

@@ -1,6 +1,7 @@
 package io.kodama.platform.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -112,6 +113,7 @@ class BlockKitConverterTest {
                 {'type':'card','actions':[{'type':'button','action_id':'b','text':{'text':'Buy'}}]}]}]}""");
 
     assertThat(SlackButton.findAll(message))
-        .containsExactly(new SlackButton("a", "🚀 Go", ""), new SlackButton("b", "Buy", ""));
+        .extracting(SlackButton::id, SlackButton::label, SlackButton::style)
+        .containsExactly(tuple("a", "🚀 Go", ""), tuple("b", "Buy", ""));
   }
 }

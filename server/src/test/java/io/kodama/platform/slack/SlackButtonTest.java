@@ -1,6 +1,7 @@
 package io.kodama.platform.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -25,10 +26,11 @@ class SlackButtonTest {
   @Test
   void shouldFindInteractiveButtonsWithDistinctIds() throws JsonProcessingException {
     assertThat(SlackButton.findAll(new ObjectMapper().readTree(MESSAGE)))
+        .extracting(SlackButton::id, SlackButton::label, SlackButton::style)
         .containsExactly(
-            new SlackButton("take", "Take it", "primary"),
-            new SlackButton("db1", "Later", ""),
-            new SlackButton("chess", "Chess", ""),
-            new SlackButton("game", "Maze", "danger"));
+            tuple("take", "Take it", "primary"),
+            tuple("db1", "Later", ""),
+            tuple("chess", "Chess", ""),
+            tuple("game", "Maze", "danger"));
   }
 }

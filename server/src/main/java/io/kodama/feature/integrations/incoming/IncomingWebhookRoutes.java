@@ -19,8 +19,6 @@ import io.kodama.core.rest.Routes;
 import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
-import io.kodama.model.Button;
-import io.kodama.model.CodePoints;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -214,34 +212,11 @@ public final class IncomingWebhookRoutes implements Routes {
               texts.get(part),
               Placement.PLAIN,
               List.of(),
-              isLast && webhook.callback() != null ? buttons(payload) : List.of()),
+              isLast && webhook.callback() != null ? SlackButton.toButtons(payload) : List.of()),
           sender);
     }
     // Some integrations check for exactly this body.
     return ApiResponse.ok(new ApiResponse.Bytes(Buffer.buffer("ok"), "text/plain; charset=utf-8"));
-  }
-
-  /** Returns the payload's valid buttons, up to the maximum number. */
-  private static List<Button> buttons(JsonNode payload) {
-    return SlackButton.findAll(payload).stream()
-        .map(one -> new Button(one.id(), truncateLabel(one.label()), parseStyle(one.style())))
-        .filter(button -> Button.areValid(List.of(button)))
-        .limit(Button.MAX_PER_MESSAGE)
-        .toList();
-  }
-
-  private static String truncateLabel(String text) {
-    return text.codePointCount(0, text.length()) <= Button.MAX_LENGTH
-        ? text
-        : CodePoints.truncate(text, Button.MAX_LENGTH - 1) + "…";
-  }
-
-  private static Button.@Nullable Style parseStyle(String word) {
-    return switch (word) {
-      case "primary" -> Button.Style.PRIMARY;
-      case "danger" -> Button.Style.DANGER;
-      default -> null;
-    };
   }
 
   /**

@@ -1,0 +1,86 @@
+package io.kodama.feature.attachments;
+
+import io.kodama.model.FileId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Files that get their ID before the upload and their room after it, as in Slack. Until then, the
+ * file's ID stands in for the room ID, and only the uploader can read it. Like any unattached file,
+ * it counts toward the quotas and is deleted after a day.
+ */
+public record StagedFileStore(Database database) {
+  private static final Sql CLAIM_ID = Sql.of("claim_id");
+  private static final Sql RELEASE_USED_ID = Sql.of("release_used_id");
+  private static final Sql MOVE_TO_ROOM = Sql.of("move_to_room");
+  private static final Sql SET_TITLE = Sql.of("set_title");
+  private static final Sql FIND_ORIGINS = Sql.of("find_origins");
+
+  /**
+   * The uploader of a file, and the message that it is attached to.
+   *
+   * @param seq null if the file is unattached
+   */
+  public record FileOrigin(
+      UserId uploader, Instant createdAt, String title, RoomId room, @Nullable Long seq) {}
+
+  /** Registers a pending upload. Returns false if another upload has used the ID. */
+  boolean claim(FileId file) {
+    return database.transact(
+        "claim file " + file,
+        connection ->
+            CLAIM_ID.on(connection).set("file_id", file).updateAny()
+                && !RELEASE_USED_ID.on(connection).set("file_id", file).updateAny());
+  }
+
+  /** Moves those of the files that are the user's and unattached, and returns them in order. */
+  public List<FileId> moveToRoom(List<FileId> files, UserId uploader, RoomId room) {
+    if (files.isEmpty()) {
+      return files;
+    }
+    List<FileId> moved =
+        database
+            .write(MOVE_TO_ROOM)
+            .setLongs("file_ids", files, FileId::value)
+            .set("user_id", uploader)
+            .set("room_id", room)
+            .all(row -> new FileId(row.getLong(1)));
+    return files.stream().filter(moved::contains).toList();
+  }
+
+  /** Sets the title of an unattached file of the user. */
+  public void setTitle(FileId file, UserId uploader, String title) {
+    database
+        .write(SET_TITLE)
+        .set("file_id", file)
+        .set("user_id", uploader)
+        .set("title", title)
+        .update();
+  }
+
+  /** Returns the origins of any existing files. The caller must check access. */
+  public Map<FileId, FileOrigin> findOrigins(List<FileId> files) {
+    if (files.isEmpty()) {
+      return Map.of();
+    }
+    return database
+        .query(FIND_ORIGINS)
+        .setLongs("file_ids", files, FileId::value)
+        .toMap(
+            row -> new FileId(row.getLong(1)),
+            row ->
+                new FileOrigin(
+                    new UserId(row.getLong(2)),
+                    SqlValues.instant(row, 3),
+                    row.getString(4),
+                    new RoomId(row.getLong(5)),
+                    SqlValues.longOrNull(row, 6)));
+  }
+}

@@ -1,0 +1,123 @@
+package io.kodama.feature.slack.messages;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.model.Button;
+import io.kodama.model.Mention;
+import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.GroupMention;
+import io.kodama.model.MessageText;
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.Json;
+import io.kodama.platform.slack.MarkdownConverter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Writes the {@code text}, {@code blocks} and {@code attachments} of a stored message. */
+final class SlackContentJson {
+  private SlackContentJson() {}
+
+  /** Returns the fields as a Slack bot sent them, or converted from Kodama's content. */
+  static ObjectNode of(Message message) {
+    ObjectNode json = SlackJson.object().put("text", "");
+    String source = message.extras().source();
+    if (source != null) {
+      return json.setAll(parse(source));
+    }
+    String text = text(message);
+    json.put("text", text);
+    if (!message.buttons().isEmpty()) {
+      ArrayNode blocks = json.putArray("blocks");
+      blocks
+          .addObject()
+          .put("type", "section")
+          .putObject("text")
+          .put("type", "mrkdwn")
+          .put("text", text);
+      ArrayNode elements = blocks.addObject().put("type", "actions").putArray("elements");
+      message.buttons().forEach(button -> writeButton(elements.addObject(), button));
+    }
+    MessageExtras.Forwarded forwarded = message.extras().forwarded();
+    if (forwarded != null) {
+      json.putArray("attachments")
+          .addObject()
+          .put("is_share", true)
+          .put("text", MarkdownConverter.toMrkdwn(forwarded.content(), List.of()));
+    }
+    return json;
+  }
+
+  private static ObjectNode parse(String source) {
+    try {
+      return Json.JSON.readValue(source, ObjectNode.class);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("The stored source of a message is not a JSON object", e);
+    }
+  }
+
+  private static void writeButton(ObjectNode json, Button button) {
+    json.put("type", "button").put("action_id", button.id()).put("value", button.id());
+    json.putObject("text").put("type", "plain_text").put("text", button.label());
+    if (button.style() != null) {
+      json.put("style", ApiJson.wireName(button.style()));
+    }
+  }
+
+  private static String text(Message message) {
+    return switch (message.messageType()) {
+      case Message.FILE_TYPE, Message.DELETED_TYPE -> "";
+      case MessageText.DEFAULT_TYPE ->
+          MarkdownConverter.toMrkdwn(message.content(), mentions(message));
+      default -> MarkdownConverter.escape(message.content());
+    };
+  }
+
+  private static List<MarkdownConverter.Token> mentions(Message message) {
+    String text = message.content();
+    List<MarkdownConverter.Token> tokens = new ArrayList<>();
+    for (Mention mention : message.mentions()) {
+      UserId user = mention.userId();
+      token(
+              text,
+              mention.from(),
+              mention.to(),
+              _ -> user == null ? "!channel" : "@" + SlackIds.user(user))
+          .ifPresent(tokens::add);
+    }
+    for (GroupMention mention : message.extras().groupMentions()) {
+      long group = mention.groupId();
+      token(
+              text,
+              mention.from(),
+              mention.to(),
+              typed ->
+                  group == GroupMention.HERE
+                      ? "!here"
+                      : "!subteam^"
+                          + SlackIds.userGroup(group)
+                          + "|"
+                          + MarkdownConverter.escape(typed))
+          .ifPresent(tokens::add);
+    }
+    return tokens;
+  }
+
+  /** Returns empty for a range outside the text, which an edit by an older server can leave. */
+  private static Optional<MarkdownConverter.Token> token(
+      String text, int fromCodePoint, int toCodePoint, UnaryOperator<String> target) {
+    if (toCodePoint > text.codePointCount(0, text.length())) {
+      return Optional.empty();
+    }
+    int from = text.offsetByCodePoints(0, fromCodePoint);
+    int to = text.offsetByCodePoints(from, toCodePoint - fromCodePoint);
+    return Optional.of(
+        new MarkdownConverter.Token(from, to, "<" + target.apply(text.substring(from, to)) + ">"));
+  }
+}

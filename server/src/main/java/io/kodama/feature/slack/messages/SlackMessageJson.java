@@ -1,0 +1,171 @@
+package io.kodama.feature.slack.messages;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.api.CoreStores;
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.Profile;
+import io.kodama.feature.attachments.StagedFileStore;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.feature.slack.api.SlackTs;
+import io.kodama.model.Attachment;
+import io.kodama.model.FileId;
+import io.kodama.model.Message;
+import io.kodama.model.Reaction;
+import io.kodama.model.RoomId;
+import io.kodama.model.ThreadSummary;
+import io.kodama.model.UserId;
+import io.kodama.platform.slack.EmojiNames;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes Slack's message object, without {@code channel}. Thread-safe and blocking. The caller must
+ * check access.
+ *
+ * @param baseUrl the server's public URL, for the URLs of files
+ */
+public record SlackMessageJson(CoreStores stores, String baseUrl) {
+
+  /** What a message's JSON needs besides the message. */
+  private record Related(
+      boolean byBot,
+      @Nullable Message root,
+      @Nullable Message latestReply,
+      Map<FileId, StagedFileStore.FileOrigin> files) {}
+
+  public ObjectNode toJson(Message message) {
+    return toJson(List.of(message)).getFirst();
+  }
+
+  /**
+   * Converts messages, with one query for their authors, one for their files and one per thread.
+   */
+  public List<ObjectNode> toJson(List<Message> messages) {
+    Map<UserId, Profile> authors =
+        stores.profiles().findProfiles(messages.stream().map(Message::userId).distinct().toList());
+    var files =
+        new StagedFileStore(stores.database())
+            .findOrigins(
+                messages.stream()
+                    .flatMap(message -> message.allFiles().stream())
+                    .map(Attachment::fileId)
+                    .toList());
+    Map<MessagePosition, Message> known = new HashMap<>();
+    messages.forEach(message -> known.put(MessagePosition.of(message), message));
+    List<ObjectNode> result = new ArrayList<>();
+    for (Message message : messages) {
+      ThreadSummary replies = message.revision().replies();
+      Related related =
+          new Related(
+              authors.getOrDefault(message.userId(), Profile.EMPTY).bot(),
+              read(message.roomId(), message.placement().threadSeq(), known),
+              read(message.roomId(), replies == null ? null : replies.lastSeq(), known),
+              files);
+      result.add(write(message, related));
+    }
+    return result;
+  }
+
+  /** Converts a message that a bot has just posted. Reads nothing, so an outage cannot fail it. */
+  public ObjectNode toPostedJson(Message message, @Nullable Message threadRoot) {
+    return write(message, new Related(true, threadRoot, null, Map.of()));
+  }
+
+  /** Returns the URL of a message in the web app. */
+  public String permalink(Message message) {
+    Long thread = message.placement().threadSeq();
+    return baseUrl
+        + "/r/"
+        + message.roomId()
+        + (thread == null ? "" : "/thread/" + thread)
+        + "/"
+        + message.seq();
+  }
+
+  private @Nullable Message read(
+      RoomId room, @Nullable Long seq, Map<MessagePosition, Message> known) {
+    if (seq == null) {
+      return null;
+    }
+    MessagePosition position = new MessagePosition(room, seq);
+    if (!known.containsKey(position)) {
+      stores.messages().readRange(room, seq, seq, 1).forEach(found -> known.put(position, found));
+    }
+    return known.get(position);
+  }
+
+  private ObjectNode write(Message message, Related related) {
+    String user = SlackIds.user(message.userId());
+    ObjectNode json =
+        SlackJson.object()
+            .put("type", "message")
+            .put("user", user)
+            .put("team", SlackIds.TEAM)
+            .put("ts", SlackTs.of(message).toString());
+    json.setAll(SlackContentJson.of(message));
+    if (related.byBot()) {
+      json.put("bot_id", SlackIds.bot(message.userId()))
+          .put("app_id", SlackIds.app(message.userId()));
+    } else {
+      json.put("client_msg_id", message.clientId().toString());
+    }
+    if (message.isDeleted()) {
+      json.put("subtype", "tombstone").put("hidden", true);
+    } else if (message.placement().inRoom()) {
+      json.put("subtype", "thread_broadcast");
+    }
+    Instant editedAt = message.revision().editedAt();
+    if (editedAt != null) {
+      json.putObject("edited")
+          .put("user", user)
+          .put("ts", new SlackTs(editedAt.getEpochSecond(), 0).toString());
+    }
+    writeThread(json, message, related);
+    for (Reaction reaction : message.revision().reactions()) {
+      ObjectNode item =
+          json.withArrayProperty("reactions")
+              .addObject()
+              .put("name", EmojiNames.toSlackName(reaction.reaction()))
+              .put("count", reaction.count());
+      writeUsers(item.putArray("users"), reaction.userIds());
+    }
+    for (Attachment file : message.allFiles()) {
+      var fallback =
+          new StagedFileStore.FileOrigin(
+              message.userId(), message.timestamp(), file.name(), message.roomId(), message.seq());
+      json.withArrayProperty("files")
+          .add(
+              SlackFileJson.of(
+                  file, related.files().getOrDefault(file.fileId(), fallback), baseUrl));
+    }
+    return json;
+  }
+
+  private static void writeThread(ObjectNode json, Message message, Related related) {
+    Message root = related.root();
+    if (root != null) {
+      json.put("thread_ts", SlackTs.of(root).toString())
+          .put("parent_user_id", SlackIds.user(root.userId()));
+    }
+    ThreadSummary replies = message.revision().replies();
+    if (replies != null) {
+      json.put("thread_ts", SlackTs.of(message).toString())
+          .put("reply_count", replies.count())
+          .put("reply_users_count", replies.userIds().size());
+      writeUsers(json.putArray("reply_users"), replies.userIds());
+    }
+    if (related.latestReply() != null) {
+      json.put("latest_reply", SlackTs.of(related.latestReply()).toString());
+    }
+  }
+
+  private static void writeUsers(ArrayNode json, List<UserId> newestFirst) {
+    newestFirst.reversed().forEach(user -> json.add(SlackIds.user(user)));
+  }
+}

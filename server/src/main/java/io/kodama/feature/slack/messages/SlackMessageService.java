@@ -1,0 +1,216 @@
+package io.kodama.feature.slack.messages;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.intake.MessageSubmission;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.feature.attachments.StagedFileStore;
+import io.kodama.feature.slack.api.SlackException;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.api.SlackTimestamps;
+import io.kodama.model.Attachment;
+import io.kodama.model.FileId;
+import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Placement;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.SendOptions;
+import io.kodama.model.UserId;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Posts and changes messages for a Slack bot. The caller must check the bot's write right.
+ * Thread-safe and blocking.
+ */
+public record SlackMessageService(CoreServices core, ApiContext api) {
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+  /** A file's URL, or its ID in an image block. */
+  private static final Pattern FILE_REFERENCE =
+      Pattern.compile("(?:" + SlackFileJson.BASE + "/|\"slack_file\":\\{\"id\":\")(F[0-9A-Z]++)");
+
+  /** Posts a message and returns it after its commit. */
+  public Message post(UserId bot, RoomId room, JsonNode message) {
+    Membership member = api.access().requireMember(room, bot);
+    return post(
+        member, findThreadRoot(member.room(), message.path("thread_ts").asText("")), message);
+  }
+
+  /** Posts a message, and attaches the bot's unshared uploads that it refers to. */
+  public Message post(Membership member, @Nullable Message threadRoot, JsonNode message) {
+    SlackContent content = parse(member, message);
+    List<FileId> referenced =
+        FILE_REFERENCE
+            .matcher(Objects.requireNonNullElse(content.source(), content.markdown()))
+            .results()
+            .flatMap(found -> SlackIds.parseFile(found.group(1)).stream())
+            .distinct()
+            .limit(Attachment.MAX_PER_MESSAGE)
+            .toList();
+    MessageExtras extras = MessageExtras.NONE.withSource(content.source());
+    boolean hidesPreviews =
+        !message.path("unfurl_links").asBoolean(true) && content.markdown().contains("://");
+    return submit(
+        member,
+        new MessageSubmission(
+            member.room().roomId(),
+            UUID.randomUUID(),
+            null,
+            content.markdown(),
+            placement(threadRoot, message.path("reply_broadcast").asBoolean()),
+            moveFiles(member, referenced),
+            content.buttons(),
+            SendOptions.of(hidesPreviews ? extras.withLinksRemoved() : extras)));
+  }
+
+  /** Posts uploaded files. A repeated call for the same files returns the same message. */
+  public Message share(
+      Membership member, @Nullable Message threadRoot, SlackContent comment, List<FileId> files) {
+    moveFiles(member, files);
+    UUID clientId = UUID.nameUUIDFromBytes(files.toString().getBytes(StandardCharsets.UTF_8));
+    return submit(
+        member,
+        new MessageSubmission(
+            member.room().roomId(),
+            clientId,
+            null,
+            comment.markdown(),
+            placement(threadRoot, false),
+            files,
+            comment.buttons(),
+            SendOptions.of(MessageExtras.NONE.withSource(comment.source()))));
+  }
+
+  /**
+   * Returns the root of the thread for the {@code ts} of any message in it, or null without one.
+   */
+  public @Nullable Message findThreadRoot(Room room, @Nullable String ts) {
+    if (ts == null || ts.isEmpty()) {
+      return null;
+    }
+    Message found =
+        new SlackTimestamps(core.stores().messages())
+            .find(room, ts)
+            .orElseThrow(
+                () ->
+                    new SlackException(
+                        "thread_not_found", "thread_ts must be a message in this channel."));
+    Long root = found.placement().threadSeq();
+    return root == null ? found : read(room.roomId(), root);
+  }
+
+  /** Updates a message. As in Slack, omitted fields are kept, but new text removes the blocks. */
+  public Message update(Membership member, Message current, JsonNode fields) {
+    requireAuthor(member, current, "cant_update_message");
+    ObjectNode merged = SlackContentJson.of(current);
+    if (!fields.path("text").asText("").isEmpty() || fields.hasNonNull("markdown_text")) {
+      merged.remove(List.of("text", "blocks"));
+    }
+    fields
+        .propertyStream()
+        .filter(field -> !field.getValue().isNull())
+        .forEach(field -> merged.set(field.getKey(), field.getValue()));
+    return replace(member, current, merged);
+  }
+
+  /** Replaces the whole content of a message. */
+  public Message replace(UserId bot, RoomId room, long seq, JsonNode message) {
+    return replace(api.access().requireMember(room, bot), read(room, seq), message);
+  }
+
+  private Message replace(Membership member, Message current, JsonNode message) {
+    if (current.extras().streaming()) {
+      throw new SlackException(
+          "streaming_state_conflict", "Stop the stream before updating the message.");
+    }
+    SlackContent content = parse(member, message);
+    return change(
+        member,
+        current,
+        new Change.BotUpdate(content.markdown(), content.buttons(), content.source()));
+  }
+
+  public void delete(UserId bot, RoomId room, long seq) {
+    delete(api.access().requireMember(room, bot), read(room, seq));
+  }
+
+  /** Deletes a message. As in Slack, a bot can delete only its own. */
+  public void delete(Membership member, Message message) {
+    requireAuthor(member, message, "cant_delete_message");
+    change(member, message, new Change.Delete());
+  }
+
+  /** Applies any change, and returns the new state of the message. */
+  public Message change(Membership member, Message message, Change change) {
+    try {
+      return api.messageChanges().submit(member, message.seq(), change);
+    } catch (ApiException problem) {
+      throw translate(member, problem);
+    }
+  }
+
+  /**
+   * Submits a message and waits for its commit. The SDKs repeat a call after any status but 200, so
+   * only a message that was certainly not accepted results in 429.
+   */
+  public Message submit(Membership member, MessageSubmission submission) {
+    try {
+      return api.messageSubmitter()
+          .sendAndAwaitCommit(submission, member.userId())
+          .orElseThrow(
+              () ->
+                  new SlackException(
+                      "fatal_error",
+                      "The message was not committed in time and may still appear."
+                          + " Posting it again can duplicate it."));
+    } catch (ApiException problem) {
+      throw problem.code() == ApiException.Code.BUSY
+          ? ApiException.rateLimited(RETRY_AFTER)
+          : translate(member, problem);
+    }
+  }
+
+  private static RuntimeException translate(Membership member, ApiException problem) {
+    return problem.code() == ApiException.Code.NOT_ALLOWED && member.room().archived()
+        ? new SlackException("is_archived")
+        : problem;
+  }
+
+  private static void requireAuthor(Membership member, Message message, String error) {
+    if (!message.userId().equals(member.userId())) {
+      throw new SlackException(error);
+    }
+  }
+
+  private static Placement placement(@Nullable Message threadRoot, boolean inRoom) {
+    return threadRoot == null
+        ? Placement.PLAIN
+        : new Placement(null, threadRoot.seq(), inRoom, false);
+  }
+
+  private SlackContent parse(Membership member, JsonNode message) {
+    return new SlackContentParser(core.stores()).parse(member.userId(), message);
+  }
+
+  private List<FileId> moveFiles(Membership member, List<FileId> files) {
+    return new StagedFileStore(core.database())
+        .moveToRoom(files, member.userId(), member.room().roomId());
+  }
+
+  private Message read(RoomId room, long seq) {
+    return core.stores().messages().readRange(room, seq, seq, 1).stream()
+        .findFirst()
+        .orElseThrow(() -> ApiException.notFound("message"));
+  }
+}
