@@ -65,7 +65,7 @@ public final class Features {
     add(new EmojiFeature(core));
     add(new ComplianceFeature(core, attachments));
     add(new ImportExportFeature(core, attachments));
-    add(new SlackFeature(core, rooms, integrations));
+    add(new SlackFeature(core, rooms, attachments, integrations));
     add(new AdminFeature(core, users, signIn, rooms, email, integrations));
     add(new McpFeature(core));
   }

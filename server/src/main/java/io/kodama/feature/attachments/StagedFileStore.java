@@ -1,6 +1,7 @@
 package io.kodama.feature.attachments;
 
 import io.kodama.model.FileId;
+import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
@@ -29,7 +30,12 @@ public record StagedFileStore(Database database) {
    * @param seq null if the file is unattached
    */
   public record FileOrigin(
-      UserId uploader, Instant createdAt, String title, RoomId room, @Nullable Long seq) {}
+      UserId uploader, Instant createdAt, String title, RoomId room, @Nullable Long seq) {
+
+    public FileOrigin attachedTo(Message message) {
+      return new FileOrigin(uploader, createdAt, title, message.roomId(), message.seq());
+    }
+  }
 
   /** Registers a pending upload. Returns false if another upload has used the ID. */
   boolean claim(FileId file) {

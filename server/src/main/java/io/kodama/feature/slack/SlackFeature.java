@@ -4,21 +4,45 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.feature.attachments.StagedUploads;
+import io.kodama.feature.emoji.EmojiFeature;
+import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.rooms.RoomsFeature;
 import io.kodama.feature.slack.api.ChannelNameStore;
 import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackTimestamps;
+import io.kodama.feature.slack.chat.ChatContext;
+import io.kodama.feature.slack.chat.ChatMethods;
+import io.kodama.feature.slack.chat.FileMethods;
+import io.kodama.feature.slack.chat.FileTransferRoutes;
+import io.kodama.feature.slack.chat.HistoryMethods;
+import io.kodama.feature.slack.chat.PinMethods;
+import io.kodama.feature.slack.chat.ReactionMethods;
+import io.kodama.feature.slack.messages.SlackFileJson;
+import io.kodama.platform.runtime.StartupException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Runs bots that are written with Slack's SDKs. */
-@DependsOn({RoomsFeature.class, IntegrationsFeature.class})
-public record SlackFeature(CoreServices core, RoomsFeature rooms, IntegrationsFeature integrations)
+@DependsOn({
+  AttachmentsFeature.class,
+  EmojiFeature.class,
+  GroupsFeature.class,
+  RoomsFeature.class,
+  IntegrationsFeature.class
+})
+public record SlackFeature(
+    CoreServices core,
+    RoomsFeature rooms,
+    AttachmentsFeature attachments,
+    IntegrationsFeature integrations)
     implements Feature {
   @Override
-  public void registerRoutes(ApiContext api) {
+  public void registerRoutes(ApiContext api) throws StartupException {
     SlackChannels channels =
         new SlackChannels(
             core.stores().rooms(),
@@ -27,6 +51,18 @@ public record SlackFeature(CoreServices core, RoomsFeature rooms, IntegrationsFe
             new ChannelNameStore(core.database()));
     SlackTimestamps timestamps = new SlackTimestamps(core.stores().messages());
     List<SlackMethods> methods = new ArrayList<>();
+    ChatContext chat = new ChatContext(core, api, channels);
+    StagedUploads uploads = new StagedUploads(attachments.files(), core.teamSettings(), core.ids());
+    methods.add(new ChatMethods(chat));
+    methods.add(new HistoryMethods(chat));
+    methods.add(new ReactionMethods(chat));
+    methods.add(new PinMethods(chat));
+    methods.add(new FileMethods(chat, uploads));
+    api.api()
+        .mount(
+            SlackFileJson.BASE,
+            UnaryOperator.identity(),
+            new FileTransferRoutes(uploads, api.authentication()));
     api.api()
         .mount(
             WebApiRoutes.BASE,

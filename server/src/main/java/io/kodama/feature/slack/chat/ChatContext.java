@@ -1,0 +1,49 @@
+package io.kodama.feature.slack.chat;
+
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.feature.slack.api.SlackChannels;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.api.SlackRequest;
+import io.kodama.feature.slack.api.SlackTimestamps;
+import io.kodama.feature.slack.messages.SlackMessageJson;
+import io.kodama.feature.slack.messages.SlackMessageService;
+import io.kodama.model.Message;
+
+/** The services and argument lookups that the methods of this package share. */
+public record ChatContext(CoreServices core, ApiContext api, SlackChannels channels) {
+
+  /** The message that a call refers to, and the bot's membership of its room. */
+  record Target(Membership member, Message message) {
+    String channel() {
+      return SlackIds.channel(member.room());
+    }
+  }
+
+  SlackMessageService messages() {
+    return new SlackMessageService(core, api);
+  }
+
+  SlackTimestamps timestamps() {
+    return new SlackTimestamps(core.stores().messages());
+  }
+
+  String baseUrl(SlackRequest request) {
+    return api.urls().baseUrl(request.http());
+  }
+
+  SlackMessageJson json(SlackRequest request) {
+    return new SlackMessageJson(core.stores(), baseUrl(request));
+  }
+
+  Membership requireMember(SlackRequest request) {
+    return channels.requireMember(request, request.requiredText("channel"));
+  }
+
+  Target requireTarget(SlackRequest request, String tsArgument) {
+    String ts = request.requiredText(tsArgument);
+    Membership member = requireMember(request);
+    return new Target(member, timestamps().require(member.room(), ts, "message_not_found"));
+  }
+}

@@ -1,0 +1,67 @@
+package io.kodama.feature.slack.chat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.store.Right;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.feature.slack.api.SlackMethod;
+import io.kodama.feature.slack.api.SlackMethods;
+import io.kodama.feature.slack.api.SlackRequest;
+import io.kodama.feature.slack.api.SlackTs;
+import io.kodama.feature.slack.chat.ChatContext.Target;
+import io.kodama.feature.slack.messages.SlackContentParser;
+import io.kodama.model.Message;
+import java.util.List;
+
+/** Posts, updates, deletes and links to messages. */
+public record ChatMethods(ChatContext context) implements SlackMethods {
+
+  @Override
+  public List<SlackMethod> methods() {
+    return List.of(
+        SlackMethod.of("chat.postMessage", Right.WRITE, this::post),
+        SlackMethod.of("chat.update", Right.WRITE, this::update),
+        SlackMethod.of("chat.delete", Right.WRITE, this::delete),
+        SlackMethod.of("chat.getPermalink", this::getPermalink));
+  }
+
+  private ObjectNode post(SlackRequest request) {
+    JsonNode fields = SlackContentParser.messageOf(request);
+    Membership member =
+        context.channels().requireDestination(request, request.requiredText("channel"));
+    Message root = context.messages().findThreadRoot(member.room(), request.text("thread_ts"));
+    Message posted = context.messages().post(member, root, fields);
+    return identify(new Target(member, posted))
+        .set("message", context.json(request).toPostedJson(posted, root));
+  }
+
+  private ObjectNode update(SlackRequest request) {
+    JsonNode fields = SlackContentParser.messageOf(request);
+    Target target = context.requireTarget(request, "ts");
+    ObjectNode updated =
+        context
+            .json(request)
+            .toJson(context.messages().update(target.member(), target.message(), fields));
+    return identify(target).put("text", updated.path("text").asText()).set("message", updated);
+  }
+
+  private ObjectNode delete(SlackRequest request) {
+    Target target = context.requireTarget(request, "ts");
+    context.messages().delete(target.member(), target.message());
+    return identify(target);
+  }
+
+  private ObjectNode getPermalink(SlackRequest request) {
+    Target target = context.requireTarget(request, "message_ts");
+    return SlackJson.ok()
+        .put("channel", target.channel())
+        .put("permalink", context.json(request).permalink(target.message()));
+  }
+
+  private static ObjectNode identify(Target target) {
+    return SlackJson.ok()
+        .put("channel", target.channel())
+        .put("ts", SlackTs.of(target.message()).toString());
+  }
+}

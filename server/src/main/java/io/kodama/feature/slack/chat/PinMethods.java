@@ -1,0 +1,69 @@
+package io.kodama.feature.slack.chat;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.Right;
+import io.kodama.feature.slack.api.SlackException;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.feature.slack.api.SlackMethod;
+import io.kodama.feature.slack.api.SlackMethods;
+import io.kodama.feature.slack.api.SlackRequest;
+import io.kodama.feature.slack.chat.ChatContext.Target;
+import io.kodama.feature.slack.messages.SlackMessageJson;
+import io.kodama.model.Message;
+import io.kodama.model.Room;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+
+/** Pins and unpins messages, and lists the pinned ones. */
+public record PinMethods(ChatContext context) implements SlackMethods {
+
+  @Override
+  public List<SlackMethod> methods() {
+    return List.of(
+        SlackMethod.of("pins.add", Right.WRITE, request -> pin(request, true)),
+        SlackMethod.of("pins.remove", Right.WRITE, request -> pin(request, false)),
+        SlackMethod.of("pins.list", Right.READ, this::list));
+  }
+
+  private ObjectNode pin(SlackRequest request, boolean add) {
+    Target target = context.requireTarget(request, "timestamp");
+    boolean isPinned = target.message().revision().pinnedAt() != null;
+    if (isPinned == add) {
+      throw new SlackException(add ? "already_pinned" : "no_pin");
+    }
+    try {
+      context.messages().change(target.member(), target.message(), new Change.Pin(add));
+    } catch (ApiException problem) {
+      throw problem.code() == ApiException.Code.INVALID
+          ? new SlackException("too_many_pins", problem.detail())
+          : problem;
+    }
+    return SlackJson.ok();
+  }
+
+  private ObjectNode list(SlackRequest request) {
+    Room room = context.requireMember(request).room();
+    List<Message> pinned = context.core().stores().changes().listPinned(room.roomId());
+    SlackMessageJson json = context.json(request);
+    Iterator<ObjectNode> converted = json.toJson(pinned).iterator();
+    ObjectNode response = SlackJson.ok();
+    ArrayNode items = response.putArray("items");
+    for (Message message : pinned) {
+      Instant pinnedAt =
+          Objects.requireNonNullElse(message.revision().pinnedAt(), message.timestamp());
+      items
+          .addObject()
+          .put("type", "message")
+          .put("channel", SlackIds.channel(room))
+          .put("created", pinnedAt.getEpochSecond())
+          .set("message", converted.next().put("permalink", json.permalink(message)));
+    }
+    return response;
+  }
+}
