@@ -13,6 +13,8 @@ import io.kodama.feature.emoji.CustomEmojiService;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.importexport.imports.AccountDetails;
 import io.kodama.feature.importexport.imports.ImportStore;
+import io.kodama.feature.integrations.bots.BotGrant;
+import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.rooms.RoomAdminStore;
 import io.kodama.feature.users.UserAdminStore;
@@ -150,10 +152,20 @@ final class RandomTeamGenerator {
                       name.equals("bot"),
                       team.now())));
       List<BotStore.Command> commands = List.of(new BotStore.Command("deploy", "target", null));
-      Set<Right> rights = oneIn(2) ? Set.of(Right.READ) : Set.of(Right.READ, Right.WRITE);
+      boolean writes = !oneIn(2);
+      Set<Right> rights = writes ? Set.of(Right.READ, Right.WRITE) : Set.of(Right.READ);
       new BotStore(stores.database())
           .update(
-              user, new BotStore.Update(null, null, rights, commands), Actor.OPERATOR, team.now());
+              user,
+              new BotStore.Update(
+                  null,
+                  null,
+                  rights,
+                  commands,
+                  writes ? Set.of(BotGrant.ROOMS) : Set.of(),
+                  writes ? BotProtocol.SLACK : BotProtocol.KODAMA),
+              Actor.OPERATOR,
+              team.now());
     }
     Instant until = oneIn(2) ? null : Instant.parse("2999-01-01T00:00:00Z");
     Profile.WorkingHours hours =

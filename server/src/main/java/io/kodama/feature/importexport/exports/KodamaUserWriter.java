@@ -4,6 +4,7 @@ import io.kodama.core.store.Profile;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.model.UserId;
 import java.io.ByteArrayInputStream;
@@ -12,8 +13,10 @@ import java.time.DayOfWeek;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Writes the {@code person} lines of the Kodama format. */
 final class KodamaUserWriter {
@@ -54,16 +57,21 @@ final class KodamaUserWriter {
           line, account.userId(), profilesById.getOrDefault(account.userId(), Profile.EMPTY));
       Bot bot = bots.get(account.userId());
       if (bot != null) {
-        line.put(
-            "rights",
-            bot.rights().stream()
-                .sorted()
-                .map(one -> one.name().toLowerCase(Locale.ROOT))
-                .toList());
+        line.put("rights", names(bot.rights()));
+        if (!bot.grants().isEmpty()) {
+          line.put("grants", names(bot.grants())); // earlier releases reject unknown rights
+        }
+        if (bot.protocol() == BotProtocol.SLACK) {
+          line.put("protocol", "slack");
+        }
         line.put("commands", bot.commands());
       }
       lines.write("person", line);
     }
+  }
+
+  private static List<String> names(Set<? extends Enum<?>> values) {
+    return values.stream().sorted().map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
   }
 
   private void addProfile(Map<String, Object> line, UserId user, Profile profile) {

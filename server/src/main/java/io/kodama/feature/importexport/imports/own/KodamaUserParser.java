@@ -10,6 +10,8 @@ import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportSource.Sink;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceUser;
+import io.kodama.feature.integrations.bots.BotGrant;
+import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.model.ReactionText;
 import java.time.DateTimeException;
@@ -133,6 +135,13 @@ final class KodamaUserParser {
               KodamaExportFields.line(command.path("hint"), 100),
               KodamaExportFields.line(command.path("description"), 200)));
     }
-    return new BotStore.Update(null, null, rights, commands);
+    Set<BotGrant> grants = EnumSet.noneOf(BotGrant.class);
+    for (JsonNode grant : person.path("grants")) {
+      KodamaExportFields.enumValue(grant, BotGrant.class).ifPresent(grants::add);
+    }
+    BotProtocol protocol =
+        KodamaExportFields.enumValue(person.path("protocol"), BotProtocol.class)
+            .orElse(BotProtocol.KODAMA);
+    return new BotStore.Update(null, null, rights, commands, grants, protocol);
   }
 }
