@@ -1,13 +1,18 @@
 package io.kodama.app.api;
 
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
+import io.kodama.core.rest.ApiJson;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +43,22 @@ public final class RecordingDeliveryReceiver implements DeliveryInbox.Receiver {
 
   public List<RoomSignal> signalsOf(RoomId room) {
     return signals.stream().filter(signal -> signal.roomId().equals(room)).toList();
+  }
+
+  /** Waits for a member's ephemeral frame with this index, which starts at 0. */
+  public JsonNode awaitEphemeral(RoomId room, UserId recipient, int index) {
+    List<String> frames =
+        await().until(() -> ephemeralFrames(room, recipient), all -> all.size() > index);
+    return ApiJson.read(frames.get(index).getBytes(StandardCharsets.UTF_8), JsonNode.class);
+  }
+
+  private List<String> ephemeralFrames(RoomId room, UserId recipient) {
+    return signalsOf(room).stream()
+        .filter(RoomSignal.Ephemeral.class::isInstance)
+        .map(RoomSignal.Ephemeral.class::cast)
+        .filter(signal -> signal.recipient().equals(recipient))
+        .map(RoomSignal.Ephemeral::frame)
+        .toList();
   }
 
   @Override
