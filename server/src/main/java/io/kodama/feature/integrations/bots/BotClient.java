@@ -59,6 +59,15 @@ public final class BotClient implements AutoCloseable {
 
     /** Too many calls are in progress. */
     record Busy() implements CallResult {}
+
+    static CallResult of(Result result) {
+      return switch (result) {
+        case Result.Accepted(String body) -> new Responded(body.strip());
+        case Result.Rejected(var response) ->
+            new Failed("The bot returned " + BoundedHttpClient.describe(response).strip());
+        case Result.Failed(String reason) -> new Failed(reason);
+      };
+    }
   }
 
   /** Returns a new signing secret in the format of Standard Webhooks. */
@@ -101,13 +110,7 @@ public final class BotClient implements AutoCloseable {
   private CallResult post(CallbackEndpoint integration, byte[] requestBody) {
     try {
       String id = UUID.randomUUID().toString();
-      return switch (client.post(integration.url(), integration.secret(), id, requestBody)) {
-        case Result.Accepted(String body) -> new CallResult.Responded(body.strip());
-        case Result.Rejected(var response) ->
-            new CallResult.Failed(
-                "The bot returned " + BoundedHttpClient.describe(response).strip());
-        case Result.Failed(String reason) -> new CallResult.Failed(reason);
-      };
+      return CallResult.of(client.post(integration.url(), integration.secret(), id, requestBody));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new CallResult.Failed("The server is shutting down.");
