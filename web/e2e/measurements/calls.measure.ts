@@ -2,10 +2,13 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import { inject, test } from "vitest";
 import { account } from "../src/accounts.js";
+import { button } from "../src/browser.js";
 import {
   answerCall,
+  callBar,
   callers,
   expectMedia,
+  joinCall,
   leaveCall,
   peerStats,
   startCall,
@@ -91,18 +94,14 @@ test("time to ringing and to audio", async () => {
   });
 }, 300_000);
 
-test.for([
-  { size: 4, video: true },
-  { size: 8, video: false },
-])("$size participants, video: $video", { timeout: 300_000 }, async ({ size, video }) => {
+test("four participants with video", { timeout: 300_000 }, async () => {
+  const size = 4;
   const pages = await openGroup(size);
   await startCall(pages[0]);
   await Promise.all(pages.slice(1).map(answerCall));
   await Promise.all(pages.map((page) => expectMedia(page, "audioEnergy", size - 1)));
-  if (video) {
-    await Promise.all(pages.map(turnOnCamera));
-    await Promise.all(pages.map((page) => expectMedia(page, "cameraFrames", size - 1)));
-  }
+  await Promise.all(pages.map(turnOnCamera));
+  await Promise.all(pages.map((page) => expectMedia(page, "cameraFrames", size - 1)));
 
   const sample = async () => (await Promise.all(pages.map(peerStats))).flat();
   const startedAt = performance.now();
@@ -117,5 +116,27 @@ test.for([
     streams: after.length,
     "streams with audio": growth("audioEnergy").filter((energy) => energy > 0).length,
     "lowest frames/s": Math.round(Math.min(...growth("cameraFrames")) / seconds),
+  });
+});
+
+// With all microphones open, one machine would have to encode 56 streams.
+test("eight participants who speak in turn", { timeout: 300_000 }, async () => {
+  const pages = await openGroup(8);
+  const press = (page: Page, name: string) => button(callBar(page), name).click();
+  for (const page of pages) {
+    await (page === pages[0] ? startCall(page) : joinCall(page));
+    await press(page, "Mute");
+  }
+  for (const speaker of pages) {
+    await press(speaker, "Unmute");
+    const listeners = pages.filter((page) => page !== speaker);
+    await Promise.all(listeners.map((page) => expectMedia(page, "audioEnergy")));
+    await press(speaker, "Mute");
+    await pause(1_500); // The listeners play what they have buffered.
+  }
+  const streams = (await Promise.all(pages.map(peerStats))).flat();
+  report({
+    "connected streams": streams.filter(({ state }) => state === "connected").length,
+    "streams with audio": streams.filter(({ audioEnergy }) => audioEnergy > 0.001).length,
   });
 });

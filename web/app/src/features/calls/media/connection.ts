@@ -155,7 +155,7 @@ export class Connection {
   }
 
   async #updateSenders(): Promise<void> {
-    const { streams, peers } = this.#host.outgoing();
+    const { streams, muted, peers } = this.#host.outgoing();
     for (const { source, transceiver } of this.#transceivers()) {
       const { sender } = transceiver;
       const track = streams[source]?.getTracks()[0] ?? null;
@@ -164,7 +164,9 @@ export class Connection {
       }
       if (track && transceiver.currentDirection) {
         const parameters = sender.getParameters();
-        Object.assign(parameters.encodings[0] ?? {}, encodingLimits(source, peers));
+        // A muted track would still be encoded and sent to each peer as silence.
+        const active = !(muted && source === "microphone");
+        Object.assign(parameters.encodings[0] ?? {}, encodingLimits(source, peers), { active });
         // If the browser rejects a limit, its congestion control still applies.
         await sender.setParameters(parameters).catch(() => undefined);
       }
