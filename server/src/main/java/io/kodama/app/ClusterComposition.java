@@ -17,7 +17,9 @@ import io.kodama.core.ingest.rabbit.RabbitIngestLog;
 import io.kodama.core.intake.ForwardRecordingLog;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.live.LiveSettings;
+import io.kodama.core.live.StreamBuffers;
 import io.kodama.core.live.redis.RedisLiveEventBus;
+import io.kodama.core.live.redis.RedisStreamBuffers;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.redis.RedisPresence;
 import io.kodama.core.receipts.DeliveryReceipts;
@@ -229,6 +231,11 @@ final class ClusterComposition implements ServerPorts {
                     config.get(LiveSettings.GROUP).keptBytes()));
     lifecycle.onStop("live events", opened::close);
     return opened;
+  }
+
+  @Override
+  public StreamBuffers streams() {
+    return new RedisStreamBuffers(redis, InstantSource.system());
   }
 
   @Override

@@ -15,7 +15,9 @@ import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.live.LiveSettings;
+import io.kodama.core.live.StreamBuffers;
 import io.kodama.core.live.memory.MemoryLiveEventBus;
+import io.kodama.core.live.memory.MemoryStreamBuffers;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.memory.MemoryPresence;
 import io.kodama.core.receipts.DeliveryReceipts;
@@ -61,6 +63,7 @@ final class EmbeddedComposition implements ServerPorts {
   private final MemoryDelivery delivery;
   private final MemoryPresence presence;
   private final MemoryLiveEventBus live;
+  private final MemoryStreamBuffers streams = new MemoryStreamBuffers();
   private final MemoryCallBus calls = new MemoryCallBus();
   private final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(System::nanoTime);
   private final MemoryRateLimiter limiter = new MemoryRateLimiter(System::nanoTime);
@@ -195,6 +198,11 @@ final class EmbeddedComposition implements ServerPorts {
   @Override
   public LiveEventBus live() {
     return live;
+  }
+
+  @Override
+  public StreamBuffers streams() {
+    return streams;
   }
 
   @Override

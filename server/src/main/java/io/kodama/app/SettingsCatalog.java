@@ -12,6 +12,7 @@ import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.search.SearchSettings;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
+import io.kodama.feature.streams.StreamSettings;
 import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.AuthSettings;
 import io.kodama.platform.config.ConfigSources;
@@ -47,6 +48,7 @@ public final class SettingsCatalog {
           GatewaySettings.SECTION,
           RebalanceSettings.GROUP,
           LiveSettings.GROUP,
+          StreamSettings.GROUP,
           CallSettings.GROUP,
           PushSettings.GROUP,
           OutboundSettings.ALLOWED_NETWORKS,

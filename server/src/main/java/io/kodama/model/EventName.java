@@ -13,9 +13,20 @@ public final class EventName {
   /** The reserved event with which the server reports the subscriber count. */
   public static final String WATCHERS = "watchers";
 
+  /** A piece of a streamed answer. */
+  public static final String STREAM = "$stream";
+
+  /** The status of a bot, such as "is thinking". */
+  public static final String STATUS = "$status";
+
   private static final Pattern PATTERN = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,63}");
 
   private EventName() {}
+
+  /** Returns true for the events that only the server publishes and only members receive. */
+  public static boolean isForMembers(String name) {
+    return name.startsWith("$");
+  }
 
   /** Returns true if a client or backend may publish events with this name. */
   public static boolean isValid(String name) {

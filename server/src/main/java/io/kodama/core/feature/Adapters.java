@@ -4,6 +4,7 @@ import io.kodama.core.call.CallBus;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.StreamBuffers;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.platform.ratelimit.RateLimiter;
@@ -22,6 +23,8 @@ public interface Adapters {
   Presence presence() throws StartupException;
 
   LiveEventBus live() throws StartupException;
+
+  StreamBuffers streams();
 
   CallBus calls() throws StartupException;
 

@@ -1,5 +1,6 @@
 package io.kodama.core.live;
 
+import io.kodama.model.EventName;
 import io.kodama.model.RoomId;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,11 @@ public record LiveEvent(
   /** Returns true if this event removes a retained value. */
   public boolean isRemoval() {
     return dataBytes == 0;
+  }
+
+  /** Returns true if watchers who are not members must not receive it. It is never retained. */
+  public boolean isForMembers() {
+    return EventName.isForMembers(name);
   }
 
   public Key key() {

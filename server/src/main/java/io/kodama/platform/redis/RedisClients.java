@@ -5,7 +5,9 @@ import io.kodama.platform.config.ServiceCredentials;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
+import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisNoScriptException;
 import io.lettuce.core.RedisURI;
@@ -29,6 +31,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -269,6 +272,17 @@ public final class RedisClients implements AutoCloseable {
    */
   public StatefulRedisPubSubConnection<String, byte[]> openPubSubConnection() {
     return connectWithRetry(() -> client.connectPubSub(CODEC));
+  }
+
+  /** Registers a non-blocking action to run whenever the command connection is reestablished. */
+  public void onReconnect(Runnable action) {
+    connection.addListener(
+        new RedisConnectionStateListener() {
+          @Override
+          public void onRedisConnected(RedisChannelHandler<?, ?> handler, SocketAddress address) {
+            action.run();
+          }
+        });
   }
 
   /**

@@ -25,7 +25,9 @@ import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
 import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.StreamBuffers;
 import io.kodama.core.live.memory.MemoryLiveEventBus;
+import io.kodama.core.live.memory.MemoryStreamBuffers;
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.memory.MemoryPresence;
@@ -204,6 +206,7 @@ public final class ApiFixture {
   public final ApiKeyService apiKeys =
       new ApiKeyService(tokenStore, Optional.of(CONFIGURED_KEY), CLOCK);
   public final ApiKeyMonitor apiKeyWatch = new ApiKeyMonitor(tokenStore);
+  public final MemoryStreamBuffers streams = new MemoryStreamBuffers();
   public final MemoryCallBus calls = new MemoryCallBus();
   public final MemoryLiveEventBus live =
       new MemoryLiveEventBus(1_000, 256 * 1024, System::nanoTime);
@@ -421,6 +424,7 @@ public final class ApiFixture {
             delivery,
             presence,
             live,
+            streams,
             calls,
             new MemoryDeliveryReceipts(System::nanoTime),
             new MemoryRateLimiter(options.rateLimitNanos)),
@@ -460,6 +464,7 @@ public final class ApiFixture {
       Delivery delivery,
       Presence presence,
       LiveEventBus live,
+      StreamBuffers streams,
       CallBus calls,
       DeliveryReceipts receipts,
       RateLimiter limiter)

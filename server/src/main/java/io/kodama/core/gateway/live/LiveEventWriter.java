@@ -80,6 +80,10 @@ final class LiveEventWriter {
     }
   }
 
+  boolean isMember(RoomId room) {
+    return connection.isMember(room);
+  }
+
   ByteBufAllocator allocator() {
     return connection.channel().alloc();
   }

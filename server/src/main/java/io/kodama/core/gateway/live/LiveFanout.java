@@ -112,10 +112,17 @@ public final class LiveFanout {
     if (events.isEmpty() || subscriptions.isEmpty()) {
       return 0;
     }
+    List<LiveEvent> publicEvents = events.stream().filter(event -> !event.isForMembers()).toList();
+    boolean allPublic = publicEvents.size() == events.size();
     ByteBuf frames = encode(subscriptions.getFirst().writer().allocator(), events);
     try {
       for (int i = subscriptions.size() - 1; i >= 0; i--) {
-        subscriptions.get(i).writer().send(frames, events);
+        LiveEventWriter writer = subscriptions.get(i).writer();
+        if (allPublic || writer.isMember(events.getFirst().roomId())) {
+          writer.send(frames, events);
+        } else {
+          writer.send(publicEvents);
+        }
       }
     } finally {
       frames.release();

@@ -32,12 +32,17 @@ sealed interface LiveChannelMessage {
   int MARK = 2;
   int COUNT = 3;
 
+  /**
+   * Like {@link #EVENTS}. Hides events from older servers, which would send them to non-members.
+   */
+  int MEMBER_EVENTS = 4;
+
   default byte[] write() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       switch (this) {
         case Events(List<LiveEvent> events) -> {
-          out.writeByte(EVENTS);
+          out.writeByte(events.stream().anyMatch(LiveEvent::isForMembers) ? MEMBER_EVENTS : EVENTS);
           for (LiveEvent event : events) {
             write(event, out);
           }
@@ -62,7 +67,7 @@ sealed interface LiveChannelMessage {
   static Optional<LiveChannelMessage> read(RoomId room, byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       return switch (in.readUnsignedByte()) {
-        case EVENTS -> {
+        case EVENTS, MEMBER_EVENTS -> {
           List<LiveEvent> events = new ArrayList<>(1);
           while (in.available() > 0) {
             events.add(readEvent(room, in));
