@@ -768,6 +768,8 @@ components:
           confirmations: {$ref: "#/components/schemas/Confirmations"}
           forwarded: {$ref: "#/components/schemas/Forwarded"}
           call: {$ref: "#/components/schemas/CallSummary"}
+          streaming: {type: boolean, description: True while `content` is the placeholder of a streamed answer.}
+          interrupted: {type: boolean, description: True if the server ended a streamed answer before the bot finished it.}
           links: {$ref: "#/components/schemas/LinkPreviews"}
           rev: {$ref: "#/components/schemas/Rev"}
           edited_at: {$ref: "#/components/schemas/Timestamp"}
@@ -1045,14 +1047,15 @@ components:
     event_told:
       summary: |
         Delivers a live event from a watched room. The server itself publishes `watchers`, the number of connections that watch the
-        room.
+        room. Only members receive `$stream`, a piece of a streamed answer with the data `seq`, `offset` (in UTF-16 code units) and
+        `text`, and `$status`, the status of a bot with the data `text` and optionally `thread_seq`. Clients cannot publish these.
       payload:
         type: object
         required: [type, room_id, name, data]
         properties:
           type: {const: event}
           room_id: {$ref: "#/components/schemas/Id"}
-          name: {$ref: "#/components/schemas/EventName"}
+          name: {anyOf: [{$ref: "#/components/schemas/EventName"}, {enum: [$stream, $status]}]}
           data: {$ref: "#/components/schemas/EventData"}
           keep: {$ref: "#/components/schemas/Keep"}
           user_id:
@@ -1223,6 +1226,8 @@ components:
         confirmations: {$ref: "#/components/schemas/Confirmations"}
         forwarded: {$ref: "#/components/schemas/Forwarded"}
         call: {$ref: "#/components/schemas/CallSummary"}
+        streaming: {type: boolean, description: True while `content` is the placeholder of a streamed answer.}
+        interrupted: {type: boolean, description: True if the server ended a streamed answer before the bot finished it.}
         links: {$ref: "#/components/schemas/LinkPreviews"}
         rev: {$ref: "#/components/schemas/Rev"}
         edited_at: {$ref: "#/components/schemas/Timestamp"}

@@ -60,10 +60,11 @@ info:
     | 409 | `only_way_in` | This is the account's only sign-in method. Set a password first. |
     | 409 | `last_admin` | This is the last administrator. Make another user an administrator first. |
     | 409 | `taken` | The file is attached to a message. Delete the message instead. |
+    | 409 | `offset_mismatch` | The piece does not fit the text of the stream. Send the whole text again with offset 0. |
     | 409 | `other_offset` | The upload offset is wrong. Get the current offset with `HEAD` and resume from there. |
     | 409 | `changed` | The message or sidebar was changed concurrently. For a message, `message` contains its current state. |
     | 409 | `deleted` | The message has been deleted. |
-    | 409 | `closed` | The poll is closed and accepts no more votes. |
+    | 409 | `closed` | The poll is closed and accepts no more votes, or the stream has ended. |
     | 409 | `sent` | The scheduled message has already been sent. Edit or delete it in its room. |
     | 409 | `managed` | A directory or identity provider manages the password or the group's members. Make the change there. |
     | 409 | `not_configured` | LDAP is not configured. Add the `ldap.*` settings and restart the server. |
@@ -3182,6 +3183,166 @@ paths:
                 value: {seqs: [12, 15]}
       responses:
         "204": {description: The mentions are marked as read.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/streams:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: startStream
+      x-permission: write
+      tags: [messages]
+      summary: Start a streamed answer
+      description: |
+        Only for bots. Commits a placeholder message with `streaming: true`. A retry with the same `client_id` returns the same message.
+        The server ends the stream after `streams.idle-timeout` without an append, and at the first append after 30 minutes.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/StreamStart"}
+            examples:
+              answer:
+                value: {client_id: 0b6f3c1e-52d4-4c7a-9a41-6e0d8f2b7c35}
+      responses:
+        "201":
+          description: The placeholder.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Message"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/streams/{seq}:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    get:
+      operationId: getStream
+      x-permission: read
+      tags: [messages]
+      summary: Get the text of a streamed answer
+      description: |
+        Returns the text so far, or the content of a message that is not streaming. Watch the room first to receive the following
+        `$stream` events.
+      responses:
+        "200":
+          description: The text.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/StreamProgress"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/streams/{seq}/append:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    post:
+      operationId: appendStream
+      x-permission: write
+      tags: [messages]
+      summary: Append to a streamed answer
+      description: |
+        Sends a piece to the members who watch the room, without storing it. Text that the server already has is skipped, so a retry is
+        safe. The whole text can have 32 KiB in UTF-8. A rejected piece leaves the stream open.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/StreamPiece"}
+            examples:
+              answer:
+                value: {offset: 0, text: "The build "}
+      responses:
+        "200":
+          description: The piece was appended.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/StreamLength"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/StreamConflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/streams/{seq}/finish:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    post:
+      operationId: finishStream
+      x-permission: write
+      tags: [messages]
+      summary: Finish a streamed answer
+      description: |
+        Stores the final text, without marking the message as edited. Idempotent. With `content`, it also replaces an interrupted text.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/StreamFinish"}
+            examples:
+              answer:
+                value: {content: The build has passed.}
+      responses:
+        "200":
+          description: The final message.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Message"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/StreamConflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/bot-status:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    put:
+      operationId: setBotStatus
+      x-permission: write
+      tags: [messages]
+      summary: Show the status of a bot
+      description: |
+        Only for bots. Sends a `$status` event to the members who watch the room, and a `typing` frame. The status is not stored.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/BotStatus"}
+            examples:
+              answer:
+                value: {text: is thinking…}
+      responses:
+        "204":
+          description: The status was published.
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -7593,6 +7754,15 @@ components:
             properties:
               status: {const: 409}
               code: {enum: [changed, deleted]}
+    StreamConflict:
+      description: The offset does not fit the text so far, the stream has ended, or its message was deleted.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 409}
+              code: {enum: [offset_mismatch, closed, deleted]}
     PollClosed:
       description: The poll is closed or its message has been deleted.
       content:
@@ -7745,6 +7915,7 @@ components:
             - only_way_in
             - last_admin
             - taken
+            - offset_mismatch
             - other_offset
             - other_version
             - other_type
@@ -8615,6 +8786,8 @@ components:
         forwarded: {$ref: "#/components/schemas/Forwarded"}
         links: {$ref: "#/components/schemas/LinkPreviews"}
         call: {$ref: "#/components/schemas/CallSummary"}
+        streaming: {type: boolean, description: True while `content` is the placeholder of a streamed answer.}
+        interrupted: {type: boolean, description: True if the server ended a streamed answer before the bot finished it.}
         rev:
           type: integer
           format: int64
@@ -8744,6 +8917,45 @@ components:
           description: |
             If the request starts a call, makes it an external meeting with a `meeting_url`. Returns 422 unless `meeting_url_template` is
             set. A meeting rings like a call, but has up to 1,000 participants and no ICE servers.
+    StreamStart:
+      type: object
+      description: The fields have the same meaning as when sending a message.
+      required: [client_id]
+      properties:
+        client_id: {$ref: "#/components/schemas/ClientId"}
+        quote_seq: {type: [integer, "null"], minimum: 1}
+        thread_seq: {type: [integer, "null"], minimum: 1}
+        in_room: {type: [boolean, "null"]}
+        quiet: {type: [boolean, "null"]}
+    StreamPiece:
+      type: object
+      required: [offset, text]
+      properties:
+        offset: {type: integer, minimum: 0, maximum: 2147483647, description: The length of the preceding text in UTF-16 code units.}
+        text: {type: string, description: It may start or end within a surrogate pair. An empty text keeps the stream open.}
+    StreamLength:
+      type: object
+      required: [length]
+      properties:
+        length: {type: integer, minimum: 0, description: The offset of the next piece.}
+    StreamFinish:
+      type: object
+      properties:
+        content: {type: [string, "null"], description: The whole final text. The default is the appended text.}
+        buttons:
+          oneOf: [{type: array, maxItems: 5, items: {$ref: "#/components/schemas/Button"}}, {type: "null"}]
+    StreamProgress:
+      type: object
+      required: [text, streaming]
+      properties:
+        text: {type: string}
+        streaming: {type: boolean}
+    BotStatus:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string, maxLength: 200, description: Shown after the name of the bot. An empty text clears the status.}
+        thread_seq: {type: [integer, "null"], minimum: 1, description: The thread in which the bot will answer.}
     CallLeave:
       type: object
       required: [session_id]

@@ -26,6 +26,7 @@ import io.kodama.feature.search.SearchFeature;
 import io.kodama.feature.sidebar.SidebarFeature;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.slack.SlackFeature;
+import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.feature.users.UsersFeature;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class Features {
     var email = add(new EmailFeature(core, signIn, invitations));
     var attachments = add(new AttachmentsFeature(core));
     var integrations = add(new IntegrationsFeature(core));
+    add(new StreamsFeature(core));
     add(new GuestsFeature(core));
     add(new ModerationFeature(core));
     add(new LdapFeature(core, signIn, groups));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param links the link previews, in text order
  * @param linksRemoved whether the author has removed the link previews permanently
  * @param call null unless the server posted the message at the end of a call
- * @param streaming whether the content is a placeholder for an answer that is still being written
+ * @param stream null unless the message is a streamed answer
  * @param source the JSON from which the content was converted, so that a Slack bot can read back
  *     what it sent. Clients never receive it, and an edit removes it.
  */
@@ -25,10 +25,10 @@ public record MessageExtras(
     List<Link> links,
     boolean linksRemoved,
     @Nullable Call call,
-    boolean streaming,
+    @Nullable StreamState stream,
     @Nullable String source) {
   public static final MessageExtras NONE =
-      new MessageExtras(List.of(), null, null, null, List.of(), false, null, false, null);
+      new MessageExtras(List.of(), null, null, null, List.of(), false, null, null, null);
 
   public boolean isEmpty() {
     return groupMentions.isEmpty()
@@ -37,7 +37,7 @@ public record MessageExtras(
         && links.isEmpty()
         && !linksRemoved
         && call == null
-        && !streaming
+        && stream == null
         && source == null;
   }
 
@@ -52,6 +52,16 @@ public record MessageExtras(
         || (poll != null && poll.options().stream().anyMatch(option -> option.count() > 0));
   }
 
+  /** Returns true if the content is a placeholder for an answer that is still being written. */
+  public boolean streaming() {
+    return stream instanceof StreamState.Open;
+  }
+
+  /** Returns true if the server ended the stream, so that the text may be incomplete. */
+  public boolean interrupted() {
+    return stream instanceof StreamState.Ended ended && ended.interrupted();
+  }
+
   public boolean isMissedCall() {
     return call != null && call.missed();
   }
@@ -63,71 +73,47 @@ public record MessageExtras(
 
   public MessageExtras withGroupMentions(List<GroupMention> mentions) {
     return new MessageExtras(
-        mentions, poll, confirmations, forwarded, links, linksRemoved, call, streaming, source);
+        mentions, poll, confirmations, forwarded, links, linksRemoved, call, stream, source);
   }
 
   public MessageExtras withPoll(@Nullable Poll value) {
     return new MessageExtras(
-        groupMentions,
-        value,
-        confirmations,
-        forwarded,
-        links,
-        linksRemoved,
-        call,
-        streaming,
-        source);
+        groupMentions, value, confirmations, forwarded, links, linksRemoved, call, stream, source);
   }
 
   public MessageExtras withConfirmations(@Nullable Confirmations value) {
     return new MessageExtras(
-        groupMentions, poll, value, forwarded, links, linksRemoved, call, streaming, source);
+        groupMentions, poll, value, forwarded, links, linksRemoved, call, stream, source);
   }
 
   public MessageExtras withForwarded(@Nullable Forwarded value) {
     return new MessageExtras(
-        groupMentions, poll, confirmations, value, links, linksRemoved, call, streaming, source);
+        groupMentions, poll, confirmations, value, links, linksRemoved, call, stream, source);
   }
 
   public MessageExtras withLinks(List<Link> value) {
     return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        forwarded,
-        value,
-        linksRemoved,
-        call,
-        streaming,
-        source);
+        groupMentions, poll, confirmations, forwarded, value, linksRemoved, call, stream, source);
   }
 
   public MessageExtras withLinksRemoved() {
     return new MessageExtras(
-        groupMentions, poll, confirmations, forwarded, List.of(), true, call, streaming, source);
+        groupMentions, poll, confirmations, forwarded, List.of(), true, call, stream, source);
   }
 
   public MessageExtras withCall(@Nullable Call value) {
     return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        forwarded,
-        links,
-        linksRemoved,
-        value,
-        streaming,
-        source);
+        groupMentions, poll, confirmations, forwarded, links, linksRemoved, value, stream, source);
   }
 
-  public MessageExtras withStreaming(boolean value) {
+  public MessageExtras withStream(@Nullable StreamState value) {
     return new MessageExtras(
         groupMentions, poll, confirmations, forwarded, links, linksRemoved, call, value, source);
   }
 
   public MessageExtras withSource(@Nullable String value) {
     return new MessageExtras(
-        groupMentions, poll, confirmations, forwarded, links, linksRemoved, call, streaming, value);
+        groupMentions, poll, confirmations, forwarded, links, linksRemoved, call, stream, value);
   }
 
   /**

@@ -13,7 +13,8 @@ public record SendOptions(
   public static final SendOptions NONE = new SendOptions(null, false, null);
 
   /** The options of the placeholder of a streamed answer. */
-  public static final SendOptions STREAMING = of(MessageExtras.NONE.withStreaming(true));
+  public static final SendOptions STREAMING =
+      of(MessageExtras.NONE.withStream(new StreamState.Open()));
 
   public SendOptions(@Nullable Poll poll, boolean confirm, @Nullable ForwardSource forward) {
     this(poll, confirm, forward, MessageExtras.NONE);

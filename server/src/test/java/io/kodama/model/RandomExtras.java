@@ -47,7 +47,9 @@ public final class RandomExtras {
         random.nextBoolean()
             ? null
             : new MessageExtras.Call(random.nextInt(100_000), List.of(new UserId(id)), full),
-        random.nextBoolean(),
+        random.nextBoolean()
+            ? null
+            : full ? new StreamState.Ended(id, random.nextBoolean()) : new StreamState.Open(),
         random.nextBoolean() ? null : "{\"text\":\"*a*\"}");
   }
 }

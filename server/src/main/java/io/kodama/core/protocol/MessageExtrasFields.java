@@ -37,6 +37,7 @@ final class MessageExtrasFields {
       writeCall(json, extras.call());
     }
     writeFlag(json, "streaming", extras.streaming());
+    writeFlag(json, "interrupted", extras.interrupted());
   }
 
   private static void writeCall(JsonGenerator json, Call call) throws IOException {

@@ -7,6 +7,7 @@ import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
 import io.kodama.model.Reaction;
+import io.kodama.model.StreamState;
 import io.kodama.model.UserId;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,7 +167,8 @@ public final class MessageChangeRules {
     if (!message.userId().equals(request.userId())) {
       return rejected(RejectionReason.NOT_ALLOWED);
     }
-    if (!message.extras().streaming()) {
+    boolean repairs = message.extras().interrupted() && !finish.interrupted();
+    if (!message.extras().streaming() && !repairs) {
       return new Verdict.Unchanged();
     }
     RejectionReason violation = validateContent(message, finish.content(), true);
@@ -178,9 +180,19 @@ public final class MessageChangeRules {
     return new Verdict.Changed(withSource(finished.withButtons(finish.buttons()), finish.source()));
   }
 
-  /** Sets the source of a message whose text was replaced, which also ends its stream. */
+  /** Ends a message's stream, if it has one, because the change has replaced its text. */
+  public static Message withStreamEnded(Message changed, Change change) {
+    StreamState stream = changed.extras().stream();
+    if (stream == null) {
+      return changed;
+    }
+    long rev = stream instanceof StreamState.Ended ended ? ended.rev() : changed.revision().rev();
+    boolean interrupted = change instanceof Change.FinishStream finish && finish.interrupted();
+    return changed.with(changed.extras().withStream(new StreamState.Ended(rev, interrupted)));
+  }
+
   private static Message withSource(Message rewritten, @Nullable String source) {
-    return rewritten.with(rewritten.extras().withStreaming(false).withSource(source));
+    return rewritten.with(rewritten.extras().withSource(source));
   }
 
   private static Verdict delete(Message message, ChangeRequest request) {

@@ -55,10 +55,18 @@ public interface MessageChangeStore {
 
     /**
      * Replaces the placeholder of a streamed answer with the final text, without marking the
-     * message as edited. Does nothing if the message is no longer streaming.
+     * message as edited. Does nothing once the stream has ended, except that the bot can replace an
+     * interrupted text.
+     *
+     * @param interrupted whether the server ends the stream in place of the bot
      */
-    record FinishStream(String content, List<Button> buttons, @Nullable String source)
-        implements Change {}
+    record FinishStream(
+        String content, List<Button> buttons, @Nullable String source, boolean interrupted)
+        implements Change {
+      public FinishStream(String content, List<Button> buttons, @Nullable String source) {
+        this(content, buttons, source, false);
+      }
+    }
 
     record Delete() implements Change {}
 

@@ -14,6 +14,7 @@ import io.kodama.model.MessageExtras.GroupMention;
 import io.kodama.model.MessageExtras.Link;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
+import io.kodama.model.StreamState;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.Json;
 import java.time.Instant;
@@ -63,6 +64,9 @@ public final class MessageExtrasJson {
     }
     if (extras.streaming()) {
       json.put("streaming", true);
+    }
+    if (extras.stream() instanceof StreamState.Ended(long rev, boolean interrupted)) {
+      json.put("stream_end", rev).put("interrupted", interrupted);
     }
     if (extras.source() != null) {
       json.put("source", extras.source());
@@ -129,11 +133,19 @@ public final class MessageExtrasJson {
           json.path("links").valueStream().map(MessageExtrasJson::link).toList(),
           json.path("links_removed").booleanValue(),
           json.has("call") ? call(json.path("call")) : null,
-          json.path("streaming").booleanValue(),
+          stream(json),
           json.path("source").textValue());
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("The stored extras of a message are not valid JSON", e);
     }
+  }
+
+  private static @Nullable StreamState stream(JsonNode json) {
+    if (json.has("stream_end")) {
+      return new StreamState.Ended(
+          json.path("stream_end").longValue(), json.path("interrupted").booleanValue());
+    }
+    return json.has("streaming") ? new StreamState.Open() : null;
   }
 
   private static GroupMention groupMention(JsonNode json) {

@@ -37,6 +37,7 @@ record NotificationDigest(Message newest, int count, Instant since) {
         break;
       }
       if (!message.userId().equals(user)
+          && !message.extras().streaming()
           && !addressees.blocks().hides(message, user)
           && !message.timestamp().isBefore(notBefore)
           && !message.timestamp().isBefore(member.joinedAt())

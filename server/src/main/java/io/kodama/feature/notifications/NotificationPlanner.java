@@ -4,6 +4,7 @@ import io.kodama.core.presence.Presence;
 import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.core.store.RoomHead;
 import io.kodama.feature.notifications.GracePeriodTracker.PendingRoom;
+import io.kodama.feature.notifications.store.EndedStreams;
 import io.kodama.feature.notifications.store.MessageConsumer;
 import io.kodama.feature.notifications.store.MessageConsumer.Backlog;
 import io.kodama.feature.notifications.store.MessageConsumer.Purpose;
@@ -169,12 +170,20 @@ final class NotificationPlanner {
     List<Range> ranges = new ArrayList<>();
     pendingRooms.forEach(
         pendingRoom -> ranges.addAll(List.of(maturedRange(pendingRoom), freshRange(pendingRoom))));
+    // A streamed answer counts as new when its final text is stored.
+    Map<RoomId, List<Range>> streams =
+        new EndedStreams(store.database()).among(edits(pendingRooms));
+    streams.values().forEach(ranges::addAll);
     Map<Range, List<Message>> newest = store.findNewestMessages(ranges, MAX_MESSAGES_PER_ROOM);
     MessageAddressees addressees =
         MessageAddressees.load(newest.values().stream().flatMap(List::stream).toList(), store);
     Map<RoomId, NewMessages> newMessages = new HashMap<>();
     for (PendingRoom pendingRoom : pendingRooms) {
-      List<Message> matured = newest.getOrDefault(maturedRange(pendingRoom), List.of());
+      List<Message> matured =
+          new ArrayList<>(newest.getOrDefault(maturedRange(pendingRoom), List.of()));
+      for (Range stream : streams.getOrDefault(pendingRoom.roomId(), List.of())) {
+        matured.addAll(newest.getOrDefault(stream, List.of()));
+      }
       List<Message> fresh = newest.getOrDefault(freshRange(pendingRoom), List.of());
       newMessages.put(
           pendingRoom.roomId(), new NewMessages(pendingRoom, matured, fresh, addressees));

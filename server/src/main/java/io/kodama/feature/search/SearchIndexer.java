@@ -291,7 +291,9 @@ final class SearchIndexer implements AutoCloseable {
 
   /** Reactions and pins do not change the indexed text. */
   private static boolean hasChangedText(Message message) {
-    return message.isDeleted() || message.revision().editedAt() != null;
+    return message.isDeleted()
+        || message.revision().editedAt() != null
+        || message.extras().stream() != null;
   }
 
   private void commitIfDue() throws IOException {

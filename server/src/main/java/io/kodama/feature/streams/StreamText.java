@@ -16,6 +16,9 @@ record StreamText(Predicate<String> hasBlockedWord) {
   /** Code units before a piece that are checked with it. Twice the longest blocked phrase. */
   static final int CONTEXT = 400;
 
+  /** The content of a stream that ended without text. */
+  static final String NO_TEXT = "…";
+
   /**
    * The effect of a valid piece.
    *
@@ -33,16 +36,11 @@ record StreamText(Predicate<String> hasBlockedWord) {
   Growth check(Snapshot buffer, String piece) {
     int bytes = buffer.bytes() + piece.chars().map(StreamText::utf8Bytes).sum();
     if (bytes > MessageText.MAX_OTHER_BYTES) {
-      throw ApiException.of(
-          Code.TOO_LARGE,
-          "A streamed answer can have at most %d bytes. Finish it and continue in a new one."
-              .formatted(MessageText.MAX_OTHER_BYTES));
+      throw tooLong();
     }
     String context = context(buffer);
     String after = visiblePart(context + piece);
-    if (!ApiJson.isText(after)) {
-      throw ApiException.invalid("text must not contain a NUL character or a lone surrogate");
-    }
+    requireText(after);
     if (hasBlockedWord.test(after)) {
       throw MessageSubmitter.toProblem(Reason.BLOCKED_WORD);
     }
@@ -55,16 +53,38 @@ record StreamText(Predicate<String> hasBlockedWord) {
    * that is blocked unless the next piece continues it.
    */
   String visiblePart(String text) {
-    int end = text.length();
-    if (end > 0 && Character.isHighSurrogate(text.charAt(end - 1))) {
-      end--;
-    }
+    int end = wholeCharacters(text).length();
     if (hasBlockedWord.test(text.substring(0, end))) {
       while (SearchCharacters.followsWord(text, end)) {
         end = text.offsetByCodePoints(end, -1);
       }
     }
     return text.substring(0, end);
+  }
+
+  /** Returns the text without half a surrogate pair at its end. */
+  static String wholeCharacters(String text) {
+    boolean isCut = !text.isEmpty() && Character.isHighSurrogate(text.charAt(text.length() - 1));
+    return isCut ? text.substring(0, text.length() - 1) : text;
+  }
+
+  /** Throws unless the piece can be a part of some valid text. */
+  static void requireFragment(String piece) {
+    boolean isCut = !piece.isEmpty() && Character.isLowSurrogate(piece.charAt(0));
+    requireText(wholeCharacters(piece.substring(isCut ? 1 : 0)));
+  }
+
+  private static void requireText(String text) {
+    if (!ApiJson.isText(text)) {
+      throw ApiException.invalid("text must not contain a NUL character or a lone surrogate");
+    }
+  }
+
+  static ApiException tooLong() {
+    return ApiException.of(
+        Code.TOO_LARGE,
+        "A streamed answer can have at most %d bytes. Finish it and continue in a new one."
+            .formatted(MessageText.MAX_OTHER_BYTES));
   }
 
   /** Returns the tail without a cut word at its start, which could look like a blocked one. */

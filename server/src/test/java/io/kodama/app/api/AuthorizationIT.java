@@ -583,7 +583,9 @@ public class AuthorizationIT {
     return switch (call.get(0) + call.get(1)) {
       case "PATCH/" -> Map.of("name", "renamed");
       case "PATCH/messages/{seq}" -> Map.of("content", "hello again");
-      case "POST/messages" -> ApiFixture.newMessage("hello");
+      case "POST/streams/{seq}/append", "PUT/bot-status" -> Map.of("offset", 0, "text", "hello");
+      case "POST/messages", "POST/streams", "POST/streams/{seq}/finish" ->
+          ApiFixture.newMessage("hello");
       case "POST/read", "POST/unread", "POST/messages/{seq}/thread/read" -> Map.of("seq", 0);
       case "POST/mentions/read" -> Map.of("all", true);
       case "POST/messages/{seq}/report" -> Map.of("reason", "spam");

@@ -235,6 +235,11 @@ final class AuthorizationTables {
       POST    /call                      | 422 422 422 404 404 404
       POST    /call/leave                | 204 204 204 404 404 404
       POST    /call/decline              | 204 204 204 404 404 404
+      POST    /streams                   | 403 403 403 404 404 404
+      GET     /streams/{seq}             | 200 200 200 404 404 404
+      POST    /streams/{seq}/append      | 403 403 403 404 404 404
+      POST    /streams/{seq}/finish      | 403 403 403 404 404 404
+      PUT     /bot-status                | 403 403 403 404 404 404
       """);
 
   /**
@@ -329,6 +334,11 @@ final class AuthorizationTables {
       POST    /call                      | 404 404 422 404 404 404
       POST    /call/leave                | 404 404 204 404 404 404
       POST    /call/decline              | 404 404 204 404 404 404
+      POST    /streams                   | 404 404 403 404 404 404
+      GET     /streams/{seq}             | 404 404 200 404 404 404
+      POST    /streams/{seq}/append      | 404 404 403 404 404 404
+      POST    /streams/{seq}/finish      | 404 404 403 404 404 404
+      PUT     /bot-status                | 404 404 403 404 404 404
       """);
 
   /** The calls whose status differs for a guest, who is a room admin in those of a room. */

@@ -153,6 +153,7 @@ public final class ChangeBatch {
         Message state = next.withRev(rev);
         if (content != null) {
           state = mentionResolver.withGroupMentions(state, content);
+          state = MessageChangeRules.withStreamEnded(state, request.change());
         }
         recordChange(message, state);
         responses.record(request, state);

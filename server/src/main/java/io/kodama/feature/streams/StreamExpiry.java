@@ -1,0 +1,78 @@
+package io.kodama.feature.streams;
+
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.live.StreamBuffers;
+import io.kodama.core.live.StreamBuffers.Key;
+import io.kodama.core.live.StreamBuffers.Snapshot;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.model.Message;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+
+/**
+ * Ends abandoned streams with their text so far. Every API process runs it, and only the first to
+ * end a stream changes the message. The bot need not be a member any longer.
+ */
+record StreamExpiry(
+    StreamStore store,
+    StreamBuffers buffers,
+    StreamText texts,
+    RoomChangePublisher publisher,
+    Duration idleTimeout,
+    InstantSource clock) {
+
+  /** Ends the idle streams. Runs one query if none is open. */
+  void runOnce() {
+    interruptIdleSince(clock.instant().minus(idleTimeout));
+  }
+
+  void interruptAll() {
+    interruptIdleSince(Instant.MAX);
+  }
+
+  private void interruptIdleSince(Instant deadline) {
+    for (Key key : store.listOpen()) {
+      if (buffers.read(key, 0).orElse(Snapshot.EMPTY).appendedAt().isBefore(deadline)) {
+        store
+            .find(key)
+            .filter(message -> message.timestamp().isBefore(deadline))
+            .ifPresent(this::interrupt);
+      }
+    }
+  }
+
+  /** Stores the text so far and marks the message as interrupted. */
+  void interrupt(Message placeholder) {
+    Key key = Key.of(placeholder);
+    String text = texts.visiblePart(buffers.seal(key).orElse(Snapshot.EMPTY).tail());
+    // The store rejects a text that is blank or mentions more members than the bot may.
+    for (String content : List.of(text, text.replaceAll("\\B@", ""), StreamText.NO_TEXT)) {
+      if (commit(placeholder, content) instanceof Outcome.Done(Message ended)) {
+        publisher.publishSignal(
+            new RoomSignal.MessagesChanged(key.roomId(), ended.revision().rev()));
+        break;
+      }
+    }
+    buffers.remove(key);
+  }
+
+  private Outcome commit(Message placeholder, String text) {
+    String content =
+        text.isEmpty() || texts.hasBlockedWord().test(text) ? StreamText.NO_TEXT : text;
+    ChangeRequest request =
+        new ChangeRequest(
+            placeholder.roomId(),
+            placeholder.seq(),
+            placeholder.userId(),
+            new Change.FinishStream(content, List.of(), null, true),
+            false,
+            Instant.EPOCH,
+            clock.instant());
+    return store.stores().changes().apply(List.of(request)).getFirst();
+  }
+}
