@@ -43,6 +43,9 @@ export default defineConfig({
     proxy: {
       "/api": backend,
       "/health": backend,
+      "/oauth/": backend,
+      "/.well-known/": backend,
+      "/slack/": { target: backend, ws: true },
       "/ws": { target: backend, ws: true },
     },
   },
