@@ -6405,6 +6405,26 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/slack/unsupported-methods:
+    get:
+      operationId: listUnsupportedSlackMethods
+      x-permission: admin_read
+      tags: [administration]
+      summary: List the unsupported Slack methods that bots called
+      description: Counts the calls below `/slack/api/` that returned `unknown_method`, for up to 100 methods per bot, until the bot is deleted.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: One entry per bot and method, most called first.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UnsupportedSlackMethods"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /admin/bots:
     get:
       operationId: listBots
@@ -9846,6 +9866,20 @@ components:
         used_at:
           $ref: "#/components/schemas/Timestamp"
           description: When the bot was last active, accurate to the hour. Absent if it has never been active.
+    UnsupportedSlackMethods:
+      type: object
+      required: [methods]
+      properties:
+        methods:
+          type: array
+          items:
+            type: object
+            required: [user_id, method, calls, last_called_at]
+            properties:
+              user_id: {$ref: "#/components/schemas/Id"}
+              method: {type: string, maxLength: 80, examples: [views.open]}
+              calls: {type: integer, minimum: 1}
+              last_called_at: {$ref: "#/components/schemas/Timestamp"}
     Bots:
       type: object
       required: [bots]

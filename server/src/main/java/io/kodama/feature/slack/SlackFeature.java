@@ -21,7 +21,9 @@ import io.kodama.feature.slack.chat.FileTransferRoutes;
 import io.kodama.feature.slack.chat.HistoryMethods;
 import io.kodama.feature.slack.chat.PinMethods;
 import io.kodama.feature.slack.chat.ReactionMethods;
+import io.kodama.feature.slack.directory.DirectoryMethods;
 import io.kodama.feature.slack.messages.SlackFileJson;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.StartupException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ import java.util.function.UnaryOperator;
   EmojiFeature.class,
   GroupsFeature.class,
   RoomsFeature.class,
+  GroupsFeature.class,
   IntegrationsFeature.class
 })
 public record SlackFeature(
@@ -51,6 +54,7 @@ public record SlackFeature(
             new ChannelNameStore(core.database()));
     SlackTimestamps timestamps = new SlackTimestamps(core.stores().messages());
     List<SlackMethods> methods = new ArrayList<>();
+    methods.add(new DirectoryMethods(core, api, rooms, channels));
     ChatContext chat = new ChatContext(core, api, channels);
     StagedUploads uploads = new StagedUploads(attachments.files(), core.teamSettings(), core.ids());
     methods.add(new ChatMethods(chat));
@@ -63,10 +67,19 @@ public record SlackFeature(
             SlackFileJson.BASE,
             UnaryOperator.identity(),
             new FileTransferRoutes(uploads, api.authentication()));
+    var unsupported = new UnsupportedMethodStore(core.database(), core.clock());
+    api.add(new UnsupportedMethodRoutes(unsupported));
+    core.metrics().register(MethodRegistry.CALLS);
+    var registry = new MethodRegistry(methods, unsupported, core.metrics());
     api.api()
         .mount(
             WebApiRoutes.BASE,
             WebApiRoutes::convertError,
-            new WebApiRoutes(methods, integrations.bots(), api.settings().maxRequests()));
+            new WebApiRoutes(registry, integrations.bots(), api.settings().maxRequests()));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(UnsupportedMethodStore.ERASE_USER);
   }
 }

@@ -17,19 +17,11 @@ import io.kodama.feature.integrations.bots.BotStore.TokenOwner;
 import io.kodama.feature.slack.api.SlackArguments;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackJson;
-import io.kodama.feature.slack.api.SlackMethod;
-import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackRequest;
-import io.kodama.platform.db.StoreUnavailableException;
-import io.kodama.platform.db.UnknownCursorException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Authenticates calls of the Web API and dispatches them to their methods.
@@ -40,20 +32,15 @@ import org.slf4j.LoggerFactory;
 final class WebApiRoutes implements Routes {
   static final String BASE = "/slack/api";
 
-  private static final Logger LOG = LoggerFactory.getLogger(WebApiRoutes.class);
-
-  private final Map<String, SlackMethod.Handler> handlers;
+  private final MethodRegistry methods;
   private final BotService bots;
   private final UserConcurrencyLimit callsPerBot;
 
   /**
    * @param maxRequests the number of requests that the server handles at a time
    */
-  WebApiRoutes(List<SlackMethods> methods, BotService bots, int maxRequests) {
-    this.handlers =
-        methods.stream()
-            .flatMap(group -> group.methods().stream())
-            .collect(Collectors.toUnmodifiableMap(SlackMethod::name, SlackMethod::handler));
+  WebApiRoutes(MethodRegistry methods, BotService bots, int maxRequests) {
+    this.methods = methods;
     this.bots = bots;
     this.callsPerBot = new UserConcurrencyLimit(Math.ceilDiv(maxRequests, 2), "requests");
   }
@@ -95,7 +82,7 @@ final class WebApiRoutes implements Routes {
       TokenOwner bot = authenticate(token);
       try (var _ = callsPerBot.acquire(bot.userId())) {
         return ApiResponse.ok(
-            call(method, new SlackRequest(withCaller(http, bot), bot, arguments)));
+            methods.call(method, new SlackRequest(withCaller(http, bot), bot, arguments)));
       }
     } catch (SlackException e) {
       return ApiResponse.ok(e.toJson());
@@ -134,23 +121,5 @@ final class WebApiRoutes implements Routes {
         http.body(),
         http.headers(),
         null);
-  }
-
-  private ObjectNode call(String method, SlackRequest request) {
-    SlackMethod.Handler handler = handlers.get(method);
-    if (handler == null) {
-      throw new SlackException("unknown_method", "Kodama does not support this method.");
-    }
-    try {
-      return handler.handle(request);
-    } catch (ApiException e) {
-      throw e.code() == Code.RATE_LIMITED ? e : SlackException.of(e);
-    } catch (UnknownCursorException e) {
-      throw new SlackException("invalid_cursor");
-    } catch (StoreUnavailableException e) {
-      LOG.atWarn().addKeyValue("method", method).setCause(e).log("The database is unavailable");
-      throw SlackException.of(
-          Code.BUSY, "The database is unavailable. The call may or may not have taken effect.");
-    }
   }
 }

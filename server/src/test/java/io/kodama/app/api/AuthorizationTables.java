@@ -115,6 +115,7 @@ final class AuthorizationTables {
       GET     /admin/users/{user_id}/deliveries | 403 403 200 200
       GET     /users/me/archive              | 200 200 200 403
       GET     /admin/users/{user_id}/archive | 403 403 200 200
+      GET     /admin/slack/unsupported-methods | 403 403 200 200
       GET     /admin/bots                    | 403 403 200 200
       POST    /admin/bots                    | 403 403 201 409
       PATCH   /admin/bots/{user_id}          | 403 403 404 404

@@ -16,6 +16,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
@@ -41,6 +43,18 @@ public record SlackBot(ApiUser user) {
   /** Calls a method that must fail, and returns the error code. */
   public String error(String method, Object... arguments) {
     return expect(false, call(method, arguments)).required("error").asText();
+  }
+
+  /** Follows the cursors of a method, and returns the items in a field of all pages. */
+  public List<JsonNode> listAll(String method, String field, Object... arguments) {
+    List<JsonNode> items = new ArrayList<>();
+    String cursor = "";
+    do {
+      JsonNode page = ok(method + "?cursor=" + cursor, arguments);
+      page.required(field).forEach(items::add);
+      cursor = page.requiredAt("/response_metadata/next_cursor").asText();
+    } while (!cursor.isEmpty());
+    return items;
   }
 
   private static JsonNode expect(boolean ok, TestResponse response) {

@@ -56,7 +56,8 @@ public record SlackChannels(
         .orElseGet(() -> requirePublic(request, channel));
   }
 
-  private Membership openDirect(SlackRequest request, UserId user) {
+  /** Opens a direct room, which needs the {@code rooms} right. */
+  public Membership openDirect(SlackRequest request, UserId user) {
     request.requireGrant(BotGrant.ROOMS);
     if (user.equals(request.userId())) {
       throw new SlackException("cannot_dm_bot");

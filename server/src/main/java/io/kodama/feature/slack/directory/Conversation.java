@@ -1,0 +1,56 @@
+package io.kodama.feature.slack.directory;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.feature.slack.api.ChannelNameStore;
+import io.kodama.feature.slack.api.SlackChannels;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.model.Room;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A room as one bot sees it.
+ *
+ * @param peer the other user of a direct room
+ * @param creator known only if a bot created the room
+ */
+record Conversation(
+    Room room, boolean joined, @Nullable UserId peer, @Nullable UserId creator, String purpose) {
+  ObjectNode toResponse() {
+    return SlackJson.ok().set("channel", toJson());
+  }
+
+  ObjectNode toJson() {
+    boolean direct = room.type() == RoomType.DIRECT;
+    boolean mpim = room.type() == RoomType.GROUP && room.name() == null;
+    ObjectNode json =
+        SlackJson.object()
+            .put("id", SlackIds.channel(room))
+            .put("context_team_id", SlackIds.TEAM)
+            .put("created", room.createdAt().getEpochSecond())
+            .put("is_channel", !direct && !mpim)
+            .put("is_group", false)
+            .put("is_im", direct)
+            .put("is_mpim", mpim)
+            .put("is_private", room.type() != RoomType.CHANNEL)
+            .put("is_archived", room.archived())
+            .put("is_general", false)
+            .put("is_shared", false)
+            .put("is_ext_shared", false)
+            .put("is_org_shared", false)
+            .put("is_member", joined)
+            .put("num_members", room.membersCount());
+    if (peer != null) {
+      return json.put("user", SlackIds.user(peer));
+    }
+    String name = SlackChannels.nameOf(room);
+    json.put("name", name)
+        .put("name_normalized", ChannelNameStore.normalize(name))
+        .put("creator", creator == null ? "" : SlackIds.user(creator));
+    json.putObject("topic").put("value", room.topic()).put("creator", "").put("last_set", 0);
+    json.putObject("purpose").put("value", purpose).put("creator", "").put("last_set", 0);
+    return json;
+  }
+}

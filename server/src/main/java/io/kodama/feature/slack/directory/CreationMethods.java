@@ -1,0 +1,92 @@
+package io.kodama.feature.slack.directory;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.store.Right;
+import io.kodama.core.store.RoomStore.CreateResult;
+import io.kodama.core.user.ProfileStore.UserProfile;
+import io.kodama.feature.integrations.bots.BotGrant;
+import io.kodama.feature.slack.api.SlackChannels;
+import io.kodama.feature.slack.api.SlackException;
+import io.kodama.feature.slack.api.SlackMethod;
+import io.kodama.feature.slack.api.SlackMethods;
+import io.kodama.feature.slack.api.SlackRequest;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Creates channels, and opens conversations with one or several users. */
+record CreationMethods(SlackChannels channels, ConversationStore store, RoomPolicy policy)
+    implements SlackMethods {
+  /** Slack's limit for a multi-person direct message. */
+  private static final int MAX_USERS = 8;
+
+  @Override
+  public List<SlackMethod> methods() {
+    return List.of(
+        SlackMethod.of("conversations.create", BotGrant.ROOMS, this::create),
+        SlackMethod.of("conversations.open", Right.WRITE, this::open));
+  }
+
+  private ObjectNode create(SlackRequest request) {
+    channels.access().requireNonGuest(request.userId());
+    RoomType type = request.flag("is_private") ? RoomType.GROUP : RoomType.CHANNEL;
+    RoomId room = createRoom(request, type, policy.requireFreeName(request, null), List.of());
+    return store.require(request.userId(), room).toResponse();
+  }
+
+  /** Needs the {@code rooms} right only if the conversation does not exist yet. */
+  private ObjectNode open(SlackRequest request) {
+    UserId bot = request.userId();
+    String channel = request.text("channel");
+    if (channel != null) {
+      return alreadyOpen(bot, channels.requireMember(request, channel).room().roomId());
+    }
+    List<UserProfile> users = policy.requireUsers(request, MAX_USERS);
+    List<UserId> others =
+        users.stream().map(user -> user.user().userId()).filter(id -> !id.equals(bot)).toList();
+    if (others.isEmpty()) {
+      throw new SlackException(users.isEmpty() ? "users_list_not_supplied" : "cannot_dm_bot");
+    }
+    boolean direct = others.size() == 1;
+    Optional<RoomId> existing =
+        direct
+            ? channels.rooms().findDirect(bot, others.getFirst()).map(Room::roomId)
+            : store.findUnnamedGroup(bot, others);
+    if (existing.isPresent()) {
+      return alreadyOpen(bot, existing.get());
+    }
+    if (request.flag("prevent_creation")) {
+      throw RoomAccess.notFound();
+    }
+    if (direct) {
+      return store
+          .require(bot, channels.openDirect(request, others.getFirst()).room().roomId())
+          .toResponse();
+    }
+    request.requireGrant(BotGrant.ROOMS);
+    channels.access().requireNonGuest(bot);
+    RoomId room = createRoom(request, RoomType.GROUP, null, others);
+    users.forEach(user -> policy.offerOwnership(request, room, user));
+    return store.require(bot, room).toResponse();
+  }
+
+  private ObjectNode alreadyOpen(UserId bot, RoomId room) {
+    return store.require(bot, room).toResponse().put("no_op", true).put("already_open", true);
+  }
+
+  private RoomId createRoom(
+      SlackRequest request, RoomType type, @Nullable String name, List<UserId> members) {
+    CreateResult result = channels.creator().create(request.userId(), type, name, members);
+    if (!(result instanceof CreateResult.New(Room room, _))) {
+      throw ApiException.notFound("user");
+    }
+    store.recordCreator(room.roomId(), request.userId());
+    return room.roomId();
+  }
+}

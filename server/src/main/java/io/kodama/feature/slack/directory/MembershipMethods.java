@@ -1,0 +1,99 @@
+package io.kodama.feature.slack.directory;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.store.Right;
+import io.kodama.core.user.ProfileStore.UserProfile;
+import io.kodama.feature.integrations.bots.BotGrant;
+import io.kodama.feature.rooms.MembershipService;
+import io.kodama.feature.slack.api.SlackChannels;
+import io.kodama.feature.slack.api.SlackException;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.feature.slack.api.SlackMethod;
+import io.kodama.feature.slack.api.SlackMethods;
+import io.kodama.feature.slack.api.SlackRequest;
+import io.kodama.model.Role;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Joins and leaves rooms, and invites users. */
+record MembershipMethods(
+    SlackChannels channels,
+    ConversationStore store,
+    RoomPolicy policy,
+    MembershipService memberships)
+    implements SlackMethods {
+  private static final int MAX_INVITED_USERS = 1_000;
+
+  @Override
+  public List<SlackMethod> methods() {
+    return List.of(
+        SlackMethod.of("conversations.join", BotGrant.ROOMS, this::join),
+        SlackMethod.of("conversations.leave", Right.WRITE, this::leave),
+        SlackMethod.of("conversations.invite", BotGrant.ROOMS, this::invite));
+  }
+
+  private ObjectNode join(SlackRequest request) {
+    Conversation before = requireChannel(request);
+    RoomPolicy.requireActive(before.room());
+    if (before.joined()) {
+      return before.toResponse().put("warning", "already_in_channel");
+    }
+    memberships.join(before.room().roomId(), request.userId());
+    return store.require(request.userId(), before.room().roomId()).toResponse();
+  }
+
+  private ObjectNode leave(SlackRequest request) {
+    Conversation conversation = requireChannel(request);
+    if (!conversation.joined()) {
+      return SlackJson.ok().put("not_in_channel", true);
+    }
+    memberships.leave(conversation.room().roomId(), request.userId());
+    return SlackJson.ok();
+  }
+
+  private Conversation requireChannel(SlackRequest request) {
+    Room room = channels.requireVisible(request, request.requiredText("channel"));
+    RoomPolicy.requireNonDirect(room);
+    return store.require(request.userId(), room.roomId());
+  }
+
+  /** An unknown user fails the whole call. A banned user fails it after the others were added. */
+  private ObjectNode invite(SlackRequest request) {
+    UserId bot = request.userId();
+    RoomId room = policy.requireEditable(request).roomId();
+    List<UserProfile> users = policy.requireUsers(request, MAX_INVITED_USERS);
+    List<UserId> ids = users.stream().map(user -> user.user().userId()).toList();
+    if (ids.isEmpty() || ids.contains(bot)) {
+      throw new SlackException(ids.isEmpty() ? "no_user" : "cant_invite_self");
+    }
+    // Adding a member again would demote a room admin.
+    Set<UserId> members = Set.copyOf(channels.rooms().filterMembers(room, ids));
+    if (members.containsAll(ids)) {
+      throw new SlackException("already_in_channel");
+    }
+    List<String> rejected = new ArrayList<>();
+    for (UserProfile user : users) {
+      UserId id = user.user().userId();
+      if (members.contains(id)) {
+        continue;
+      }
+      switch (memberships.put(room, id, Role.MEMBER, bot)) {
+        case ADDED -> policy.offerOwnership(request, room, user);
+        case BANNED, UNKNOWN_USER -> rejected.add(SlackIds.user(id));
+        case UNCHANGED, ROLE_CHANGED, OWNS_IT -> {}
+      }
+    }
+    if (!rejected.isEmpty()) {
+      throw new SlackException(
+          "cant_invite",
+          "These users are banned from the room and were not added: "
+              + String.join(", ", rejected));
+    }
+    return store.require(bot, room).toResponse();
+  }
+}

@@ -1,0 +1,94 @@
+package io.kodama.feature.slack.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.feature.slack.SlackBot;
+import io.kodama.feature.slack.api.SlackIds;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("system")
+class UserMethodsIT {
+  private final ApiFixture fixture = ApiFixture.shared();
+  private final SlackBot plain = SlackBot.create(fixture, "read", "write");
+  private final SlackBot bot = SlackBot.create(fixture, "read", "users");
+  private final ApiUser alice = fixture.createUser();
+  private final String aliceId = SlackIds.user(alice.userId());
+  private final String email = alice.username() + "@example.com";
+
+  @Test
+  void shouldNameTheMissingRight() {
+    for (String method :
+        List.of("users.list", "users.lookupByEmail", "usergroups.list", "usergroups.users.list")) {
+      TestResponse response = plain.call(method);
+      assertThat(
+              List.of(response.text("error"), response.text("needed"), response.text("provided")))
+          .containsExactly("missing_scope", "users", "read,write");
+    }
+  }
+
+  @Test
+  void shouldRevealEmailAndAdministratorsOnlyWithTheRight() {
+    fixture.updateUser(alice, "email", email);
+    String admin = SlackIds.user(fixture.admin().userId());
+
+    assertThat(plain.ok("users.info", "user", aliceId).toString())
+        .contains(alice.username())
+        .doesNotContain(email);
+    assertThat(plain.ok("users.info", "user", admin).at("/user/is_admin").asBoolean()).isFalse();
+    assertThat(bot.ok("users.info", "user", admin).at("/user/is_admin").asBoolean()).isTrue();
+    assertThat(bot.ok("users.profile.get", "user", aliceId).at("/profile/email").asText())
+        .isEqualTo(email);
+    assertThat(
+            bot.ok("users.lookupByEmail", "email", email.toUpperCase(Locale.ROOT))
+                .at("/user/id")
+                .asText())
+        .isEqualTo(aliceId);
+    assertThat(bot.error("users.lookupByEmail", "email", "no" + email))
+        .isEqualTo("users_not_found");
+    assertThat(bot.error("users.info", "user", "U0000000001")).isEqualTo("user_not_found");
+  }
+
+  @Test
+  void shouldPageThroughOnlyThePeersOfAGuestBot() {
+    ApiUser stranger = fixture.createUser();
+    fixture.createGroup(alice, bot.user(), plain.user());
+    fixture.updateUser(bot.user(), "guest", true);
+
+    assertThat(bot.listAll("users.list", "members", "limit", 2))
+        .map(user -> user.get("id").asText())
+        .containsExactlyInAnyOrder(aliceId, bot.id(), plain.id());
+    assertThat(bot.error("users.info", "user", SlackIds.user(stranger.userId())))
+        .isEqualTo("user_not_found");
+    assertThat(bot.error("usergroups.list")).isEqualTo("restricted_action");
+  }
+
+  @Test
+  void shouldListGroupsWithTheirMembers() {
+    String handle = fixture.newUsername();
+    String group =
+        fixture
+            .admin()
+            .post("/admin/groups", Map.of("handle", handle, "name", handle))
+            .text("group_id");
+    fixture.admin().put("/admin/groups/" + group + "/members/" + alice.id(), "");
+
+    JsonNode listed =
+        bot.ok("usergroups.list", "include_users", 1)
+            .get("usergroups")
+            .valueStream()
+            .filter(json -> json.get("handle").asText().equals(handle))
+            .findAny()
+            .orElseThrow();
+    assertThat(listed.get("users")).map(JsonNode::asText).containsExactly(aliceId);
+    assertThat(bot.ok("usergroups.users.list", "usergroup", listed.get("id").asText()).get("users"))
+        .isEqualTo(listed.get("users"));
+  }
+}
