@@ -63,6 +63,9 @@ export function isServerPath(path: string): boolean {
   return [
     "/api/",
     "/api-docs",
+    // The cached page's opener policy would detach an OAuth popup from its client.
+    "/authorize/",
+    "/sign-in/",
     "/embed/",
     "/slack/",
     "/oauth/",
