@@ -77,11 +77,14 @@ class ArchitectureTest {
               "com.nimbusds..",
               Set.of(
                   "core.auth",
+                  "feature.mcp",
                   "feature.signin.oidc",
                   "feature.notifications.push..",
                   "platform.mail.smtp")),
-          entry("com.github.benmanes..", Set.of("platform.outbound", "feature.notifications")),
-          entry("net.minidev..", Set.of("feature.signin.oidc")),
+          entry(
+              "com.github.benmanes..",
+              Set.of("platform.outbound", "feature.mcp", "feature.notifications")),
+          entry("net.minidev..", Set.of("feature.mcp", "feature.signin.oidc")),
           entry("com.webauthn4j..", Set.of("feature.signin.passkey")),
           entry("org.jsoup..", Set.of("feature.linkpreviews")),
           entry("com.unboundid..", Set.of("feature.ldap..")),

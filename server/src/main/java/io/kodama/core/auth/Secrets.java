@@ -75,7 +75,8 @@ public final class Secrets {
     }
   }
 
-  private String randomToken() {
+  /** Returns 256 random bits in base64url. */
+  public String randomToken() {
     byte[] bytes = new byte[SECRET_BYTES];
     random.nextBytes(bytes);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);

@@ -36,6 +36,10 @@ record JsonRpcEnvelope(JsonNode body) {
     return body.path("method").asText("");
   }
 
+  boolean calls(McpTool tool) {
+    return method().equals("tools/call") && tool.name().equals(body.at("/params/name").textValue());
+  }
+
   /** Returns the error response for a body that is not a well-formed message. */
   Optional<McpResponse> validate() {
     if (body.isMissingNode()) {

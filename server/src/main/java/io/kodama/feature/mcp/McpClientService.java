@@ -53,45 +53,64 @@ public final class McpClientService {
    */
   public Optional<Created> create(
       UserId user, String name, @Nullable Instant expiresAt, Actor actor) {
-    for (McpToken old : store.list(user)) {
-      if (!isValid(old)) {
-        revoke(old.id(), user, actor); // must not count towards the limit
-      }
-    }
-    Credential issuer = actor.credential().withOwner(null);
-    McpToken client =
-        new McpToken(ids.getAsLong(), user, name, clock.instant(), null, issuer, expiresAt);
+    McpToken client = prepare(user, name, expiresAt, actor);
     String token = PREFIX + secrets.newCode();
     return store.add(client, Secrets.hash(token), actor)
         ? Optional.of(new Created(client, token))
         : Optional.empty();
   }
 
+  /** Deletes the user's invalid tokens, and returns a new one that is not stored yet. */
+  McpToken prepare(UserId user, String name, @Nullable Instant expiresAt, Actor actor) {
+    for (McpToken old : store.list(user)) {
+      if (!isValid(old)) {
+        revoke(old.id(), user, actor); // must not count towards the limit
+      }
+    }
+    Credential issuer = actor.credential().withOwner(null);
+    return new McpToken(
+        ids.getAsLong(),
+        user,
+        name,
+        clock.instant(),
+        null,
+        issuer,
+        expiresAt,
+        McpScope.WRITE,
+        null);
+  }
+
   public List<McpToken> list(UserId user) {
     return store.list(user).stream().filter(this::isValid).toList();
   }
 
-  private boolean isValid(McpToken client) {
+  boolean isValid(McpToken client) {
     Instant expiresAt = client.expiresAt();
     return (expiresAt == null || clock.instant().isBefore(expiresAt))
         && !revocations.isRevoked(client.issuer());
   }
 
   public boolean revoke(long id, UserId user, Actor actor) {
-    return store.revoke(id, user, actor, clock.instant());
+    return store.revoke(id, user, null, actor, clock.instant());
   }
 
-  /** Returns the user on whose behalf the token acts. */
-  public Optional<UserId> verify(String token) {
+  /** Revokes a token, and records the reason in the audit log. */
+  void revoke(McpToken token, String reason, Actor actor) {
+    store.revoke(
+        token.id(), token.userId(), token.auditDetail() + ": " + reason, actor, clock.instant());
+  }
+
+  /** Finds a valid token that was created with {@link #create}. */
+  public Optional<McpToken> verify(String token) {
     if (!token.startsWith(PREFIX)) {
       return Optional.empty();
     }
     Optional<McpToken> found = store.find(Secrets.hash(token)).filter(this::isValid);
     found.ifPresent(this::recordUse);
-    return found.map(McpToken::userId);
+    return found;
   }
 
-  private void recordUse(McpToken client) {
+  void recordUse(McpToken client) {
     Instant now = clock.instant();
     Instant last = client.usedAt();
     if (last == null || last.plus(USAGE_UPDATE_INTERVAL).isBefore(now)) {

@@ -3,19 +3,44 @@ package io.kodama.feature.mcp;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.rest.Routes;
+import io.kodama.platform.outbound.BoundedHttpClient;
+import io.kodama.platform.outbound.EgressPolicy;
+import io.kodama.platform.outbound.OutboundSettings;
 
 /**
- * The Model Context Protocol endpoint for AI assistants. Its tools call the routes of the features
- * that are listed before it.
+ * The Model Context Protocol endpoint for AI assistants, and its OAuth authorization server. Its
+ * tools call the routes of the features that are listed before it.
  */
 public record McpFeature(CoreServices core) implements Feature {
+
+  private static final int MAX_UNUSED_CLIENTS = 10_000;
 
   @Override
   public void registerRoutes(ApiContext api) {
     McpClientService tokens =
         new McpClientService(
             new McpTokenStore(core.database()), core.revocations(), core.ids(), core.clock());
+    OAuthGrants grants =
+        new OAuthGrants(
+            new OAuthGrantStore(core.database()), tokens, api.settings().accessTtl(), core.clock());
+    OAuthClients clients = createClients();
     api.api().requireAllowedOrigin(McpRoutes.PATH);
-    api.add(new McpRoutes(tokens, new McpTools(api.api().endpoints()), api.urls()));
+    api.add(new McpRoutes(tokens, grants, new McpTools(api.api().endpoints()).all(), api.urls()));
+    api.add(new ConsentRoutes(clients, grants, api.limits(), api.urls()));
+    Routes oauth = new OAuthRoutes(clients, grants, api.limits(), api.urls());
+    Routes discovery = new OAuthDiscoveryRoutes(api.urls(), api.settings().basePath());
+    api.api().mount(OAuthUrls.OAUTH, OAuthRoutes::format, oauth);
+    api.api().mount(OAuthUrls.WELL_KNOWN, OAuthRoutes::format, discovery);
+  }
+
+  private OAuthClients createClients() {
+    BoundedHttpClient http = new BoundedHttpClient();
+    core.lifecycle().onStop("OAuth client metadata", http::close);
+    EgressPolicy egress = new EgressPolicy(core.config().get(OutboundSettings.ALLOWED_NETWORKS));
+    return new OAuthClients(
+        new OAuthClientStore(core.database(), MAX_UNUSED_CLIENTS),
+        new ClientMetadataDocuments(http, egress, core.clock()),
+        core.clock());
   }
 }

@@ -62,7 +62,7 @@ final class McpStatelessHandler {
                     json,
                     McpEndpoint.NO_VALIDATION,
                     Duration.ofMinutes(5).toMillis(),
-                    CacheScope.valueOf("PUBLIC")))
+                    CacheScope.valueOf("PRIVATE")))
             .build();
   }
 
@@ -76,7 +76,7 @@ final class McpStatelessHandler {
     return key;
   }
 
-  /** The tools, which are the same for all callers. */
+  /** The tools, which are the same for all callers with one scope. */
   private static final class ToolRepository implements McpSyncToolRepository {
 
     private final Map<String, McpSyncTool> tools = new LinkedHashMap<>();

@@ -9,10 +9,13 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import java.net.URI;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,27 +34,32 @@ public record McpTokenStore(ChatDatabase database) {
   /** Stores a new token. Returns false if the user already has {@link #MAX_TOKENS_PER_USER}. */
   public boolean add(McpToken mcpToken, TokenHash token, Actor by) {
     return database.transact(
-        "create an MCP token",
-        connection -> {
-          boolean inserted =
-              INSERT_MCP_TOKEN
-                  .on(connection)
-                  .set("token_id", mcpToken.id())
-                  .set("hash", token.value())
-                  .set("user_id", mcpToken.userId())
-                  .set("name", mcpToken.name())
-                  .set("now", mcpToken.createdAt())
-                  .set("issuer", mcpToken.issuer().encode())
-                  .set("expires_at", mcpToken.expiresAt())
-                  .set("most", MAX_TOKENS_PER_USER)
-                  .updateAny();
-          if (!inserted) {
-            return false;
-          }
-          new AuditLogWriter(connection, by, mcpToken.createdAt())
-              .add(Action.ASSISTANT_ADDED, mcpToken.userId().toString(), mcpToken.name());
-          return true;
-        });
+        "create an MCP token", connection -> insert(connection, mcpToken, token, by));
+  }
+
+  /** Like {@link #add}, in the caller's transaction. */
+  static boolean insert(Connection connection, McpToken mcpToken, TokenHash token, Actor by)
+      throws SQLException {
+    boolean inserted =
+        INSERT_MCP_TOKEN
+            .on(connection)
+            .set("token_id", mcpToken.id())
+            .set("hash", token.value())
+            .set("user_id", mcpToken.userId())
+            .set("name", mcpToken.name())
+            .set("now", mcpToken.createdAt())
+            .set("issuer", mcpToken.issuer().encode())
+            .set("expires_at", mcpToken.expiresAt())
+            .set("scope", mcpToken.scope())
+            .set("redirect_uri", Objects.toString(mcpToken.redirectUri(), null))
+            .set("most", MAX_TOKENS_PER_USER)
+            .updateAny();
+    if (!inserted) {
+      return false;
+    }
+    new AuditLogWriter(connection, by, mcpToken.createdAt())
+        .add(Action.ASSISTANT_ADDED, mcpToken.userId().toString(), mcpToken.auditDetail());
+    return true;
   }
 
   public List<McpToken> list(UserId user) {
@@ -63,7 +71,8 @@ public record McpTokenStore(ChatDatabase database) {
     return database.query(FIND_MCP_TOKEN).set("hash", token.value()).one(McpTokenStore::readToken);
   }
 
-  private static McpToken readToken(ResultSet row) throws SQLException {
+  static McpToken readToken(ResultSet row) throws SQLException {
+    String redirectUri = row.getString(9);
     return new McpToken(
         row.getLong(1),
         new UserId(row.getLong(2)),
@@ -71,7 +80,9 @@ public record McpTokenStore(ChatDatabase database) {
         SqlValues.instant(row, 4),
         SqlValues.instantOrNull(row, 5),
         Credential.parse(row.getString(6)),
-        SqlValues.instantOrNull(row, 7));
+        SqlValues.instantOrNull(row, 7),
+        McpScope.parse(row.getString(8)).orElseThrow(),
+        redirectUri == null ? null : URI.create(redirectUri));
   }
 
   /** Records the time of last use. */
@@ -80,7 +91,7 @@ public record McpTokenStore(ChatDatabase database) {
   }
 
   /** Revokes a token. Returns false if the user has no such token. */
-  public boolean revoke(long id, UserId user, Actor by, Instant now) {
+  public boolean revoke(long id, UserId user, @Nullable String auditDetail, Actor by, Instant now) {
     return database.transact(
         "revoke an MCP token",
         connection -> {
@@ -89,17 +100,19 @@ public record McpTokenStore(ChatDatabase database) {
           if (!deleted) {
             return false;
           }
-          new AuditLogWriter(connection, by, now).add(Action.ASSISTANT_REMOVED, user.toString());
+          new AuditLogWriter(connection, by, now)
+              .add(Action.ASSISTANT_REMOVED, user.toString(), auditDetail);
           return true;
         });
   }
 
   /**
-   * An MCP token without its secret.
+   * An MCP token or OAuth grant without its secret.
    *
    * @param usedAt the last use, accurate to the hour; null if never used
    * @param issuer the administrators and API key behind the credential that created it
    * @param expiresAt null if it does not expire
+   * @param redirectUri null unless it is an OAuth grant
    */
   public record McpToken(
       long id,
@@ -108,5 +121,23 @@ public record McpTokenStore(ChatDatabase database) {
       Instant createdAt,
       @Nullable Instant usedAt,
       Credential issuer,
-      @Nullable Instant expiresAt) {}
+      @Nullable Instant expiresAt,
+      McpScope scope,
+      @Nullable URI redirectUri) {
+
+    McpToken asGrant(McpScope granted, URI redirect) {
+      return new McpToken(
+          id, userId, name, createdAt, usedAt, issuer, expiresAt, granted, redirect);
+    }
+
+    @Nullable String redirectHost() {
+      return redirectUri == null ? null : redirectUri.getHost();
+    }
+
+    String auditDetail() {
+      return redirectUri == null
+          ? name
+          : "%s (OAuth, %s, %s)".formatted(name, scope.wireName(), redirectHost());
+    }
+  }
 }

@@ -1,4 +1,4 @@
-/** The Model Context Protocol (MCP) endpoint for AI assistants, its tools and its tokens. */
+/** The Model Context Protocol (MCP) endpoint for AI assistants, its tools, tokens and OAuth. */
 @NullMarked
 package io.kodama.feature.mcp;
 

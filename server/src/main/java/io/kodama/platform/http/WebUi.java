@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,6 +52,12 @@ public final class WebUi implements Handler<HttpServerRequest> {
 
   /** Resources that other sites embed: scripts, and a room in an iframe. */
   private static final String EMBED = "/embed/";
+
+  /**
+   * The OAuth consent page and the single sign-on callback that leads to it. Clients open them in a
+   * popup, and treat the loss of that window as a cancellation.
+   */
+  private static final List<String> POPUP_PAGES = List.of("/authorize/", "/sign-in/");
 
   private final Map<String, StaticFile> files = new HashMap<>();
   private final IndexPage page;
@@ -119,7 +126,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
     if (isPage(request, path, file)) {
       file = page.file(request);
     }
-    addSecurityHeaders(request.response().headers(), path.startsWith(EMBED));
+    addSecurityHeaders(request.response().headers(), path);
     if (file == null) {
       request
           .response()
@@ -170,11 +177,13 @@ public final class WebUi implements Handler<HttpServerRequest> {
     }
   }
 
-  private void addSecurityHeaders(MultiMap headers, boolean isEmbed) {
+  private void addSecurityHeaders(MultiMap headers, String path) {
+    boolean isEmbed = path.startsWith(EMBED);
+    boolean isPopup = POPUP_PAGES.stream().anyMatch(path::startsWith);
     headers
         .set("Content-Security-Policy", isEmbed ? embedPolicy : policy)
         .set("Referrer-Policy", "no-referrer")
-        .set("Cross-Origin-Opener-Policy", "same-origin");
+        .set("Cross-Origin-Opener-Policy", isPopup ? "unsafe-none" : "same-origin");
     if (isEmbed) {
       headers.set("Access-Control-Allow-Origin", "*"); // these files are public
     }

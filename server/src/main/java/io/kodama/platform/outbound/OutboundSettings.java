@@ -20,9 +20,10 @@ public final class OutboundSettings {
           "outbound.allowed-networks",
           "",
           networks(),
-          "Private networks that the server can call for push services, outgoing webhooks, bots"
-              + " and link previews, with or without TLS. Other private addresses are blocked to"
-              + " prevent server-side request forgery (SSRF), because users choose these URLs.");
+          "Private networks that the server can call for push services, outgoing webhooks, bots,"
+              + " link previews and OAuth client metadata, with or without TLS. Other private"
+              + " addresses are blocked to prevent server-side request forgery (SSRF), because"
+              + " users choose these URLs.");
   private static final Setting<List<IpNetwork>> DEPRECATED_ALIAS =
       ALLOWED_NETWORKS.add(
           "push.private-networks",

@@ -36,6 +36,7 @@ import io.kodama.feature.integrations.interactions.EphemeralMessageRoutes;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
 import io.kodama.feature.invitations.InvitationRoutes;
 import io.kodama.feature.ldap.LdapRoutes;
+import io.kodama.feature.mcp.ConsentRoutes;
 import io.kodama.feature.mcp.McpRoutes;
 import io.kodama.feature.moderation.BanRoutes;
 import io.kodama.feature.moderation.ReportRoutes;
@@ -175,6 +176,7 @@ class ApiWireExamplesTest {
           entry("leaveCall", CallRoutes.LeaveRequest.class),
           entry("declineCall", CallRoutes.DeclineRequest.class),
           entry("addAssistant", McpRoutes.CreateMcpClientRequest.class),
+          entry("approveMcpConsent", ConsentRoutes.ApprovalRequest.class),
           entry("askAsAssistant", JsonNode.class),
           entry("addBot", BotRoutes.CreateBotRequest.class),
           entry("changeBot", BotRoutes.UpdateBotRequest.class),

@@ -371,6 +371,7 @@ public class AuthorizationIT {
             .replace("{sign_in_id}", sessionId)
             .replace("{credential_id}", sessionId)
             .replace("{identity_id}", "1")
+            .replace("{request}", "x")
             .replace("{passkey_id}", "1")
             .replace("{hold_id}", "0")
             .replace("{group_id}", "0")

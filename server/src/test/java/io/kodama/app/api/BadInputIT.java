@@ -37,6 +37,7 @@ class BadInputIT {
             .replace("{device_id}", "phone")
             .replace("{provider_id}", "none")
             .replace("{identity_id}", "1")
+            .replace("{request}", "x")
             .replace("{passkey_id}", "1")
             .replace("{seq}", "1")
             .replace("{reaction}", "x")

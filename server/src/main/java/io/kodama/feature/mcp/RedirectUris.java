@@ -1,0 +1,45 @@
+package io.kodama.feature.mcp;
+
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The rules for the URIs that receive authorization codes. */
+final class RedirectUris {
+
+  private static final int MAX_LENGTH = 512;
+  private static final int MAX_PORT = 65_535;
+  private static final Set<String> LOOPBACK_HOSTS = Set.of("localhost", "127.0.0.1", "[::1]");
+
+  private RedirectUris() {}
+
+  /** MCP allows HTTPS, and HTTP on the user's own machine. */
+  static boolean isAllowed(URI uri) {
+    return uri.getHost() != null
+        && uri.getPort() <= MAX_PORT
+        && uri.getRawUserInfo() == null
+        && uri.getRawFragment() == null
+        && uri.toString().length() <= MAX_LENGTH
+        && StandardCharsets.US_ASCII.newEncoder().canEncode(uri.toString())
+        && ("https".equals(uri.getScheme()) || ("http".equals(uri.getScheme()) && isLoopback(uri)));
+  }
+
+  static boolean isLoopback(URI uri) {
+    return LOOPBACK_HOSTS.contains(uri.getHost());
+  }
+
+  /**
+   * Compares exactly, except for a loopback port: a desktop application listens on whichever port
+   * is free (RFC 8252, section 7.3).
+   */
+  static boolean matches(URI registered, URI requested) {
+    return isAllowed(requested) && comparable(registered).equals(comparable(requested));
+  }
+
+  private static String comparable(URI uri) {
+    return isLoopback(uri)
+        ? uri.toString().replaceFirst(Pattern.quote(uri.getRawAuthority()), uri.getHost())
+        : uri.toString();
+  }
+}
