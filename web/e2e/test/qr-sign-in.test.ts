@@ -1,7 +1,7 @@
-import { createHmac } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
+import { authenticatorCode } from "../src/authenticator.js";
 import { button, closeDialog, launch, sidebar, Visitor } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 
@@ -39,18 +39,6 @@ function pointCamera(page: Page, png: Buffer): Promise<void> {
     );
     navigator.mediaDevices.getUserMedia = async () => canvas.captureStream();
   }, png.toString("base64"));
-}
-
-/** Returns the current code of an authenticator app (RFC 6238). */
-function authenticatorCode(base32: string): string {
-  const bits = base32.replace(/./g, (digit) =>
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567".indexOf(digit).toString(2).padStart(5, "0"),
-  );
-  const key = Buffer.from((bits.match(/.{8}/g) ?? []).map((byte) => Number.parseInt(byte, 2)));
-  const step = Buffer.alloc(8);
-  step.writeUInt32BE(Math.floor(Date.now() / 30_000), 4);
-  const hash = createHmac("sha1", key).update(step).digest();
-  return String((hash.readUInt32BE(hash.readUInt8(19) & 15) & 0x7fffffff) % 1e6).padStart(6, "0");
 }
 
 test("asks for the second factor on the phone", async () => {

@@ -20,6 +20,7 @@ const AuthPage = lazyPage(() => import("../features/signin/AuthPage"));
 const InvitePage = lazyPage(withTexts(() => import("../features/signin/InvitePage")));
 const ResetPasswordPage = lazyPage(withTexts(() => import("../features/signin/ResetPasswordPage")));
 const QrSignInPage = lazyPage(withTexts(() => import("../features/signin/qr/QrSignInPage")));
+const ConsentPage = lazyPage(withTexts(() => import("../features/mcp/ConsentPage")));
 const SetupPage = lazyPage(withTexts(() => import("../features/signin/SetupPage")));
 const FirstInvitation = lazyPage(
   withTexts(() => import("../features/invitations/FirstInvitation")),
@@ -107,6 +108,9 @@ export function App({ session }: { readonly session: Session }) {
         />
       );
     case "signed_in":
+      if (route.page === "authorize") {
+        return <ConsentPage key={route.code} session={session} request={route.code} />;
+      }
       return (
         <SignedIn
           key={state.user.userId}

@@ -5,6 +5,9 @@ import { goTo, goUp, onLocationChange, previousPath } from "./history";
 /** The side panel of a conversation. On phones it replaces the conversation. */
 export type Panel = "about" | "thread";
 
+/** The pages at `/PAGE/CODE`. */
+type LinkPage = "invite" | "reset" | "authorize";
+
 /** A location in the app. Each route has a URL that can be reloaded and shared. */
 export type Route =
   | { readonly page: "home" }
@@ -17,7 +20,7 @@ export type Route =
       /** The message to scroll to, within the thread if one is open. */
       readonly seq?: number;
     }
-  | { readonly page: "invite" | "reset" | "company"; readonly code: string }
+  | { readonly page: LinkPage | "company"; readonly code: string }
   | { readonly page: (typeof PAGES)[number] };
 
 const PAGES = [
@@ -55,9 +58,9 @@ export function parseRoute(address: string): Route {
       return { page: "home" }; // A malformed escape.
     }
   }
-  const [, link, code] = /^\/(invite|reset)\/([\w-]+)\/?$/.exec(path) ?? [];
+  const [, link, code] = /^\/(invite|reset|authorize)\/([\w-]+)\/?$/.exec(path) ?? [];
   if (code) {
-    return { page: link === "invite" ? "invite" : "reset", code };
+    return { page: link as LinkPage, code };
   }
   const [, members] = /^\/sign-in\/([a-z0-9]+)\/?$/.exec(path) ?? [];
   if (members) {
@@ -82,6 +85,7 @@ function locationOf(route: Route): string {
     }
     case "invite":
     case "reset":
+    case "authorize":
       return `/${route.page}/${route.code}`;
     case "company":
       return `/sign-in/${route.code}`;

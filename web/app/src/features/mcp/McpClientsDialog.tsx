@@ -1,12 +1,14 @@
 import type { McpClient } from "@kodama/client";
 import { useCallback, useState } from "react";
+import { SERVER } from "../../browser/base";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { CopyField } from "../../ui/CopyField";
 import { ErrorNotice } from "../../ui/Notice";
 import { IntegrationDialog, isIntegrationName, NameField } from "../integrations/IntegrationDialog";
 import { IntegrationItem, LastUsed, useIntegrations } from "../integrations/IntegrationList";
 
-/** Lists the user's MCP clients and creates a token for a new one. */
+/** Lists the user's MCP tokens and OAuth grants, and creates a token. */
 export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { api } = useChat().client;
@@ -26,15 +28,22 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
       add={t("mcp.add")}
       listSlot={
         <>
+          <CopyField label={t("mcp.url")} hint={t("mcp.url.hint")} value={`${SERVER}/api/v1/mcp`} />
           {clients.error !== null && <ErrorNotice>{clients.error}</ErrorNotice>}
           <ul className="divide-y divide-line">
-            {clients.items?.map(({ assistantId, name, usedAt }) => (
+            {clients.items?.map(({ assistantId, name, usedAt, scope, redirectHost }) => (
               <IntegrationItem
                 key={assistantId}
                 name={name}
                 removeLabel={t("mcp.remove")}
                 onRemove={() => clients.change(() => api.removeMcpClient(assistantId))}
               >
+                {scope !== undefined && (
+                  <p className="text-fine text-ink-soft wrap-anywhere">
+                    <span>{`${t(`mcp.scope.${scope}`)} · `}</span>
+                    <span translate="no">{redirectHost}</span>
+                  </p>
+                )}
                 <LastUsed at={usedAt} />
               </IntegrationItem>
             ))}

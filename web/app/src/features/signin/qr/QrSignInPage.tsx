@@ -1,6 +1,6 @@
 import { KodamaApi, ProblemError, type Session, type SignInCodeAccount } from "@kodama/client";
 import { useCallback, useEffect, useState } from "react";
-import { navigate } from "../../../browser/router";
+import { navigate, previousRoute } from "../../../browser/router";
 import { useT } from "../../../i18n/i18n";
 import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
@@ -10,7 +10,11 @@ import { InvalidLink } from "../InvalidLink";
 import { useTwoFactor } from "../useTwoFactor";
 import { QrScanner } from "./QrScanner";
 
-const goHome = () => navigate({ page: "home" }, "replace");
+/** Returns to a pending OAuth consent, or opens the chat. */
+function leave(): void {
+  const previous = previousRoute();
+  navigate(previous.page === "authorize" ? previous : { page: "home" }, "replace");
+}
 
 /** Signs in with the code in the URL's fragment, or with one that the camera scans. */
 export default function QrSignInPage({ session }: { readonly session: Session }) {
@@ -41,7 +45,7 @@ export default function QrSignInPage({ session }: { readonly session: Session })
         <h1 className="text-lg font-bold">{t("qr.signIn")}</h1>
         <p className="phrases text-ink-soft">{t("qr.scan.hint")}</p>
         <QrScanner onCode={setCode} />
-        <Button kind="quiet" onClick={goHome} className="w-full">
+        <Button kind="quiet" onClick={leave} className="w-full">
           {t("app.cancel")}
         </Button>
       </div>
@@ -72,7 +76,7 @@ function ConfirmAccount({ session, code }: { readonly session: Session; readonly
     void run(() =>
       twoFactor
         .enter(() => session.enter((api) => api.access.signInByCode(code)))
-        .then(goHome, fail),
+        .then(leave, fail),
     );
   if (isInvalid) {
     return <InvalidLink title={t("qr.invalid")} hint={t("qr.invalid.hint")} />;
@@ -102,7 +106,7 @@ function ConfirmAccount({ session, code }: { readonly session: Session; readonly
               {t(account ? "auth.signIn" : "app.retry")}
             </Button>
           )}
-          <Button kind="quiet" onClick={goHome} className="w-full">
+          <Button kind="quiet" onClick={leave} className="w-full">
             {t("app.cancel")}
           </Button>
         </div>

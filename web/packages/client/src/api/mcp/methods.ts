@@ -1,6 +1,6 @@
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { CreatedMcpClient, McpClient } from "./types.js";
+import type { CreatedMcpClient, McpClient, McpConsent, McpScope } from "./types.js";
 
 /** The `KodamaApi` methods for MCP (Model Context Protocol) clients. */
 export abstract class McpMethods extends ApiBase {
@@ -16,6 +16,20 @@ export abstract class McpMethods extends ApiBase {
   removeMcpClient(assistantId: string, options?: CallOptions): Promise<void> {
     const path = `/auth/assistants/${encodeURIComponent(assistantId)}`;
     return this.http.delete(path, options);
+  }
+
+  /** Describes an OAuth authorization request. `request` ends the URL of the consent page. */
+  mcpConsent(request: string, options?: CallOptions): Promise<McpConsent> {
+    return this.http.get(`/auth/consents/${encodeURIComponent(request)}`, options);
+  }
+
+  /** Grants access, and returns the URL that passes the authorization code to the client. */
+  approveMcpConsent(
+    request: string,
+    scope: McpScope,
+    options?: CallOptions,
+  ): Promise<{ readonly redirectUrl: string }> {
+    return this.http.post(`/auth/consents/${encodeURIComponent(request)}`, { scope }, options);
   }
 
   /** @deprecated Use {@link mcpClients}. */
