@@ -52,7 +52,7 @@ public final class Features {
     var email = add(new EmailFeature(core, signIn, invitations));
     var attachments = add(new AttachmentsFeature(core));
     var integrations = add(new IntegrationsFeature(core));
-    add(new StreamsFeature(core));
+    var streams = add(new StreamsFeature(core));
     add(new GuestsFeature(core));
     add(new ModerationFeature(core));
     add(new LdapFeature(core, signIn, groups));
@@ -67,7 +67,7 @@ public final class Features {
     add(new EmojiFeature(core));
     add(new ComplianceFeature(core, attachments));
     add(new ImportExportFeature(core, attachments));
-    add(new SlackFeature(core, rooms, attachments, integrations));
+    add(new SlackFeature(core, rooms, streams, attachments, integrations));
     add(new AdminFeature(core, users, signIn, rooms, email, integrations));
     add(new McpFeature(core));
   }

@@ -23,6 +23,8 @@ import io.kodama.feature.slack.chat.PinMethods;
 import io.kodama.feature.slack.chat.ReactionMethods;
 import io.kodama.feature.slack.directory.DirectoryMethods;
 import io.kodama.feature.slack.messages.SlackFileJson;
+import io.kodama.feature.slack.streams.StreamMethods;
+import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.StartupException;
 import java.util.ArrayList;
@@ -35,12 +37,14 @@ import java.util.function.UnaryOperator;
   EmojiFeature.class,
   GroupsFeature.class,
   RoomsFeature.class,
+  StreamsFeature.class,
   GroupsFeature.class,
   IntegrationsFeature.class
 })
 public record SlackFeature(
     CoreServices core,
     RoomsFeature rooms,
+    StreamsFeature streams,
     AttachmentsFeature attachments,
     IntegrationsFeature integrations)
     implements Feature {
@@ -58,6 +62,7 @@ public record SlackFeature(
     ChatContext chat = new ChatContext(core, api, channels);
     StagedUploads uploads = new StagedUploads(attachments.files(), core.teamSettings(), core.ids());
     methods.add(new ChatMethods(chat));
+    methods.add(new StreamMethods(core, api, streams.service(api), channels, timestamps));
     methods.add(new HistoryMethods(chat));
     methods.add(new ReactionMethods(chat));
     methods.add(new PinMethods(chat));

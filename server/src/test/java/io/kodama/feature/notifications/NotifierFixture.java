@@ -282,7 +282,7 @@ final class NotifierFixture implements AutoCloseable {
     change(room, seq, writer, new Change.Edit(content, null));
   }
 
-  private void change(RoomId room, long seq, UserId writer, Change change) {
+  void change(RoomId room, long seq, UserId writer, Change change) {
     Instant now = now();
     new PostgresMessageChangeStore(database)
         .apply(List.of(new ChangeRequest(room, seq, writer, change, false, Instant.EPOCH, now)));

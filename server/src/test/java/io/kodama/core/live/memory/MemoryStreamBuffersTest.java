@@ -1,0 +1,30 @@
+package io.kodama.core.live.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.core.live.StreamBuffers;
+import io.kodama.core.live.StreamBuffers.Key;
+import io.kodama.core.live.StreamBuffersContractTest;
+import io.kodama.model.RoomId;
+import org.junit.jupiter.api.Test;
+
+class MemoryStreamBuffersTest extends StreamBuffersContractTest {
+
+  private final StreamBuffers buffers = new MemoryStreamBuffers();
+
+  @Override
+  protected StreamBuffers buffers() {
+    return buffers;
+  }
+
+  @Test
+  void shouldEvictTheLeastRecentlyUsedBuffer() {
+    RoomId room = new RoomId(8);
+    buffers.compareAndAppend(key, 0, "a", 1, NOW);
+    for (int seq = 1; seq <= 2 * StreamBuffers.MAX_STREAMS; seq++) {
+      buffers.compareAndAppend(new Key(room, seq), 0, "b", 1, NOW);
+      assertThat(buffers.read(key, 0)).isPresent();
+    }
+    assertThat(buffers.read(new Key(room, 1), 0)).isEmpty();
+  }
+}
