@@ -38,7 +38,6 @@ import java.util.function.UnaryOperator;
   GroupsFeature.class,
   RoomsFeature.class,
   StreamsFeature.class,
-  GroupsFeature.class,
   IntegrationsFeature.class
 })
 public record SlackFeature(
