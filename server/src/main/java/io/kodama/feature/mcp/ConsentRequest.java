@@ -61,17 +61,18 @@ record ConsentRequest(
    */
   static ConsentRequest decode(
       String encoded, Function<String, OAuthClient> clients, OAuthUrls urls) {
-    return OAuthException.parseOrThrow(
-        OAuth2Error.INVALID_REQUEST,
-        () -> {
-          String query = new String(Base64.getUrlDecoder().decode(encoded), StandardCharsets.UTF_8);
-          Map<String, List<String>> parameters = new HashMap<>(URLUtils.parseParameters(query));
-          parameters.keySet().retainAll(USED_PARAMETERS);
-          OAuthClient client = clients.apply(first(parameters, "client_id"));
-          String uri = first(parameters, "redirect_uri");
-          return new ConsentRequest(
-              client, client.redirectUri(uri.isEmpty() ? null : URI.create(uri)), parameters, urls);
-        });
+    try {
+      String query = new String(Base64.getUrlDecoder().decode(encoded), StandardCharsets.UTF_8);
+      Map<String, List<String>> parameters = new HashMap<>(URLUtils.parseParameters(query));
+      parameters.keySet().retainAll(USED_PARAMETERS);
+      OAuthClient client = clients.apply(first(parameters, "client_id"));
+      String uri = first(parameters, "redirect_uri");
+      return new ConsentRequest(
+          client, client.redirectUri(uri.isEmpty() ? null : URI.create(uri)), parameters, urls);
+    } catch (IllegalArgumentException e) {
+      throw new OAuthException(
+          OAuth2Error.INVALID_REQUEST, "The request or its redirect_uri is malformed.");
+    }
   }
 
   private static String first(Map<String, List<String>> parameters, String name) {

@@ -154,7 +154,8 @@ public final class McpRoutes implements Routes {
     String message = request.body().toString(StandardCharsets.UTF_8);
     if (token.scope() == McpScope.READ && callsWritingTool(JsonRpcEnvelope.parse(message))) {
       ApiException problem =
-          ApiException.notAllowed("This tool requires the write scope. Authorize again.");
+          ApiException.notAllowed(
+              "This tool requires the write scope. Connect the assistant again and allow it.");
       return challenge(request, problem, "insufficient_scope");
     }
     return respond(request, token, message);

@@ -1,5 +1,6 @@
 package io.kodama.feature.mcp;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.nimbusds.oauth2.sdk.Scope;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,6 +32,7 @@ enum McpScope {
     return this == WRITE || tool.readOnly();
   }
 
+  @JsonValue
   String wireName() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -51,7 +51,7 @@ class OAuthGrantsIT {
   }
 
   private OAuthGrants grantsAfter(Duration time) {
-    InstantSource clock = InstantSource.offset(InstantSource.system(), time);
+    InstantSource clock = InstantSource.fixed(ApiFixture.now().plus(time));
     McpClientService assistants =
         new McpClientService(new McpTokenStore(api.database), api.revocations, () -> 0, clock);
     return new OAuthGrants(new OAuthGrantStore(api.database), assistants, ACCESS_TTL, clock);
@@ -125,6 +125,18 @@ class OAuthGrantsIT {
     assertRevoked(third);
     assertThat(api.admin().get("/admin/audit").body())
         .contains("Desk (OAuth, write, assistant.example): refresh token reused");
+  }
+
+  @Test
+  void shouldLimitRepetitionsOfRotation() {
+    String token = client.connect(ann, "read").text("refresh_token");
+    OAuthGrants grants = grantsAfter(Duration.ZERO);
+    for (int i = 0; i <= OAuthGrantStore.MAX_RETRIES; i++) {
+      grants.refresh(client.id, token, null, Actor.OPERATOR);
+    }
+
+    assertThatThrownBy(() -> grants.refresh(client.id, token, null, Actor.OPERATOR))
+        .hasMessageContaining("already used");
   }
 
   @Test
