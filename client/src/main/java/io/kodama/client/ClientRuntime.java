@@ -11,6 +11,7 @@ final class ClientRuntime {
   private final OutboundQueue outbound;
   private final ChangeQueue changeQueue;
   private final TimelineRegistry timelines;
+  private final StreamRegistry streams = new StreamRegistry();
   private final ConnectionLoop loop;
   private final Thread thread;
   private final TimeSource time;
@@ -43,7 +44,14 @@ final class ClientRuntime {
             settings.random());
     RoomEventDispatcher roomEvents =
         new RoomEventDispatcher(
-            sequencer, changeTracker, changeQueue, timelines, cursors, outbound, dispatcher);
+            sequencer,
+            changeTracker,
+            changeQueue,
+            timelines,
+            streams,
+            cursors,
+            outbound,
+            dispatcher);
     this.loop = new ConnectionLoop(settings, outbound, roomEvents, dispatcher);
     this.thread = Thread.ofVirtual().name("kodama-client-" + settings.deviceId()).unstarted(loop);
   }
@@ -58,6 +66,10 @@ final class ClientRuntime {
 
   TimelineRegistry timelines() {
     return timelines;
+  }
+
+  StreamRegistry streams() {
+    return streams;
   }
 
   ConnectionLoop loop() {

@@ -333,7 +333,7 @@ final class ConnectionLoop implements Runnable {
   private void startBackgroundTasks(
       Target target, Welcome welcome, ClientThreadExecutor clientThread, Executor threads) {
     Supplier<PostApi> api = () -> http.api(target).posts();
-    roomEvents.startBackgroundTasks(api, clientThread, threads);
+    roomEvents.startBackgroundTasks(() -> http.api(target), clientThread, threads);
     if (welcome.moreRooms()) {
       threads.execute(new RoomListLoader(api, roomEvents, outbound, settings.random()));
     }

@@ -2,6 +2,7 @@ package io.kodama.client;
 
 import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
+import io.kodama.client.frame.EphemeralMessage;
 import io.kodama.client.frame.FrameHandler;
 import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.MarkedUnread;
@@ -115,6 +116,11 @@ final class InboundHandler implements FrameHandler {
   @Override
   public void onSidebar(long rev) {
     dispatcher.dispatch(listener -> listener.onSidebar(rev));
+  }
+
+  @Override
+  public void onEphemeral(EphemeralMessage message) {
+    dispatcher.dispatch(listener -> listener.onEphemeral(message));
   }
 
   @Override

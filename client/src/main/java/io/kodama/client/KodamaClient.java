@@ -6,6 +6,7 @@ import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.NewPost;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.http.ProblemException;
+import io.kodama.client.http.StreamState;
 import io.kodama.client.ws.Target;
 import java.net.InetAddress;
 import java.net.URI;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
@@ -119,6 +121,15 @@ public final class KodamaClient implements AutoCloseable {
       throw new IllegalStateException("A timeline requires a client that was built with changes()");
     }
     return runtime.timelines().open(roomId, listener);
+  }
+
+  /**
+   * Follows the growing text of a streamed answer. See {@link StreamReader}.
+   *
+   * @throws IllegalStateException if more than 100 rooms would be watched
+   */
+  public StreamReader readStream(String roomId, long seq, Consumer<StreamState> listener) {
+    return runtime.streams().open(this, roomId, seq, listener);
   }
 
   /** Returns the number of sent messages that are not yet acked. */
@@ -346,6 +357,12 @@ public final class KodamaClient implements AutoCloseable {
     /** Enables {@link KodamaListener#onSidebar}. */
     public Builder sidebar() {
       features.add("sidebar");
+      return this;
+    }
+
+    /** Enables {@link KodamaListener#onEphemeral}. */
+    public Builder ephemeral() {
+      features.add("ephemeral");
       return this;
     }
 

@@ -2,6 +2,7 @@ package io.kodama.client;
 
 import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
+import io.kodama.client.frame.EphemeralMessage;
 import io.kodama.client.frame.MarkedUnread;
 import io.kodama.client.frame.Message;
 import io.kodama.client.frame.Post;
@@ -66,6 +67,12 @@ public interface KodamaListener {
    * KodamaClient.Builder#sidebar}. Not repeated after a reconnect.
    */
   default void onSidebar(long rev) {}
+
+  /**
+   * Called with a bot's message to this user only. Requires {@link KodamaClient.Builder#ephemeral}.
+   * Messages sent while disconnected are lost.
+   */
+  default void onEphemeral(EphemeralMessage message) {}
 
   /**
    * Called when a call starts, changes or ends. Requires {@link KodamaClient.Builder#calls}. Calls

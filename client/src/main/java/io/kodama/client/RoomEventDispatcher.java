@@ -6,6 +6,7 @@ import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.Post;
 import io.kodama.client.frame.PostPage;
 import io.kodama.client.frame.ServerFrame;
+import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.PostApi;
 import io.kodama.client.http.ProblemException;
 import java.time.Duration;
@@ -28,6 +29,7 @@ final class RoomEventDispatcher implements ChangeFetcher.Callback, ChangeSender.
   private final ChangeTracker changeTracker;
   private final ChangeQueue changeQueue;
   private final TimelineRegistry timelines;
+  private final StreamRegistry streams;
   private final Cursors cursors;
   private final OutboundQueue outbound;
   private final ListenerDispatcher dispatcher;
@@ -38,6 +40,7 @@ final class RoomEventDispatcher implements ChangeFetcher.Callback, ChangeSender.
       ChangeTracker changeTracker,
       ChangeQueue changeQueue,
       TimelineRegistry timelines,
+      StreamRegistry streams,
       Cursors cursors,
       OutboundQueue outbound,
       ListenerDispatcher dispatcher) {
@@ -45,6 +48,7 @@ final class RoomEventDispatcher implements ChangeFetcher.Callback, ChangeSender.
     this.changeTracker = changeTracker;
     this.changeQueue = changeQueue;
     this.timelines = timelines;
+    this.streams = streams;
     this.cursors = cursors;
     this.outbound = outbound;
     this.dispatcher = dispatcher;
@@ -97,12 +101,14 @@ final class RoomEventDispatcher implements ChangeFetcher.Callback, ChangeSender.
    * @param threads an executor that is shut down with the connection
    */
   void startBackgroundTasks(
-      Supplier<PostApi> api, ClientThreadExecutor clientThread, Executor threads) {
+      Supplier<KodamaApi> http, ClientThreadExecutor clientThread, Executor threads) {
+    Supplier<PostApi> api = () -> http.get().posts();
     for (int i = 0; i < CONCURRENCY; i++) {
       threads.execute(new ChangeFetcher(changeTracker, api, clientThread, this));
       threads.execute(new ChangeSender(changeQueue, api, timelines::isShown, clientThread, this));
     }
     timelines.onConnected(api, changeTracker, threads, userId);
+    streams.onConnected(http);
   }
 
   void onDisconnected() {
@@ -113,6 +119,7 @@ final class RoomEventDispatcher implements ChangeFetcher.Callback, ChangeSender.
 
   /** Stops delivery and closes the stores. Pending changes remain stored. */
   void stop(KodamaException reason) {
+    streams.stop();
     dispatcher.runSafely(() -> changeQueue.stop(reason));
     dispatcher.runSafely(cursors::close);
   }
@@ -152,6 +159,7 @@ final class RoomEventDispatcher implements ChangeFetcher.Callback, ChangeSender.
 
   /** Handles changes pushed by the server. */
   void onPushedChanges(Changes batch) {
+    streams.onChanges(batch);
     if (changeTracker.onPushed(batch)) {
       deliverChanges(batch);
     }

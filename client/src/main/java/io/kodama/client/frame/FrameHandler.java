@@ -42,6 +42,8 @@ public interface FrameHandler {
 
   default void onSidebar(long rev) {}
 
+  default void onEphemeral(EphemeralMessage message) {}
+
   default void onEvent(LiveEvent event) {}
 
   default void onCall(RoomCall call) {}

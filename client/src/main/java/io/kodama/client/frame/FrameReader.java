@@ -49,6 +49,7 @@ final class FrameReader {
           handler.onUnread(
               new MarkedUnread(in.text("room_id"), in.number("read_seq"), in.number("unread")));
       case "sidebar" -> handler.onSidebar(in.number("rev"));
+      case "ephemeral" -> handler.onEphemeral(ephemeral(in));
       case "event" -> handler.onEvent(event(in));
       case "call" -> handler.onCall(call(in));
       case "signal" ->
@@ -66,6 +67,18 @@ final class FrameReader {
     } else {
       handler.onSignalRefused(callId, in.textOrNull("to"), error(in));
     }
+  }
+
+  private static EphemeralMessage ephemeral(FrameFields in) {
+    return new EphemeralMessage(
+        in.text("room_id"),
+        in.text("ephemeral_id"),
+        in.text("user_id"),
+        in.text("content"),
+        in.instant("timestamp"),
+        in.numberOrNull("thread_seq"),
+        in.objects("buttons").stream().map(FrameReader::button).toList(),
+        in.textOrNull("button_token"));
   }
 
   private static RoomCall call(FrameFields in) {
@@ -203,6 +216,8 @@ final class FrameReader {
         .forwarded(forwarded(in.objectOrNull("forwarded")))
         .links(in.objects("links").stream().map(FrameReader::link).toList())
         .call(callSummary(in.objectOrNull("call")))
+        .streaming(in.flag("streaming"))
+        .interrupted(in.flag("interrupted"))
         .build();
   }
 

@@ -27,30 +27,9 @@ public final class Post {
   /** The type of a message that has only attachments. Its content lists the file names. */
   public static final String FILE_TYPE = "file";
 
-  private record State(
-      Message message,
-      long rev,
-      @Nullable Instant editedAt,
-      @Nullable Instant pinnedAt,
-      List<Reaction> reactions,
-      @Nullable Long quoteSeq,
-      @Nullable Long threadSeq,
-      boolean inRoom,
-      boolean quiet,
-      @Nullable Replies replies,
-      List<Mention> mentions,
-      List<GroupMention> groupMentions,
-      List<Attachment> files,
-      List<Button> buttons,
-      @Nullable Poll poll,
-      @Nullable Confirmations confirmations,
-      @Nullable Forwarded forwarded,
-      List<LinkPreview> links,
-      @Nullable CallSummary call) {}
+  private final PostState state;
 
-  private final State state;
-
-  private Post(State state) {
+  private Post(PostState state) {
     this.state = state;
   }
 
@@ -61,133 +40,145 @@ public final class Post {
 
   /** Returns a builder initialized with this state. */
   public Builder toBuilder() {
-    Builder builder = new Builder(state.message);
-    builder.rev = state.rev;
-    builder.editedAt = state.editedAt;
-    builder.pinnedAt = state.pinnedAt;
-    builder.reactions = state.reactions;
-    builder.quoteSeq = state.quoteSeq;
-    builder.threadSeq = state.threadSeq;
-    builder.inRoom = state.inRoom;
-    builder.quiet = state.quiet;
-    builder.replies = state.replies;
-    builder.mentions = state.mentions;
-    builder.groupMentions = state.groupMentions;
-    builder.files = state.files;
-    builder.buttons = state.buttons;
-    builder.poll = state.poll;
-    builder.confirmations = state.confirmations;
-    builder.forwarded = state.forwarded;
-    builder.links = state.links;
-    builder.call = state.call;
+    Builder builder = new Builder(state.message());
+    builder.rev = state.rev();
+    builder.editedAt = state.editedAt();
+    builder.pinnedAt = state.pinnedAt();
+    builder.reactions = state.reactions();
+    builder.quoteSeq = state.quoteSeq();
+    builder.threadSeq = state.threadSeq();
+    builder.inRoom = state.inRoom();
+    builder.quiet = state.quiet();
+    builder.replies = state.replies();
+    builder.mentions = state.mentions();
+    builder.groupMentions = state.groupMentions();
+    builder.files = state.files();
+    builder.buttons = state.buttons();
+    builder.poll = state.poll();
+    builder.confirmations = state.confirmations();
+    builder.forwarded = state.forwarded();
+    builder.links = state.links();
+    builder.call = state.call();
+    builder.streaming = state.streaming();
+    builder.interrupted = state.interrupted();
     return builder;
   }
 
   /** Returns the message's current content and its immutable fields. */
   public Message message() {
-    return state.message;
+    return state.message();
   }
 
   public String roomId() {
-    return state.message.roomId();
+    return state.message().roomId();
   }
 
   public long seq() {
-    return state.message.seq();
+    return state.message().seq();
   }
 
   /** Returns the room revision of its last change, or 0 if it was never changed. */
   public long rev() {
-    return state.rev;
+    return state.rev();
   }
 
   public @Nullable Instant editedAt() {
-    return state.editedAt;
+    return state.editedAt();
   }
 
   /** Returns when the message was pinned, or null if it is not pinned. */
   public @Nullable Instant pinnedAt() {
-    return state.pinnedAt;
+    return state.pinnedAt();
   }
 
   /** Returns whether the message was deleted. */
   public boolean isDeleted() {
-    return state.message.messageType().equals(DELETED_TYPE);
+    return state.message().messageType().equals(DELETED_TYPE);
   }
 
   /** Returns the reactions in order of first use. */
   public List<Reaction> reactions() {
-    return state.reactions;
+    return state.reactions();
   }
 
   /** Returns the {@code seq} of the quoted message, or null. */
   public @Nullable Long quoteSeq() {
-    return state.quoteSeq;
+    return state.quoteSeq();
   }
 
   /** Returns the {@code seq} of the root of its thread, or null. */
   public @Nullable Long threadSeq() {
-    return state.threadSeq;
+    return state.threadSeq();
   }
 
   /** Returns whether the message appears in the room, not only in its thread. */
   public boolean inRoom() {
-    return state.threadSeq == null || state.inRoom;
+    return state.threadSeq() == null || state.inRoom();
   }
 
   /** Returns whether the message is excluded from unread counts and notifications. */
   public boolean quiet() {
-    return state.quiet;
+    return state.quiet();
   }
 
   /** Returns the summary of the thread that this message starts, or null if there is none. */
   public @Nullable Replies replies() {
-    return state.replies;
+    return state.replies();
   }
 
   /** Returns the mentions and their positions. */
   public List<Mention> mentions() {
-    return state.mentions;
+    return state.mentions();
   }
 
   /** Returns the {@code @handle} and {@code @here} mentions and their positions. */
   public List<GroupMention> groupMentions() {
-    return state.groupMentions;
+    return state.groupMentions();
   }
 
   /** Returns the attachments. */
   public List<Attachment> files() {
-    return state.files;
+    return state.files();
   }
 
   /** Returns the buttons shown below the message. */
   public List<Button> buttons() {
-    return state.buttons;
+    return state.buttons();
   }
 
   /** Returns the poll, or null. */
   public @Nullable Poll poll() {
-    return state.poll;
+    return state.poll();
   }
 
   /** Returns the confirmations, or null if the author did not ask for them. */
   public @Nullable Confirmations confirmations() {
-    return state.confirmations;
+    return state.confirmations();
   }
 
   /** Returns the forwarded message, or null. Without a comment, both have the same content. */
   public @Nullable Forwarded forwarded() {
-    return state.forwarded;
+    return state.forwarded();
   }
 
   /** Returns the link previews, which the server adds in a later change. */
   public List<LinkPreview> links() {
-    return state.links;
+    return state.links();
   }
 
   /** Returns the outcome of a call if the server posted this message at its end, or null. */
   public @Nullable CallSummary call() {
-    return state.call;
+    return state.call();
+  }
+
+  /** Returns whether a bot is still writing this message. Its content is then a placeholder. */
+  public boolean streaming() {
+    return state.streaming();
+  }
+
+  /** Returns whether the server ended the stream because the bot did not finish it. */
+  public boolean interrupted() {
+    return state.interrupted();
   }
 
   /**
@@ -215,7 +206,7 @@ public final class Post {
   }
 
   private boolean isMine(String reaction) {
-    return state.reactions.stream()
+    return state.reactions().stream()
         .anyMatch(one -> one.reaction().equals(reaction) && Boolean.TRUE.equals(one.mine()));
   }
 
@@ -231,7 +222,7 @@ public final class Post {
 
   @Override
   public String toString() {
-    return "Post" + state.toString().substring("State".length());
+    return "Post" + state.toString().substring("PostState".length());
   }
 
   /** Builds a message state. Only the message itself is required. */
@@ -256,6 +247,8 @@ public final class Post {
     private @Nullable Forwarded forwarded;
     private List<LinkPreview> links = List.of();
     private @Nullable CallSummary call;
+    private boolean streaming;
+    private boolean interrupted;
 
     private Builder(Message message) {
       this.message = message;
@@ -357,9 +350,19 @@ public final class Post {
       return this;
     }
 
+    public Builder streaming(boolean isStreaming) {
+      this.streaming = isStreaming;
+      return this;
+    }
+
+    public Builder interrupted(boolean isInterrupted) {
+      this.interrupted = isInterrupted;
+      return this;
+    }
+
     public Post build() {
       return new Post(
-          new State(
+          new PostState(
               message,
               rev,
               editedAt,
@@ -378,7 +381,9 @@ public final class Post {
               confirmations,
               forwarded,
               links,
-              call));
+              call,
+              streaming,
+              interrupted));
     }
   }
 }

@@ -76,6 +76,8 @@ final class PostJson {
       writeForwarded(post.forwarded(), out);
       writeLinks(post.links(), out);
       writeCall(post.call(), out);
+      writeFlag("streaming", post.streaming(), out);
+      writeFlag("interrupted", post.interrupted(), out);
       out.writeEndObject();
     }
 

@@ -2,14 +2,17 @@ package io.kodama.client.http;
 
 import io.kodama.client.frame.Button;
 import io.kodama.client.frame.NewPost;
+import io.kodama.client.frame.Post;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The API for bot messages, commands and buttons. An invalid or missing response from a bot causes
- * a {@link ProblemException} with the code {@code bot_failed}. Threading and exceptions are as in
- * {@link KodamaApi}.
+ * The API for bot messages, commands, buttons and streamed answers. An invalid or missing response
+ * from a bot causes a {@link ProblemException} with the code {@code bot_failed}. Threading and
+ * exceptions are as in {@link KodamaApi}.
+ *
+ * <p>A private response that has buttons also arrives as an ephemeral message.
  */
 public final class BotApi {
 
@@ -55,6 +58,87 @@ public final class BotApi {
     return transport.call("POST", button, null, BotResponse.class).text();
   }
 
+  /**
+   * Sends a message to the open connections of one member, without storing it. For bots only.
+   *
+   * @return the ID of the ephemeral message
+   */
+  public String sendEphemeral(
+      String roomId,
+      String userId,
+      String content,
+      @Nullable Long threadSeq,
+      List<Button> buttons) {
+    Map<String, Object> body =
+        KodamaApi.body(
+            "user_id", userId, "content", content, "thread_seq", threadSeq, "buttons", buttons);
+    return transport
+        .call("POST", roomPath(roomId) + "/ephemeral-messages", body, EphemeralResponse.class)
+        .ephemeralId();
+  }
+
+  /** Presses a button of an ephemeral message. The result is as for {@link #press}. */
+  public @Nullable String pressEphemeral(String roomId, String buttonToken, String buttonId) {
+    Map<String, String> body = Map.of("button_token", buttonToken, "button_id", buttonId);
+    return transport
+        .call("POST", roomPath(roomId) + "/ephemeral-messages/buttons", body, BotResponse.class)
+        .text();
+  }
+
+  /**
+   * Shows what the bot is doing, until its next message or for two minutes. For bots only.
+   *
+   * @param text follows the bot's name, as in "is thinking…"; empty to clear the status
+   */
+  public void setStatus(String roomId, String text, @Nullable Long threadSeq) {
+    transport.call(
+        "PUT",
+        roomPath(roomId) + "/bot-status",
+        KodamaApi.body("text", text, "thread_seq", threadSeq));
+  }
+
+  /**
+   * Posts the placeholder of a streamed answer. For bots only. {@code StreamWriter} is easier to
+   * use.
+   *
+   * @param post supplies the room, the client ID, the thread, the quote and {@code quiet}
+   */
+  public Post startStream(NewPost post) {
+    Map<String, Object> body = KodamaApi.body("client_id", post.clientId());
+    body.putAll(post.options());
+    return transport.call("POST", roomPath(post.roomId()) + "/streams", body, Post.class);
+  }
+
+  /**
+   * Appends text to a stream. Idempotent.
+   *
+   * @param offset the {@link String#length} of the preceding text
+   */
+  public void appendStream(String roomId, long seq, int offset, String text) {
+    transport.call(
+        "POST", streamPath(roomId, seq) + "/append", Map.of("offset", offset, "text", text));
+  }
+
+  /**
+   * Stores the final text of a stream. Idempotent.
+   *
+   * @param content the whole text, or null for the appended text
+   */
+  public Post finishStream(
+      String roomId, long seq, @Nullable String content, List<Button> buttons) {
+    Map<String, Object> body = KodamaApi.body("content", content, "buttons", buttons);
+    return transport.call("POST", streamPath(roomId, seq) + "/finish", body, Post.class);
+  }
+
+  /** Returns the text of a stream so far. */
+  public StreamState stream(String roomId, long seq) {
+    return transport.call("GET", streamPath(roomId, seq), null, StreamState.class);
+  }
+
+  private static String streamPath(String roomId, long seq) {
+    return roomPath(roomId) + "/streams/" + seq;
+  }
+
   private static String roomPath(String roomId) {
     return "/rooms/" + QueryBuilder.encode(roomId);
   }
@@ -62,4 +146,6 @@ public final class BotApi {
   private record CommandsResponse(List<Command> commands) {}
 
   private record BotResponse(@Nullable String text) {}
+
+  private record EphemeralResponse(String ephemeralId) {}
 }

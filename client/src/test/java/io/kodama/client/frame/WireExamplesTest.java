@@ -61,6 +61,8 @@ class WireExamplesTest {
           "confirmations",
           "forwarded",
           "links",
+          "streaming",
+          "interrupted",
           "call",
           "call_id",
           "to",
@@ -83,7 +85,16 @@ class WireExamplesTest {
 
   /** Frame types that clients receive only if they opt in. */
   private static final Set<String> OPT_IN_TYPES =
-      Set.of("changes", "unread", "people", "state", "sidebar", "event", "call", "signal");
+      Set.of(
+          "changes",
+          "unread",
+          "people",
+          "state",
+          "sidebar",
+          "event",
+          "call",
+          "signal",
+          "ephemeral");
 
   private final FrameCodec codec = new FrameCodec();
 
@@ -169,7 +180,15 @@ class WireExamplesTest {
     return WireExamples.of("server-frames.json")
         .filter(
             example ->
-                Set.of("message", "sync", "changes", "welcome", "room", "sidebar", "event")
+                Set.of(
+                        "message",
+                        "sync",
+                        "changes",
+                        "welcome",
+                        "room",
+                        "sidebar",
+                        "event",
+                        "ephemeral")
                     .contains(type(WireExamples.expected(example))));
   }
 
@@ -198,6 +217,11 @@ class WireExamplesTest {
           @Override
           public void onSidebar(long rev) {
             read.add(WireJson.typed("sidebar", Map.of("rev", rev)));
+          }
+
+          @Override
+          public void onEphemeral(EphemeralMessage message) {
+            read.add(WireJson.typed("ephemeral", message));
           }
 
           @Override

@@ -96,15 +96,6 @@ final class ExampleCalls {
                               UUID.fromString(text(b, "client_id")),
                               text(b, "content"),
                               null)),
-          entry("listCommands", (api, b) -> api.bots().commands("5")),
-          entry(
-              "runCommand",
-              (api, b) ->
-                  ExampleResponses.botResponse(
-                      api.bots().run("5", text(b, "name"), text(b, "text")))),
-          entry(
-              "pressButton",
-              (api, b) -> ExampleResponses.botResponse(api.bots().press("5", 12, "take"))),
           entry(
               "listMessages",
               (api, b) -> {
@@ -328,7 +319,7 @@ final class ExampleCalls {
     return body.has("meeting") ? calls.startMeeting("5", session) : calls.startOrJoin("5", session);
   }
 
-  private static List<Button> buttons(JsonNode body) {
+  static List<Button> buttons(JsonNode body) {
     List<Button> buttons = new ArrayList<>();
     body.get("buttons")
         .forEach(
@@ -337,7 +328,7 @@ final class ExampleCalls {
     return buttons;
   }
 
-  private static @Nullable Object withoutResult(Runnable call) {
+  static @Nullable Object withoutResult(Runnable call) {
     call.run();
     return null;
   }

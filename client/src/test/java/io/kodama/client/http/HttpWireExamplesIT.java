@@ -1,6 +1,5 @@
 package io.kodama.client.http;
 
-import static io.kodama.client.http.ExampleCalls.CALLS;
 import static io.kodama.client.http.ExampleCalls.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -14,8 +13,10 @@ import io.kodama.client.http.ExampleCalls.ApiCall;
 import io.kodama.client.http.StubServer.StubResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies each call's request and response bodies against the examples in {@code docs/wire}. */
 class HttpWireExamplesIT {
+
+  private static final Map<String, ApiCall> CALLS =
+      Stream.of(ExampleCalls.CALLS, BotExampleCalls.CALLS)
+          .flatMap(calls -> calls.entrySet().stream())
+          .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   /** Response fields that this client's released records omit. Some have their own methods. */
   private static final Set<String> IGNORED_FIELDS =
@@ -32,6 +38,7 @@ class HttpWireExamplesIT {
           "archived",
           "events_from",
           "asked",
+          "ephemeral_id",
           "admin",
           "bot",
           "guest",

@@ -1,0 +1,62 @@
+package io.kodama.client.http;
+
+import static io.kodama.client.http.ExampleCalls.buttons;
+import static io.kodama.client.http.ExampleCalls.text;
+import static io.kodama.client.http.ExampleCalls.withoutResult;
+import static java.util.Map.entry;
+
+import io.kodama.client.frame.NewPost;
+import io.kodama.client.http.ExampleCalls.ApiCall;
+import java.util.Map;
+import java.util.UUID;
+
+/** Maps the operations in {@code docs/wire/http.json} to the methods of {@link BotApi}. */
+final class BotExampleCalls {
+
+  static final Map<String, ApiCall> CALLS =
+      Map.ofEntries(
+          entry("listCommands", (api, b) -> api.bots().commands("5")),
+          entry(
+              "runCommand",
+              (api, b) ->
+                  ExampleResponses.botResponse(
+                      api.bots().run("5", text(b, "name"), text(b, "text")))),
+          entry(
+              "pressButton",
+              (api, b) -> ExampleResponses.botResponse(api.bots().press("5", 12, "take"))),
+          entry(
+              "sendEphemeralMessage",
+              (api, b) ->
+                  Map.of(
+                      "ephemeral_id",
+                      api.bots()
+                          .sendEphemeral(
+                              "5", text(b, "user_id"), text(b, "content"), 4L, buttons(b)))),
+          entry(
+              "pressEphemeralButton",
+              (api, b) ->
+                  ExampleResponses.botResponse(api.bots().pressEphemeral("5", "t1", "take"))),
+          entry(
+              "setBotStatus",
+              (api, b) -> withoutResult(() -> api.bots().setStatus("5", text(b, "text"), 4L))),
+          entry("startStream", (api, b) -> api.bots().startStream(reply(text(b, "client_id")))),
+          entry(
+              "appendStream",
+              (api, b) ->
+                  withoutResult(() -> api.bots().appendStream("5", 12, 5, text(b, "text")))),
+          entry("getStream", (api, b) -> api.bots().stream("5", 12)),
+          entry(
+              "finishStream",
+              (api, b) -> api.bots().finishStream("5", 12, text(b, "content"), buttons(b))));
+
+  private BotExampleCalls() {}
+
+  private static NewPost reply(String clientId) {
+    return NewPost.to("5", "")
+        .withClientId(UUID.fromString(clientId))
+        .quoting(11)
+        .inThread(4)
+        .alsoInRoom()
+        .quietly();
+  }
+}
