@@ -1,3 +1,4 @@
+import type { EphemeralMessage } from "./api/integrations/types.js";
 import type { Message } from "./api/messages/types.js";
 import type { User, UserPresence } from "./api/users/types.js";
 import type { CallSignal, RoomCall, SignalRefusal } from "./calls/types.js";
@@ -40,6 +41,8 @@ export interface KodamaEvents {
   state: StateChange;
   /** The sidebar changed. Requires the feature `sidebar`. Not repeated after a reconnect. */
   sidebar: { readonly rev: number };
+  /** Requires the feature `ephemeral`. Messages sent while disconnected are lost. */
+  ephemeral: EphemeralMessage;
   /** `isTyping: false` is emitted automatically when an indicator expires. */
   typing: Typing;
   presence: UserPresence;

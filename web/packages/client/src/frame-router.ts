@@ -214,6 +214,11 @@ export class FrameRouter {
       case "sidebar":
         this.#events.emit("sidebar", { rev: frame.rev });
         break;
+      case "ephemeral": {
+        const { type: _, ...message } = frame;
+        this.#events.emit("ephemeral", message);
+        break;
+      }
       case "typing":
         this.signals.onTyping(frame);
         break;

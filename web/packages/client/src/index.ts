@@ -79,6 +79,8 @@ export { randomUuid } from "./runtime/uuid.js";
 export { Database, promisifyRequest } from "./storage/database.js";
 export { LeaseLocks, LocalLocks, WebLocks } from "./storage/locks.js";
 export type * from "./storage/types.js";
+export { StreamReader } from "./streams/stream-reader.js";
+export { StreamWriter } from "./streams/stream-writer.js";
 export { MemoryCursors } from "./sync/memory-cursors.js";
 export type * from "./sync/types.js";
 export { mergeNewer } from "./timeline/message-change-tracker.js";

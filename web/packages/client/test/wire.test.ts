@@ -119,6 +119,8 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   askToJoin: (api, { email }: { email: string }) => api.askToJoin(email, "ja"),
   listAssistants: (api) => api.mcpClients(),
   addAssistant: (api, { name }: { name: string }) => api.addMcpClient(name),
+  getMcpConsent: (api) => api.mcpConsent("x"),
+  approveMcpConsent: (api, { scope }: { scope: "read" }) => api.approveMcpConsent("x", scope),
   listWebhooks: (api) => api.webhooks("5"),
   makeWebhook: (api, { name, url }: { name: string; url: string }) =>
     api.makeWebhook("5", name, { url }),
@@ -130,6 +132,14 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   runCommand: (api, { name, text }: { name: string; text: string }) =>
     api.bots.run("5", name, text),
   pressButton: (api) => api.bots.press("5", 12, "take"),
+  listUnsupportedSlackMethods: (api) => api.admin.bots.unsupportedMethods(),
+  sendEphemeralMessage: (api, body) => api.bots.sendEphemeral("5", body),
+  pressEphemeralButton: (api) => api.bots.pressEphemeral("5", "t1", "take"),
+  setBotStatus: (api, body) => api.bots.setStatus("5", body),
+  startStream: (api, body) => api.bots.startStream("5", body),
+  appendStream: (api, body) => api.bots.appendStream("5", 12, body),
+  getStream: (api) => api.bots.stream("5", 12),
+  finishStream: (api, body) => api.bots.finishStream("5", 12, body),
   listIntegrations: (api) => api.integrations("5"),
   listListeners: (api) => api.outgoingWebhooks("5"),
   addListener: (api, { url }: { url: string }) => api.addOutgoingWebhook("5", url),

@@ -1,3 +1,4 @@
+import type { EphemeralMessage } from "../api/integrations/types.js";
 import type { ChangePage, Message, Placement, SendExtras } from "../api/messages/types.js";
 import type { User, UserPresence } from "../api/users/types.js";
 import type { CallSignal, RoomCall } from "../calls/types.js";
@@ -57,6 +58,7 @@ export type ServerFrame =
   | ({ type: "unread" } & MarkedUnread)
   | ({ type: "state" } & StateChange)
   | { type: "sidebar"; rev: number }
+  | ({ type: "ephemeral" } & EphemeralMessage)
   | ({ type: "typing" } & Typing)
   | ({ type: "presence" } & UserPresence)
   | { type: "people"; users: readonly User[] }
@@ -162,6 +164,7 @@ const VALIDATORS = new Map<string, (frame: Fields) => boolean>([
   ["unread", (f) => text(f["roomId"]) && isCount(f["readSeq"], f["unread"])],
   ["state", (f) => text(f["changed"])],
   ["sidebar", (f) => isCount(f["rev"])],
+  ["ephemeral", (f) => text(f["roomId"], f["userId"], f["ephemeralId"], f["content"])],
   ["typing", (f) => text(f["roomId"], f["userId"]) && typeof f["isTyping"] === "boolean"],
   ["presence", (f) => text(f["userId"], f["status"])],
   ["people", (f) => Array.isArray(f["users"]) && f["users"].every(isUser)],

@@ -129,9 +129,9 @@ export interface Welcome {
 /**
  * An optional part of the protocol. `state` and `sidebar` enable the events of those names. `focus`
  * limits other users' `read` and `typing` events to the rooms passed to `KodamaClient.focus`.
- * `calls` enables `KodamaClient.calls` and signalling.
+ * `calls` enables `KodamaClient.calls` and signalling, and `ephemeral` the event of that name.
  */
-export type Feature = "state" | "focus" | "sidebar" | "calls";
+export type Feature = "state" | "focus" | "sidebar" | "calls" | "ephemeral";
 
 /**
  * The user changed their own state on some device, possibly this one, or a thread that they follow

@@ -8,7 +8,8 @@ export type Keep = "last" | "here";
 export interface LiveEvent {
   readonly roomId: string;
   /**
-   * The server reserves `watchers`, whose `data` is the number of connections watching the room.
+   * The server reserves `watchers`, whose `data` is the number of connections watching the room,
+   * and the names that start with `$`.
    */
   readonly name: string;
   /** The JSON payload, unmodified; null if a retained value was removed. */

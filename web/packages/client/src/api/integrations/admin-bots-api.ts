@@ -1,7 +1,14 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { Bot, BotChange, BotKeys, NewBot } from "./types.js";
+import type {
+  AnyBotPermission,
+  Bot,
+  BotChange,
+  BotKeys,
+  NewBot,
+  UnsupportedSlackMethod,
+} from "./types.js";
 
 /** Manages bot accounts. For administrators. */
 export class AdminBotsApi extends ApiBase {
@@ -16,7 +23,7 @@ export class AdminBotsApi extends ApiBase {
   /** Updates a bot. The response has a `secret` if the bot had no URL before. */
   change(
     userId: string,
-    change: BotChange,
+    change: BotChange<AnyBotPermission>,
     options?: CallOptions,
   ): Promise<Bot & Pick<BotKeys, "secret">> {
     return this.http.patch(botPath(userId), toWire(change), options);
@@ -25,6 +32,11 @@ export class AdminBotsApi extends ApiBase {
   /** Rotates a bot's keys. The old keys are revoked immediately. */
   renew(userId: string, options?: CallOptions): Promise<BotKeys> {
     return this.http.post(`${botPath(userId)}/token`, undefined, options);
+  }
+
+  /** Returns the unsupported Slack API methods that bots have called, most called first. */
+  unsupportedMethods(options?: CallOptions): Promise<readonly UnsupportedSlackMethod[]> {
+    return this.http.list("/admin/slack/unsupported-methods", "methods", options);
   }
 
   /** Removes a bot. Its messages remain. */

@@ -1,10 +1,23 @@
+import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
+import type { Message } from "../messages/types.js";
 import { messagePath, roomPath } from "../paths.js";
-import type { BotResponse, RoomCommand } from "./types.js";
+import type {
+  BotResponse,
+  BotStatus,
+  NewEphemeralMessage,
+  NewStream,
+  RoomCommand,
+  StreamPiece,
+  StreamResult,
+  StreamState,
+} from "./types.js";
 
 /**
- * Runs bot commands and presses message buttons. The server calls the bot and returns its response.
+ * Commands, buttons, ephemeral messages and streamed answers.
+ *
+ * For a command or a button press, the server calls the bot and returns its response.
  * If the bot does not send a valid response within 5 s, the call rejects with a `ProblemError` with
  * the code `bot_failed`.
  */
@@ -24,5 +37,60 @@ export class BotsApi extends ApiBase {
   press(roomId: string, seq: number, id: string, options?: CallOptions): Promise<BotResponse> {
     const path = `${messagePath(roomId, seq)}/buttons/${encodeURIComponent(id)}`;
     return this.http.post(path, undefined, options);
+  }
+
+  /** Presses a button of an ephemeral message. */
+  pressEphemeral(
+    roomId: string,
+    buttonToken: string,
+    buttonId: string,
+    options?: CallOptions,
+  ): Promise<BotResponse> {
+    const path = `${roomPath(roomId)}/ephemeral-messages/buttons`;
+    return this.http.post(path, toWire({ buttonToken, buttonId }), options);
+  }
+
+  /** Sends a message to the open connections of one member, without storing it. For bots. */
+  sendEphemeral(
+    roomId: string,
+    message: NewEphemeralMessage,
+    options?: CallOptions,
+  ): Promise<{ readonly ephemeralId: string }> {
+    return this.http.post(`${roomPath(roomId)}/ephemeral-messages`, toWire(message), options);
+  }
+
+  /** Shows what the bot is doing, until its next message or for two minutes. For bots. */
+  setStatus(roomId: string, status: BotStatus, options?: CallOptions): Promise<void> {
+    return this.http.put(`${roomPath(roomId)}/bot-status`, toWire(status), options);
+  }
+
+  /** Posts the placeholder of a streamed answer. For bots. `StreamWriter` is easier to use. */
+  startStream(roomId: string, stream: NewStream, options?: CallOptions): Promise<Message> {
+    return this.http.post(`${roomPath(roomId)}/streams`, toWire(stream), options);
+  }
+
+  /** Appends text and returns the total length. Idempotent. */
+  appendStream(
+    roomId: string,
+    seq: number,
+    piece: StreamPiece,
+    options?: CallOptions,
+  ): Promise<{ readonly length: number }> {
+    return this.http.post(`${roomPath(roomId)}/streams/${seq}/append`, piece, options);
+  }
+
+  /** Stores the final text. Idempotent. */
+  finishStream(
+    roomId: string,
+    seq: number,
+    result: StreamResult,
+    options?: CallOptions,
+  ): Promise<Message> {
+    return this.http.post(`${roomPath(roomId)}/streams/${seq}/finish`, result, options);
+  }
+
+  /** Returns the text so far. `StreamReader` keeps it current. */
+  stream(roomId: string, seq: number, options?: CallOptions): Promise<StreamState> {
+    return this.http.get(`${roomPath(roomId)}/streams/${seq}`, options);
   }
 }

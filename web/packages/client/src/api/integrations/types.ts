@@ -1,3 +1,5 @@
+import type { MessageButton, Placement } from "../messages/types.js";
+
 /** An event that could not be delivered within a day. `rev` is 0 for a new message. */
 export interface FailedDelivery {
   readonly seq: number;
@@ -77,6 +79,8 @@ export interface RoomCommand extends BotCommand {
 /** A bot's response to a command or a button press. Only the calling user receives it. */
 export interface BotResponse {
   readonly text?: string;
+  /** Present if `text` was also sent as an `ephemeral` event. Show only one of the two. */
+  readonly ephemeralId?: string;
 }
 
 /** A bot account, as administrators see it. */
@@ -86,7 +90,10 @@ export interface Bot {
   readonly displayName: string;
   /** The callback URL to which the server sends commands and button presses. */
   readonly url?: string;
+  /** May hold every `AnyBotPermission`. The narrower type keeps existing programs compiling. */
   readonly rights: readonly BotPermission[];
+  /** Absent for `kodama`. */
+  readonly protocol?: BotProtocol;
   readonly commands: readonly BotCommand[];
   readonly createdAt: string;
   /** The time of last use; absent if never used. */
@@ -95,21 +102,94 @@ export interface Bot {
 
 export type BotPermission = "read" | "write";
 
+/** Also the permissions that apply only to the Slack-compatible API. */
+export type AnyBotPermission = BotPermission | "users" | "rooms";
+
+/** The format in which a bot receives events, commands and button presses. */
+export type BotProtocol = "kodama" | "slack";
+
 export interface NewBot {
   readonly username: string;
   readonly displayName: string;
   readonly url?: string | undefined;
-  /** Default: both permissions. */
-  readonly rights?: readonly BotPermission[] | undefined;
+  /** Default: `read` and `write`. */
+  readonly rights?: readonly AnyBotPermission[] | undefined;
+  /** Default: `kodama`. */
+  readonly protocol?: BotProtocol | undefined;
   readonly commands?: readonly BotCommand[] | undefined;
 }
 
 /** Absent fields are unchanged. An empty `url` removes the callback URL. */
-export type BotChange = Partial<Omit<NewBot, "username">>;
+export interface BotChange<Permission = BotPermission>
+  extends Partial<Omit<NewBot, "username" | "rights">> {
+  readonly rights?: readonly Permission[] | undefined;
+}
 
 /** A bot's API token and the secret that signs its callbacks. Both are returned only once. */
 export interface BotKeys {
   readonly token: string;
   /** Present if the bot has a callback URL. */
   readonly secret?: string;
+}
+
+/** A method of the Slack API that a bot has called and that the server does not support. */
+export interface UnsupportedSlackMethod {
+  /** The bot's user id. */
+  readonly userId: string;
+  readonly method: string;
+  readonly calls: number;
+  readonly lastCalledAt: string;
+}
+
+export interface NewEphemeralMessage {
+  /** The recipient, a member of the room. */
+  readonly userId: string;
+  readonly content: string;
+  readonly threadSeq?: number | undefined;
+  readonly buttons?: readonly MessageButton[] | undefined;
+}
+
+/** A bot's message to this user only. The server does not store it. */
+export interface EphemeralMessage {
+  readonly roomId: string;
+  /** A later message with the same id replaces this one, or removes it if its content is empty. */
+  readonly ephemeralId: string;
+  /** The bot's user id. */
+  readonly userId: string;
+  readonly content: string;
+  readonly timestamp: string;
+  readonly threadSeq?: number;
+  readonly buttons?: readonly MessageButton[];
+  /** Present with `buttons`. Pass it to `BotsApi.pressEphemeral`. */
+  readonly buttonToken?: string;
+}
+
+export interface NewStream extends Placement {
+  /** A UUID. Starting again with the same one returns the same message. */
+  readonly clientId: string;
+}
+
+/** Text to append to a stream. */
+export interface StreamPiece {
+  /** The length of the preceding text, in UTF-16 code units. */
+  readonly offset: number;
+  readonly text: string;
+}
+
+export interface StreamResult {
+  /** The whole final text. Default: the appended text. */
+  readonly content?: string | undefined;
+  readonly buttons?: readonly MessageButton[] | undefined;
+}
+
+export interface StreamState {
+  /** The text so far, or the final text once `streaming` is false. */
+  readonly text: string;
+  readonly streaming: boolean;
+}
+
+export interface BotStatus {
+  /** Follows the bot's name, as in "is thinking…". At most 200 characters; empty to clear it. */
+  readonly text: string;
+  readonly threadSeq?: number | undefined;
 }

@@ -67,6 +67,10 @@ export interface Message extends Placement {
   readonly links?: readonly LinkPreview[];
   /** Present if the server posted this message at the end of a call. */
   readonly call?: CallSummary;
+  /** Whether a bot is still writing. `content` is then a placeholder; see `StreamReader`. */
+  readonly streaming?: boolean;
+  /** Whether the server ended the stream because the bot did not finish it. */
+  readonly interrupted?: boolean;
 }
 
 /** A copy of a forwarded message. `userId`, `roomId` and `seq` are present only from a channel. */

@@ -46,8 +46,15 @@ class WireExamplesTest {
         .filter(
             example ->
                 !Set.of(
-                        "changes", "unread", "people", "state", "sidebar", "event", "call",
-                        "signal")
+                        "changes",
+                        "unread",
+                        "people",
+                        "state",
+                        "sidebar",
+                        "event",
+                        "call",
+                        "signal",
+                        "ephemeral")
                     .contains(example.path("frame").path("type").asText()));
   }
 
