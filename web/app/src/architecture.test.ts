@@ -40,7 +40,7 @@ const FEATURES: Dependencies = {
   importexport: [],
   integrations: [],
   invitations: [],
-  mcp: ["integrations"],
+  mcp: ["integrations", "signin"],
   mentions: ["messages"],
   messages: ["drafts", "emoji", "moderation", "notifications", "users"],
   moderation: ["users"],
@@ -60,7 +60,7 @@ const FEATURES: Dependencies = {
   search: ["messages", "users"],
   settings: ["attachments", "compliance", "emoji", "mcp", "moderation", "signin", "users"],
   signin: [],
-  threads: ["composer", "messages", "timeline"],
+  threads: ["composer", "integrations", "messages", "timeline"],
   timeline: ["attachments", "calls", "composer", "integrations", "messages", "search", "users"],
   users: [],
 };

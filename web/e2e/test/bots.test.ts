@@ -5,7 +5,9 @@ import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
 import { registeredInBrowser } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
-import { composer, launch, message, Visitor } from "../src/browser.js";
+import { botRoom } from "../src/bot-room.js";
+import { composer, delivery, launch, message, sendMessage, Visitor } from "../src/browser.js";
+import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
 let browser: Browser;
@@ -70,7 +72,7 @@ test("a bot handles slash commands and button presses", async () => {
   expect(await dialog.getByLabel("Token").inputValue()).not.toBe("");
   expect(await dialog.getByLabel("Signing secret").inputValue()).toMatch(/^whsec_/);
 
-  const [bot] = await admin.api.admin.bots.list();
+  const bot = (await admin.api.admin.bots.list()).find(({ username }) => username === "builds");
   const memberIds = [bot?.userId ?? ""];
   const { roomId } = await admin.api.createRoom({ roomType: "group", name: "Ship", memberIds });
   await page.goto(`/r/${roomId}`);
@@ -108,6 +110,65 @@ test("a bot handles slash commands and button presses", async () => {
   await done.waitFor();
   expect(await log.getByText("Where to?").count()).toBe(0);
   expect(found).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
+  await page.context().close();
+});
+
+test("a button of an ephemeral message calls the bot, which replaces the message", async () => {
+  const { ann, bot, roomId } = await botRoom({ url: await startBot() });
+  const visitor = await Visitor.open(browser, url);
+  const { page } = visitor;
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
+  // The ack proves that the page is connected.
+  await sendMessage(page, "To staging");
+  await delivery(page, "To staging", "acked").waitFor({ state: "attached" });
+  const buttons = [{ id: "yes", label: "Go ahead", style: "primary" }] as const;
+  await bot.bots.sendEphemeral(roomId, { userId: ann.userId, content: "Deploy **now**?", buttons });
+  const log = page.getByRole("log");
+  await log.getByText("Only you can see this").waitFor();
+  await checkScreen(page, "ephemeral");
+
+  await log.getByRole("button", { name: "Go ahead" }).click();
+  await log.getByText("Deployed to staging").waitFor();
+  await log.getByText("Thank you").waitFor();
+  expect(await log.getByText(/Deploy now|Go ahead/).count()).toBe(0);
+  expect(visitor.consoleErrors).toEqual([]);
+  await page.context().close();
+});
+
+test("an administrator sets up a Slack bot and sees its unsupported methods", async () => {
+  const visitor = await Visitor.open(browser, url);
+  const { page } = visitor;
+  const dialog = page.getByRole("dialog");
+  await visitor.openSignedIn({ username: inject("admin") }, "/manage");
+  await page.getByRole("radio", { name: "Settings" }).click();
+  await page.getByRole("button", { name: "Add a bot" }).click();
+  await dialog.getByLabel("Display name").fill("Standup");
+  await dialog.getByLabel("Username").fill("standup-form");
+  await dialog.getByLabel("This bot uses a Slack SDK").check();
+  await dialog.getByLabel("List users and groups").check();
+  await checkScreen(page, "bot-form");
+  await dialog.getByRole("button", { name: "Add a bot" }).click();
+  const baseUrl = await dialog.getByLabel("API base URL").inputValue();
+  const botToken = await dialog.getByLabel("Bot token").inputValue();
+  const appToken = await dialog.getByLabel("App-level token").inputValue();
+  await checkScreen(page, "bot-tokens");
+
+  const call = async (method: string, token = botToken) => {
+    const body = new URLSearchParams({ token, name: "standup" });
+    return (await fetch(baseUrl + method, { method: "POST", body })).json();
+  };
+  expect(await call("apps.connections.open", appToken)).toMatchObject({ ok: true });
+  expect(await call("users.list")).toMatchObject({ ok: true });
+  expect(await call("conversations.create")).toMatchObject({ error: "missing_scope" });
+  expect(await call("views.open")).toMatchObject({ error: "unknown_method" });
+
+  await page.goto("/manage");
+  await page.getByRole("radio", { name: "Settings" }).click();
+  const item = page.getByRole("listitem").filter({ hasText: "@standup-form" });
+  await item.getByText("Calls to unsupported Slack methods").click();
+  await item.getByText("views.open").waitFor();
+  await checkScreen(page, "bot-unsupported");
   expect(visitor.consoleErrors).toEqual([]);
   await page.context().close();
 });

@@ -3,9 +3,11 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { StreamWriter } from "@kodama/client";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, registeredInBrowser } from "../src/accounts.js";
+import { botRoom } from "../src/bot-room.js";
 import { launch, Visitor } from "../src/browser.js";
 import { API_KEY } from "../src/server.js";
 
@@ -178,4 +180,15 @@ test("the embedding guide shows the code that the example runs", () => {
   for (const code of shown) {
     expect(example.replace(/^ +/gm, "")).toContain(code.replace(/^ +/gm, "").trim());
   }
+});
+
+test("the widget replaces the placeholder of a streamed answer with its final text", async () => {
+  const { ann, bot, roomId } = await botRoom();
+  const { room } = await openWidget(roomId, ann.token);
+  const writer = await StreamWriter.start(bot, roomId);
+  await room.getByText("Writing…").waitFor();
+  writer.append("Run the script.");
+  await writer.finish();
+  await room.getByText("Run the script.").waitFor();
+  expect(await room.getByText("Writing…").count()).toBe(0);
 });

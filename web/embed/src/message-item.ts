@@ -30,7 +30,7 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
     ...(user?.guest ? [element("span", { className: "badge" }, texts.guest), " "] : []),
     element("time", {}, time),
   );
-  const content = !isPending && message.call ? describeCall(message.call) : message.content;
+  const content = isPending ? message.content : displayedText(message);
   const text = element("p", { dir: "auto" }, ...linkify(content));
   const item = element("li", {}, header, text);
   item.classList.toggle("own", userId === context.selfId);
@@ -106,4 +106,15 @@ export function describeRejection({ refusal, createdAtMs }: OutboxEntry): string
     return refusal.code === "not_allowed" ? texts.blockedRoom : texts.blockedWord;
   }
   return texts.refused;
+}
+
+/** Translates the texts that the server writes, and marks an incomplete answer. */
+function displayedText({ call, content, streaming, interrupted }: Message): string {
+  if (call) {
+    return describeCall(call);
+  }
+  if (streaming) {
+    return texts.writing;
+  }
+  return interrupted ? `${content}\n\n${texts.interrupted}` : content;
 }

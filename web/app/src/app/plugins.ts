@@ -2,6 +2,7 @@ import type { ChatPlugin } from "../chat/chat";
 import { uploadsPlugin } from "../features/attachments/plugin";
 import { callsPlugin } from "../features/calls/store";
 import { draftsPlugin } from "../features/drafts/plugin";
+import { ephemeralPlugin } from "../features/integrations/bots/commandResponses";
 import { sidebarPlugin } from "../features/rooms/sidebarLayout";
 import { searchPlugin } from "../features/search/plugin";
 
@@ -9,6 +10,7 @@ import { searchPlugin } from "../features/search/plugin";
 export const PLUGINS: readonly ChatPlugin[] = [
   callsPlugin,
   draftsPlugin,
+  ephemeralPlugin,
   searchPlugin,
   sidebarPlugin,
   uploadsPlugin,

@@ -34,7 +34,7 @@ export interface ChatPlugin {
   /** Called after the client has started. Returns the functions to call when the chat closes. */
   start(chat: Chat): (() => void)[];
   /** Deletes the user's data from this browser. Sign-out waits for a returned promise. */
-  signOut(chat: Chat): unknown;
+  signOut?(chat: Chat): unknown;
 }
 
 /** Lets tests replace the network and the timers. */
@@ -82,7 +82,7 @@ export class Chat {
     this.client = new KodamaClient({
       session,
       maxCatchUp: MAX_CATCH_UP,
-      features: ["state", "focus", "sidebar", "calls"],
+      features: ["state", "focus", "sidebar", "calls", "ephemeral"],
       ...options,
     });
     const { api, changes, connection } = this.client;
@@ -147,7 +147,7 @@ export class Chat {
     await this.client.changes.flush();
     await this.#onSignOut();
     this.reads.clear();
-    await Promise.all(this.#plugins.map((plugin) => plugin.signOut(this)));
+    await Promise.all(this.#plugins.map((plugin) => plugin.signOut?.(this)));
     await this.client.forget();
     await this.#session.logout();
   }

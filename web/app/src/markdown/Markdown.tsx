@@ -24,17 +24,19 @@ export const Markdown = memo(function Markdown({
   source,
   mentions = NO_MENTIONS,
   onCheck,
+  collapsible = true,
 }: {
   readonly source: string;
   /** The positions of the mentions in the text. */
   readonly mentions?: readonly Mention[] | undefined;
   /** Receives the new text when the user toggles a checklist item. Without it, checklists are read-only. */
   readonly onCheck?: OnCheck;
+  readonly collapsible?: boolean | undefined;
 }) {
   const t = useT();
   const excerpt = useMemo(() => excerptOf(source), [source]);
   const [whole, setWhole] = useState(expanded.has(source));
-  if (excerpt === undefined) {
+  if (excerpt === undefined || !collapsible) {
     return <Text whole={source} shown={source} mentions={mentions} onCheck={onCheck} />;
   }
   const fold = () => {

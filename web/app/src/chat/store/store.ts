@@ -1,5 +1,6 @@
 import type {
   ConnectionState,
+  EphemeralMessage,
   Message,
   NotificationSettings,
   RoomCall,
@@ -19,11 +20,13 @@ export interface Toast {
   readonly text: string;
 }
 
-/** An ephemeral bot response to a slash command, visible only to this user and lost on reload. */
-export interface CommandResponse extends Omit<RoomEvent, "kind"> {
+/** A bot's response to a slash command, or its ephemeral message. It is lost on reload. */
+export interface CommandResponse
+  extends Omit<RoomEvent, "kind">,
+    Partial<Pick<EphemeralMessage, "ephemeralId" | "threadSeq" | "buttons" | "buttonToken">> {
   readonly kind: "commandResponse";
-  /** The command as typed. */
-  readonly command: string;
+  /** The command as typed; absent for an ephemeral message. */
+  readonly command?: string;
   readonly text: string;
 }
 

@@ -9,14 +9,17 @@ const MAX_LENGTH = 400;
 
 /** Returns the start of a message on one line, with mentions as the room shows them. */
 export function usePreview(
-  message: Pick<Message, "call" | "content" | "mentions" | "userId"> | null | undefined,
+  message:
+    | Pick<Message, "call" | "content" | "mentions" | "streaming" | "userId">
+    | null
+    | undefined,
 ): string {
   const mentions = message?.mentions;
   const t = useT();
   const selfId = useChatState(({ self }) => self.userId);
   const isBlocked = useIsBlocked(message?.userId);
   const text = usePlainText(
-    message?.content.slice(0, MAX_LENGTH) ?? "",
+    message?.streaming ? t("message.writing") : (message?.content.slice(0, MAX_LENGTH) ?? ""),
     mentions,
     useMentionedUsers(mentions),
   );

@@ -7,6 +7,8 @@ import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { ComposerArea } from "../composer/ComposerArea";
 import DeliveryWarnings from "../composer/DeliveryWarnings";
+import BotStatus from "../integrations/bots/BotStatus";
+import { useHasBot } from "../integrations/bots/useHasBot";
 import { Announcer } from "../timeline/Announcer";
 import { type MessageSlots, MessageSlotsContext, type RoomSlotProps } from "../timeline/slots";
 import { ThreadReplies } from "./ThreadReplies";
@@ -35,6 +37,7 @@ export default function ThreadConversation({
 }) {
   const t = useT();
   const { roomId } = room;
+  const hasBot = useHasBot(roomId);
   const { thread, view, retry } = useThread(roomId, rootSeq, seq ?? readSeq);
   const messages = useMemo(
     () => (view.root ? [view.root, ...view.messages] : view.messages),
@@ -79,9 +82,14 @@ export default function ThreadConversation({
         )}
       </MessageSlotsContext>
       <Tools room={room} messages={messages} rootSeq={rootSeq} />
+      {hasBot && (
+        <div aria-live="polite" className="h-6 shrink-0 px-5 text-xs text-ink-soft">
+          <BotStatus roomId={roomId} rootSeq={rootSeq} />
+        </div>
+      )}
       <DeliveryWarnings room={room} rootSeq={rootSeq} />
       <ComposerArea room={room} rootSeq={rootSeq} />
-      <Announcer view={view} />
+      <Announcer roomId={roomId} rootSeq={rootSeq} view={view} />
     </>
   );
 }

@@ -9,10 +9,12 @@ import { handleArrowKeys } from "../messages/messageFocus";
 import { type GoToMessage, GoToMessageContext, useGoToMessage } from "../messages/navigation";
 import { findAwaitingReply } from "../timeline/awaitingReply";
 import { BubbleSizer, BubbleSizerContext } from "../timeline/bubbleSizer";
+import CommandResponseRow from "../timeline/CommandResponseRow";
 import { DayDivider, UnreadDivider } from "../timeline/Dividers";
 import { MessageRow } from "../timeline/MessageRow";
 import { useRowLayout } from "../timeline/rowLayout";
 import { type Row, RowBuilder } from "../timeline/rows";
+import { useWithResponses } from "../timeline/useRoomEvents";
 import { useThreadPosition } from "./useThreadPosition";
 
 /** The scrolling list of a thread: its first message and the loaded replies. */
@@ -37,7 +39,7 @@ export function ThreadReplies({
   const t = useT();
   const layout = useRowLayout(room);
   const [sizer] = useState(() => new BubbleSizer());
-  const { root, replies, newCount } = useRows(thread, view, readSeq);
+  const { root, replies, newCount } = useRows(room, thread, view, readSeq);
   const { list, atEnd, goTo, goToEnd } = useThreadPosition({ thread, view, seq, onRead });
   const goToRoom = useGoToMessage();
   const go: GoToMessage = (roomId, to) =>
@@ -55,8 +57,16 @@ export function ThreadReplies({
       case "new":
         return <UnreadDivider key={row.key} count={newCount} />;
       case "event":
-      case "commandResponse":
         return null;
+      case "commandResponse":
+        return (
+          <CommandResponseRow
+            key={row.key}
+            roomId={room.roomId}
+            response={row.response}
+            layout={layout}
+          />
+        );
       case "bubble":
         return (
           <MessageRow
@@ -139,7 +149,12 @@ export function ThreadReplies({
 const NONE: readonly never[] = [];
 
 /** Builds the rows of the first message and of the replies, with a line before the first unread one. */
-function useRows({ roomId, rootSeq }: Thread, view: ThreadView, readSeq: number | undefined) {
+function useRows(
+  room: Room,
+  { roomId, rootSeq }: Thread,
+  view: ThreadView,
+  readSeq: number | undefined,
+) {
   const { root, messages, pending, hasBefore, hasAfter } = view;
   const { threads } = useChat();
   const [unreadAtOpening] = useState(
@@ -159,10 +174,11 @@ function useRows({ roomId, rootSeq }: Thread, view: ThreadView, readSeq: number 
   // If earlier replies are not loaded, the first unread one may be among them.
   const isFirstKnown = !hasBefore || (messages[0]?.seq ?? 0) <= (opened ?? 0);
   const newSince = isFirstKnown ? (unread[0]?.seq ?? null) : null;
+  const events = useWithResponses(NONE, room, view, rootSeq);
   const settings = { selfId, hasBefore: true, events: NONE };
   return {
     root: builders[0].build(root ? [root] : NONE, NONE, { ...settings, newSince: null }),
-    replies: builders[1].build(messages, pending, { ...settings, newSince, hasBefore }),
+    replies: builders[1].build(messages, pending, { ...settings, newSince, hasBefore, events }),
     newCount: Math.max(unread.length, hasAfter ? unreadAtOpening : 0),
   };
 }

@@ -48,3 +48,13 @@ it("does not announce own messages or loaded history", () => {
   expect(show([5, 6, 7, 8, 9, 10])).toEqual([]);
   expect(show([1, 2, 3], { hasAfter: true })).toEqual([]);
 });
+
+it("announces a streamed answer once, when it is complete", () => {
+  const show = announcing();
+  show([]);
+  const writing = message(1, { userId: OTHER, streaming: true });
+  expect(show([], { messages: [writing] })).toEqual([]);
+  expect(show([], { messages: [writing, message(2, { userId: OTHER })] })).toHaveLength(1);
+  show([1, 2]);
+  expect(show([1, 2])).toEqual(["Ann: message 2", "Ann: message 1"]);
+});

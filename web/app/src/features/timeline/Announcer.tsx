@@ -10,14 +10,18 @@ const MAX_ANNOUNCEMENTS = 5;
 
 /**
  * Announces each incoming message from other users to screen readers. The message list itself is
- * not a live region, because scrolling adds and removes its rows.
+ * not a live region, because scrolling adds and removes its rows. A streamed answer is announced
+ * once, when it is complete.
  */
 export function Announcer({
   roomId,
+  rootSeq,
   view,
 }: {
   /** The room whose ephemeral bot responses are also announced. */
   readonly roomId?: string;
+  /** The thread that the view shows, if any. */
+  readonly rootSeq?: number;
   readonly view: TimelineView;
 }) {
   const t = useT();
@@ -27,6 +31,8 @@ export function Announcer({
   const [spoken, setSpoken] = useState<readonly Message[]>([]);
   /** The latest `seq` that was initially loaded or announced. Null until the room has loaded. */
   const received = useRef<number | null>(null);
+  /** The `seq` of each answer that was still being written at the last update. */
+  const unfinished = useRef<readonly number[]>([]);
   const { status, messages, hasAfter } = view;
   useEffect(() => {
     const last = messages.at(-1)?.seq ?? 0;
@@ -35,13 +41,15 @@ export function Announcer({
       return;
     }
     received.current = Math.max(before ?? 0, last);
-    if (before !== null && last > before) {
-      const fresh = messages
-        .slice(-MAX_ANNOUNCEMENTS)
-        .filter(
-          ({ seq, userId }) =>
-            seq > before && userId !== client.userId && !store.getState().blocked.has(userId),
-        );
+    const fresh = messages.filter(
+      ({ seq, userId, streaming }) =>
+        (seq > (before ?? last) || unfinished.current.includes(seq)) &&
+        !streaming &&
+        userId !== client.userId &&
+        !store.getState().blocked.has(userId),
+    );
+    unfinished.current = messages.filter(({ streaming }) => streaming).map(({ seq }) => seq);
+    if (fresh.length > 0) {
       setSpoken((known) => [...known, ...fresh].slice(-MAX_ANNOUNCEMENTS));
     }
   }, [status, messages, hasAfter, client, store]);
@@ -54,9 +62,11 @@ export function Announcer({
           key={message.seq}
         >{`${users.get(message.userId)?.displayName ?? ""}: ${textOf(message)}`}</p>
       ))}
-      {announcements?.map(({ number, text }) => (
-        <p key={number}>{plainText(text)}</p>
-      ))}
+      {announcements
+        ?.filter(({ threadSeq }) => threadSeq === rootSeq)
+        .map(({ number, text }) => (
+          <p key={`${number} ${text}`}>{plainText(text)}</p>
+        ))}
     </div>
   );
 }

@@ -4,12 +4,13 @@ import type { CommandResponse } from "../../chat/store/store";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { userColor } from "../../ui/userColor";
-import { toggleCommandResponse } from "../integrations/bots/commandResponses";
+import { putCommandResponse } from "../integrations/bots/commandResponses";
 import { EphemeralMessage } from "../integrations/bots/EphemeralMessage";
+import { BotButtons } from "../integrations/bots/MessageButtons";
 import { AccountBadge } from "../users/UserBadges";
 import type { RowLayout } from "./rowLayout";
 
-/** An ephemeral bot response to the user's slash command. */
+/** A bot's response to the user's slash command, or its ephemeral message. */
 export default function CommandResponseRow({
   roomId,
   response,
@@ -19,8 +20,8 @@ export default function CommandResponseRow({
   readonly response: CommandResponse;
   readonly layout: RowLayout;
 }) {
-  const { store } = useChat();
-  const { userId, command, text } = response;
+  const { client, store } = useChat();
+  const { userId, command, text, ephemeralId, buttons, buttonToken } = response;
   const name = useName(userId);
   return (
     <div
@@ -45,8 +46,16 @@ export default function CommandResponseRow({
         </p>
         <EphemeralMessage
           text={text}
-          onClose={() => toggleCommandResponse(store, roomId, response)}
-        />
+          onClose={() => putCommandResponse(store, roomId, { ...response, text: "" })}
+        >
+          {ephemeralId && buttonToken && (
+            <BotButtons
+              messageId={ephemeralId}
+              buttons={buttons}
+              onPress={(id) => client.api.bots.pressEphemeral(roomId, buttonToken, id)}
+            />
+          )}
+        </EphemeralMessage>
       </div>
     </div>
   );

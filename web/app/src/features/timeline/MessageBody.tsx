@@ -11,6 +11,7 @@ export function MessageBody({
   content,
   mentions,
   onCheck,
+  collapsible,
   className,
 }: {
   readonly id: string;
@@ -18,6 +19,7 @@ export function MessageBody({
   readonly mentions?: readonly Mention[] | undefined;
   /** Called with the new text when the user ticks a checklist item. */
   readonly onCheck?: ((content: string) => void) | undefined;
+  readonly collapsible?: boolean;
   readonly className: string;
 }) {
   useMentionedUsers(mentions);
@@ -28,7 +30,7 @@ export function MessageBody({
       data-prose
       className={cx("min-w-0 text-body text-pretty wrap-anywhere text-ink", className)}
     >
-      <Markdown source={content} mentions={mentions} onCheck={onCheck} />
+      <Markdown source={content} mentions={mentions} onCheck={onCheck} collapsible={collapsible} />
     </div>
   );
 }

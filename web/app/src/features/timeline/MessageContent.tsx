@@ -1,16 +1,19 @@
 import { type ReactNode, Suspense, use } from "react";
 import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { lazyComponent } from "../../ui/lazy";
 import { attachmentsHeight } from "../attachments/imageSize";
 import { MessageBody } from "./MessageBody";
 import type { BubbleRow } from "./rows";
 import { MessageSlotsContext } from "./slots";
+import { streamedTextsOf } from "./streaming/streamedTexts";
 import { useMentionRanges } from "./useMentions";
 
 const Attachments = lazyComponent(() => import("../attachments/Attachments"));
 const CallMessage = lazyComponent(() => import("../calls/CallMessage"));
 const Forwarded = lazyComponent(() => import("./embeds/Forwarded"));
+const UnfinishedAnswer = lazyComponent(() => import("./streaming/UnfinishedAnswer"));
 
 /** The message text, if any, and the attachments below it, which stay visible during an edit. */
 export function MessageContent({
@@ -32,6 +35,7 @@ export function MessageContent({
   const hasText =
     content !== forwarded?.content &&
     (!files || (content !== "" && message?.messageType !== "file"));
+  const t = useT();
   const chat = useChat();
   const canCheck = useChatState(
     ({ rooms }) => row.mine && !rooms.get(message?.roomId ?? "")?.archived,
@@ -45,6 +49,19 @@ export function MessageContent({
       </Text>
     );
   }
+  // An answer that the user saw grow must not collapse when it ends.
+  const collapsible = !streamedTextsOf(chat).has(message?.messageId ?? "");
+  if (message?.streaming || message?.interrupted) {
+    const text = message.streaming ? t("message.writing") : content;
+    const body = { id, content: text, mentions, collapsible, className };
+    return (
+      <Text row={row}>
+        <Suspense fallback={<MessageBody {...body} />}>
+          <UnfinishedAnswer message={message} {...body} />
+        </Suspense>
+      </Text>
+    );
+  }
   return (
     <>
       <Text row={row}>
@@ -53,6 +70,7 @@ export function MessageContent({
             id={id}
             content={content}
             mentions={mentions}
+            collapsible={collapsible}
             onCheck={
               message && canCheck
                 ? (text) => void chat.attempt(() => chat.client.changes.edit(message, text))

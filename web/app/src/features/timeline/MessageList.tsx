@@ -98,7 +98,7 @@ function List(props: MessageListProps) {
   useAnchorOnResize(scroller, scrollState);
   const toLatest = useScrollToLatest(view, scrollState, onLoadNewest);
   useScrollOnSend(view.pending.at(-1)?.clientId, toLatest);
-  useScrollOnSend(events.findLast(({ kind }) => kind === "commandResponse")?.number, toLatest);
+  useScrollOnSend(events.findLast((event) => "command" in event)?.number, toLatest);
   useScrollToMessage(props.scrollTarget, ready ? rows : null, scrollState, onLoadAround);
   useSkipReplies(view, onLoadBefore, onLoadAfter);
   const { seeking, seek } = useScrollToUnread(line, scrollState, onLoadAround);

@@ -1,7 +1,14 @@
+import { Suspense } from "react";
 import { useChatState } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
+import { lazyComponent } from "../../ui/lazy";
+import { useHasBot } from "../integrations/bots/useHasBot";
+
+const BotStatus = lazyComponent(() => import("../integrations/bots/BotStatus"), {
+  lazyTexts: false,
+});
 
 const NO_USERS: readonly string[] = [];
 
@@ -9,13 +16,14 @@ const NO_USERS: readonly string[] = [];
 export function TypingIndicator({ roomId }: { readonly roomId: string }) {
   const typing = useChatState((state) => state.typing.get(roomId)) ?? NO_USERS;
   const [first, second] = typing;
+  const hasBot = useHasBot(roomId);
   return (
     <div
-      className="mx-auto h-6 w-full max-w-column px-5 text-xs text-ink-soft md:px-6"
+      className="mx-auto flex h-6 w-full max-w-column gap-3 px-5 text-xs text-ink-soft md:px-6"
       aria-live="polite"
     >
       {first !== undefined && (
-        <span className="rise flex h-full items-center gap-2">
+        <span className="rise flex h-full min-w-0 items-center gap-2">
           <span aria-hidden="true" className="flex gap-0.5">
             {[0, 1, 2].map((dot) => (
               <span
@@ -35,6 +43,7 @@ export function TypingIndicator({ roomId }: { readonly roomId: string }) {
           </span>
         </span>
       )}
+      <Suspense>{hasBot && <BotStatus roomId={roomId} />}</Suspense>
     </div>
   );
 }

@@ -47,6 +47,16 @@ export function useRoomEvents(room: Room, view: TimelineView): readonly Timeline
     }
   }, [log, requested, first]);
   const events = useSyncExternalStore(log.subscribe, log.get);
+  return useWithResponses(events, room, view);
+}
+
+/** Merges the bots' ephemeral responses in a room, or in one of its threads, into `events`. */
+export function useWithResponses(
+  events: readonly TimelineEvent[],
+  room: Room,
+  view: TimelineView,
+  rootSeq?: number,
+): readonly TimelineEvent[] {
   const responses = useChatState((state) => state.commandResponses.get(room.roomId));
   // The room's latest message may be a thread-only reply.
   const last = view.hasAfter ? room.lastSeq : (view.messages.at(-1)?.seq ?? 0);
@@ -55,11 +65,13 @@ export function useRoomEvents(room: Room, view: TimelineView): readonly Timeline
       responses
         ? [
             ...events,
-            ...responses.map((response) =>
-              response.afterSeq > last ? { ...response, afterSeq: last } : response,
-            ),
+            ...responses
+              .filter(({ threadSeq }) => threadSeq === rootSeq)
+              .map((response) =>
+                response.afterSeq > last ? { ...response, afterSeq: last } : response,
+              ),
           ].sort((a, b) => a.afterSeq - b.afterSeq)
         : events,
-    [events, responses, last],
+    [events, responses, last, rootSeq],
   );
 }

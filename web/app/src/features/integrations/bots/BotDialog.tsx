@@ -1,19 +1,17 @@
-import type { Bot, BotCommand, BotKeys, BotPermission } from "@kodama/client";
+import type { AnyBotPermission, Bot, BotCommand } from "@kodama/client";
 import { X } from "lucide-react";
 import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { Button, IconButton } from "../../../ui/Button";
+import { CopyField } from "../../../ui/CopyField";
 import { Field } from "../../../ui/Field";
-import {
-  IntegrationDialog,
-  isIntegrationName,
-  NameField,
-  type OneTimeSecret,
-  UrlField,
-} from "../IntegrationDialog";
+import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../IntegrationDialog";
+import { useBotSecrets, useSlackBaseUrl } from "./botSecrets";
 
-const RIGHTS: readonly BotPermission[] = ["read", "write"];
+/** The defaults. A bot needs at least one of them. */
+const MESSAGE_RIGHTS: readonly AnyBotPermission[] = ["read", "write"];
+const RIGHTS: readonly AnyBotPermission[] = [...MESSAGE_RIGHTS, "users", "rooms"];
 const NO_COMMAND: BotCommand = { name: "", hint: "", description: "" };
 
 /** Creates a bot, or edits the given one. */
@@ -32,12 +30,18 @@ export function BotDialog({
   const [username, setUsername] = useState("");
   const [displayName, setDisplayName] = useState(bot?.displayName ?? "");
   const [url, setUrl] = useState(bot?.url ?? "");
-  const [rights, setRights] = useState(bot?.rights ?? RIGHTS);
+  const [rights, setRights] = useState(bot?.rights ?? MESSAGE_RIGHTS);
+  const hasMessageRight = MESSAGE_RIGHTS.some((right) => rights.includes(right));
+  // Sent only if chosen, because the server switches a bot that connects in Socket Mode.
+  const [protocol, setProtocol] = useState<Bot["protocol"]>();
+  const isSlack = (protocol ?? bot?.protocol) === "slack";
+  const slackBaseUrl = useSlackBaseUrl();
   const [commands, setCommands] = useState(bot?.commands ?? []);
   const save = async () => {
     const requested = {
       displayName: displayName.trim(),
       rights,
+      protocol,
       commands: commands.filter(({ name }) => name !== "").map(withoutBlanks),
     };
     const keys = await (bot
@@ -53,7 +57,7 @@ export function BotDialog({
       add={t(bot ? "app.save" : "bots.add")}
       isValid={
         isIntegrationName(displayName) &&
-        rights.length > 0 &&
+        hasMessageRight &&
         (bot !== undefined || username.trim() !== "")
       }
       onAdd={save}
@@ -71,43 +75,61 @@ export function BotDialog({
           onChange={(event) => setUsername(event.target.value)}
         />
       )}
-      <UrlField label={t("bots.url")} hint={t("bots.url.hint")} value={url} onChange={setUrl} />
+      <Checkbox
+        label={t("bots.slack")}
+        checked={isSlack}
+        onChange={(checked) => setProtocol(checked ? "slack" : "kodama")}
+      />
+      {bot && isSlack && <CopyField {...slackBaseUrl} />}
+      <UrlField
+        label={t("bots.url")}
+        hint={t(isSlack ? "bots.slack.url.hint" : "bots.url.hint")}
+        value={url}
+        onChange={setUrl}
+      />
       <fieldset>
         <legend className="mb-1.5 text-sm font-semibold">{t("bots.rights")}</legend>
         {RIGHTS.map((right) => (
-          <label key={right} className="flex min-h-8 items-center gap-2 text-sm max-md:min-h-11">
-            <input
-              type="checkbox"
-              checked={rights.includes(right)}
-              onChange={({ target }) =>
-                setRights(
-                  RIGHTS.filter((item) =>
-                    item === right ? target.checked : rights.includes(item),
-                  ),
-                )
-              }
-              className="size-4 accent-(--ink)"
-            />
-            <span>{t(`bots.${right}`)}</span>
-          </label>
+          <Checkbox
+            key={right}
+            label={t(`bots.${right}`)}
+            checked={rights.includes(right)}
+            onChange={(checked) =>
+              setRights(RIGHTS.filter((item) => (item === right ? checked : rights.includes(item))))
+            }
+          />
         ))}
+        {!hasMessageRight && (
+          <p role="alert" className="text-fine text-danger">
+            {t("bots.rights.required")}
+          </p>
+        )}
       </fieldset>
       <Commands commands={commands} onChange={setCommands} />
     </IntegrationDialog>
   );
 }
 
-/** Returns a function that formats a bot's one-time token and secret for display. */
-export function useBotSecrets() {
-  const t = useT();
-  return ({ token, secret }: Partial<BotKeys>): readonly OneTimeSecret[] => [
-    ...(token === undefined
-      ? []
-      : [{ label: t("mcp.token"), hint: t("bots.token.hint"), value: token }]),
-    ...(secret === undefined
-      ? []
-      : [{ label: t("outgoing.secret"), hint: t("bots.secret.hint"), value: secret }]),
-  ];
+function Checkbox({
+  label,
+  checked,
+  onChange,
+}: {
+  readonly label: string;
+  readonly checked: boolean;
+  readonly onChange: (checked: boolean) => void;
+}) {
+  return (
+    <label className="flex min-h-8 items-center gap-2 text-sm max-md:min-h-11">
+      <input
+        type="checkbox"
+        checked={checked}
+        onChange={({ target }) => onChange(target.checked)}
+        className="size-4 shrink-0 accent-(--ink)"
+      />
+      <span>{label}</span>
+    </label>
+  );
 }
 
 function withoutBlanks({ name, hint, description }: BotCommand): BotCommand {

@@ -20,6 +20,7 @@ const BUILDS: Bot = {
 function show(bots: readonly Bot[]) {
   const api = {
     list: vi.fn(async () => bots),
+    unsupportedMethods: async () => [],
     add: vi.fn(async () => ({ ...BUILDS, token: "kb_1", secret: "whsec_1" })),
     change: vi.fn(async (): Promise<Bot & Partial<BotKeys>> => BUILDS),
     renew: vi.fn(async () => ({ token: "kb_2" })),

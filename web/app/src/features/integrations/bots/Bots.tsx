@@ -1,7 +1,8 @@
-import type { Bot } from "@kodama/client";
+import type { Bot, UnsupportedSlackMethod } from "@kodama/client";
 import { Ellipsis, KeyRound, Pencil, Trash2 } from "lucide-react";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
+import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { ConfirmDialog } from "../../../requests/ConfirmDialog";
 import { Button, IconButton } from "../../../ui/Button";
@@ -10,13 +11,17 @@ import { ErrorNotice } from "../../../ui/Notice";
 import { SettingGroup } from "../../../ui/Setting";
 import { IntegrationDialog } from "../IntegrationDialog";
 import { IntegrationItem, LastUsed, useIntegrations } from "../IntegrationList";
-import { BotDialog, useBotSecrets } from "./BotDialog";
+import { BotDialog } from "./BotDialog";
+import { useBotSecrets } from "./botSecrets";
 
 /** The settings section for bot accounts. */
 export function Bots() {
   const t = useT();
   const { bots: api } = useChat().client.api.admin;
   const bots = useIntegrations<Bot>(useCallback(() => api.list(), [api]));
+  const { items: unsupported = [] } = useIntegrations(
+    useCallback(() => api.unsupportedMethods(), [api]),
+  );
   const [dialog, setDialog] = useState<{ readonly bot?: Bot; readonly to: BotAction }>();
   const close = () => setDialog(undefined);
   // The previous server version does not support bots.
@@ -36,6 +41,9 @@ export function Bots() {
                   {[`@${bot.username}`, ...bot.commands.map(({ name }) => `/${name}`)].join(" ")}
                 </p>
                 <LastUsed at={bot.usedAt} />
+                <UnsupportedMethods
+                  methods={unsupported.filter(({ userId }) => userId === bot.userId)}
+                />
               </IntegrationItem>
             ))}
           </ul>
@@ -51,6 +59,30 @@ export function Bots() {
           <RemoveDialog bot={dialog.bot} onRemoved={bots.refresh} onClose={close} />
         )}
       </SettingGroup>
+    )
+  );
+}
+
+function UnsupportedMethods({ methods }: { readonly methods: readonly UnsupportedSlackMethod[] }) {
+  const t = useT();
+  const dates = useDates();
+  return (
+    methods.length > 0 && (
+      <details className="pb-2 text-fine">
+        <summary className="cursor-pointer py-1 text-danger">{t("bots.slack.unsupported")}</summary>
+        <ul>
+          {methods.map(({ method, calls, lastCalledAt }) => (
+            <li key={method} className="flex flex-wrap gap-x-2">
+              <code translate="no" className="wrap-anywhere">
+                {method}
+              </code>
+              <span className="text-ink-faint">
+                {t("bots.slack.calls", { calls, day: dates.date(new Date(lastCalledAt)) })}
+              </span>
+            </li>
+          ))}
+        </ul>
+      </details>
     )
   );
 }
@@ -106,7 +138,7 @@ function RenewDialog({ bot, onClose }: BotDialogProps) {
       hint={t("bots.renew.hint")}
       add={t("bots.renew")}
       isValid
-      onAdd={async () => secrets(await api.admin.bots.renew(bot.userId))}
+      onAdd={async () => secrets({ ...bot, ...(await api.admin.bots.renew(bot.userId)) })}
       onClose={onClose}
     />
   );

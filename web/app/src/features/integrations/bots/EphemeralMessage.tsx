@@ -1,4 +1,5 @@
 import { X } from "lucide-react";
+import type { ReactNode } from "react";
 import { useT } from "../../../i18n/i18n";
 import { Markdown } from "../../../markdown/Markdown";
 import { IconButton } from "../../../ui/Button";
@@ -7,9 +8,11 @@ import { IconButton } from "../../../ui/Button";
 export function EphemeralMessage({
   text,
   onClose,
+  children,
 }: {
   readonly text: string;
   readonly onClose: () => void;
+  readonly children?: ReactNode;
 }) {
   const t = useT();
   return (
@@ -19,6 +22,7 @@ export function EphemeralMessage({
         <div data-prose className="text-body wrap-anywhere text-ink">
           <Markdown source={text} />
         </div>
+        {children}
       </div>
       <IconButton label={t("bots.putAway")} onClick={onClose} className="md:size-7">
         <X size={16} aria-hidden="true" />

@@ -1,4 +1,4 @@
-import type { Message } from "@kodama/client";
+import type { BotResponse, Message } from "@kodama/client";
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { useChat } from "../../../chat/context";
@@ -10,18 +10,38 @@ import { EphemeralMessage } from "./EphemeralMessage";
 
 const EMPTY: Press = {};
 
-/** The interactive buttons of a bot's message, and the bot's ephemeral response. */
+/** The buttons of a stored message. */
 export default function MessageButtons({ message }: { readonly message: Message }) {
+  const { api } = useChat().client;
+  const { roomId, seq, messageId, buttons } = message;
+  return (
+    <BotButtons
+      messageId={messageId}
+      buttons={buttons}
+      onPress={(id) => api.bots.press(roomId, seq, id)}
+    />
+  );
+}
+
+/** The buttons of a stored or ephemeral message, and the bot's response to a press. */
+export function BotButtons({
+  messageId,
+  buttons = [],
+  onPress,
+}: {
+  readonly messageId: string;
+  readonly buttons: Message["buttons"];
+  readonly onPress: (id: string) => Promise<BotResponse>;
+}) {
   const t = useT();
   const chat = useChat();
-  const { buttons = [], messageId } = message;
   const { pending, text, failure } = useStore(
     pressesOf(chat),
     (presses) => presses.get(messageId) ?? EMPTY,
   );
   const part = useRef<HTMLDivElement>(null);
   const focused = useRef<HTMLElement>(null);
-  const focusMessage = () => part.current?.closest("article")?.focus();
+  const focusMessage = () => part.current?.closest<HTMLElement>("article, [role=log]")?.focus();
   useEffect(() => {
     // React fires no blur event when the focused button is removed.
     if (focused.current?.isConnected === false) {
@@ -52,7 +72,7 @@ export default function MessageButtons({ message }: { readonly message: Message 
               // A disabled button would lose focus.
               aria-disabled={pending !== undefined}
               aria-busy={pending === id}
-              onClick={() => void pressButton(chat, message, id)}
+              onClick={() => void pressButton(chat, messageId, id, onPress)}
               className={cx(
                 "max-w-full whitespace-normal max-md:min-h-10 max-md:px-4",
                 style === "danger" && "border border-current bg-surface",
@@ -73,7 +93,7 @@ export default function MessageButtons({ message }: { readonly message: Message 
             text={text}
             onClose={() => {
               focusMessage();
-              dismissResponse(chat, message);
+              dismissResponse(chat, messageId);
             }}
           />
         )}

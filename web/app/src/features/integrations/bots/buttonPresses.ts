@@ -1,4 +1,4 @@
-import { type Message, ProblemError } from "@kodama/client";
+import { type BotResponse, ProblemError } from "@kodama/client";
 import { createStore } from "zustand";
 import type { Chat } from "../../../chat/chat";
 import { perChat } from "../../../chat/perChat";
@@ -23,8 +23,9 @@ export const pressesOf = perChat(() => createStore<Presses>(() => new Map()));
 /** Submits a button press, unless one is in flight for the same message. */
 export async function pressButton(
   chat: Chat,
-  { roomId, seq, messageId }: Message,
+  messageId: string,
   id: string,
+  submit: (id: string) => Promise<BotResponse>,
 ): Promise<void> {
   if (pressesOf(chat).getState().get(messageId)?.pending !== undefined) {
     return;
@@ -32,8 +33,8 @@ export async function pressButton(
   pressedMessages.add(messageId);
   put(chat, messageId, { pending: id });
   try {
-    const { text } = await chat.client.api.bots.press(roomId, seq, id);
-    put(chat, messageId, { text });
+    const { text, ephemeralId } = await submit(id);
+    put(chat, messageId, ephemeralId ? {} : { text });
   } catch (cause) {
     const t = currentTranslator();
     const isGone = cause instanceof ProblemError && cause.code === "not_found";
@@ -42,7 +43,7 @@ export async function pressButton(
 }
 
 /** Dismisses the response. */
-export function dismissResponse(chat: Chat, { messageId }: Message): void {
+export function dismissResponse(chat: Chat, messageId: string): void {
   put(chat, messageId, {});
 }
 

@@ -2,15 +2,13 @@ import type { RoomCommand } from "@kodama/client";
 import type { Chat } from "../../../chat/chat";
 import { currentTranslator } from "../../../i18n/i18n";
 import { describeError } from "../../../requests/errors";
-import { toggleCommandResponse } from "./commandResponses";
+import { putCommandResponse } from "./commandResponses";
 
 /**
  * The result of submitting text: a command ran or failed, or the text is an ordinary message to
  * send.
  */
 export type Outcome = "done" | "message" | { readonly failure: string };
-
-let count = 0;
 
 /** The slash commands that a room's bots offer. */
 export class SlashCommands {
@@ -48,11 +46,8 @@ export class SlashCommands {
     const { client, store } = this.#chat;
     try {
       const answer = await client.api.bots.run(this.#roomId, command.name, text);
-      if (answer.text) {
-        toggleCommandResponse(store, this.#roomId, {
-          kind: "commandResponse",
-          number: --count,
-          afterSeq: store.getState().rooms.get(this.#roomId)?.lastSeq ?? 0,
+      if (answer.text && !answer.ephemeralId) {
+        putCommandResponse(store, this.#roomId, {
           userId: command.userId,
           timestamp: new Date().toISOString(),
           command: `/${command.name} ${text}`.trim(),

@@ -14,6 +14,21 @@ export const texts = {
   "bots.renew.hint":
     "The old token and secret stop working immediately. Update the bot with the new ones.",
   "bots.remove.hint": "The bot’s token stops working immediately. Its messages are kept.",
+  "bots.users": "List users and groups, with email addresses (Slack API)",
+  "bots.rooms": "Join, create and manage conversations (Slack API)",
+  "bots.rights.required": "Allow the bot to read or to send messages.",
+  "bots.slack": "This bot uses a Slack SDK",
+  "bots.slack.url.hint":
+    "The server sends events, commands and button presses to this URL. Leave it empty for Socket Mode.",
+  "bots.slack.baseUrl": "API base URL",
+  "bots.slack.baseUrl.hint": "Set this URL in the Slack SDK.",
+  "bots.slack.botToken": "Bot token",
+  "bots.slack.appToken": "App-level token",
+  "bots.slack.appToken.hint": "For Socket Mode. It is shown only once.",
+  "bots.slack.secret.hint":
+    "The Slack SDK verifies requests with this secret. It is shown only once.",
+  "bots.slack.unsupported": "Calls to unsupported Slack methods",
+  "bots.slack.calls": "Calls: {calls}, last on {day}",
   "commands.name": "Name",
   "commands.hint": "Usage hint",
   "commands.hint.example": "[environment]",

@@ -50,4 +50,5 @@ export const texts = {
   "webhooks.unused": "Not used yet",
   "webhooks.used": "Last used on {day}",
   "webhooks.delete": "Delete",
+  "bots.interrupted": "The bot did not finish this answer.",
 } as const;

@@ -47,4 +47,5 @@ export const texts: Translated<typeof english> = {
   "webhooks.unused": "まだ使われていません",
   "webhooks.used": "最後の使用: {day}",
   "webhooks.delete": "削除",
+  "bots.interrupted": "ボットの回答は途中で終了しました。",
 };

@@ -61,4 +61,5 @@ export const texts = {
   "forward.action": "Forward",
   "links.remove": "Remove link previews",
   "reminder.open": "Remind me",
+  "message.writing": "Writing…",
 } as const;

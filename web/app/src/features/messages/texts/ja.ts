@@ -64,4 +64,5 @@ export const texts: Translated<typeof english> = {
   "forward.action": "転送",
   "links.remove": "リンクのプレビューを削除",
   "reminder.open": "リマインド",
+  "message.writing": "作成中…",
 };

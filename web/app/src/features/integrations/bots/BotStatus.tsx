@@ -1,0 +1,68 @@
+import { liveEvents } from "@kodama/client";
+import { useEffect, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useName } from "../../../chat/store/names";
+
+const EXPIRY_MS = 2 * 60_000;
+
+interface Status {
+  readonly userId: string;
+  readonly text: string;
+  readonly threadSeq: number | undefined;
+}
+
+/** The latest status of a bot, such as "is thinking…", in a whole room or in one thread. */
+export default function BotStatus({
+  roomId,
+  rootSeq,
+}: {
+  readonly roomId: string;
+  readonly rootSeq?: number;
+}) {
+  const { client, store } = useChat();
+  const [status, setStatus] = useState<Status>();
+  useEffect(() => {
+    const clear = (userId: string, threadSeq: number | undefined) =>
+      setStatus((shown) =>
+        shown?.userId === userId && shown.threadSeq === threadSeq ? undefined : shown,
+      );
+    const watch = liveEvents(client).watch(
+      roomId,
+      ({ name, data, userId }) => {
+        if (name !== "$status" || !userId || store.getState().blocked.has(userId)) {
+          return;
+        }
+        const { text, thread_seq: threadSeq } = data as { text: string; thread_seq?: number };
+        if (text === "") {
+          clear(userId, threadSeq);
+        } else if (rootSeq === undefined || rootSeq === threadSeq) {
+          setStatus({ userId, text, threadSeq });
+        }
+      },
+      () => setStatus(undefined),
+    );
+    const unsubscribe = client.on("message", (message) => {
+      if (message.roomId === roomId) {
+        clear(message.userId, message.threadSeq);
+      }
+    });
+    return () => {
+      watch.end();
+      unsubscribe();
+      setStatus(undefined);
+    };
+  }, [client, store, roomId, rootSeq]);
+  useEffect(() => {
+    const timer = status && setTimeout(() => setStatus(undefined), EXPIRY_MS);
+    return () => clearTimeout(timer);
+  }, [status]);
+  return status && <StatusLine key={status.text} {...status} />;
+}
+
+function StatusLine({ userId, text }: Status) {
+  return (
+    <p className="truncate leading-6">
+      <bdi translate="no">{useName(userId)}</bdi> <bdi>{text}</bdi>
+    </p>
+  );
+}
