@@ -262,7 +262,7 @@ final class RandomTeamGenerator {
     String content =
         switch (type) {
           case Message.FILE_TYPE -> "";
-          case "text" -> oneIn(20) ? "🌸".repeat(4_000) : text();
+          case "text" -> oneIn(20) ? "🌸".repeat(8_000) : text();
           default -> any(List.of(" ", "{\"move\":1}", "x".repeat(20_000)));
         };
     return team.send(

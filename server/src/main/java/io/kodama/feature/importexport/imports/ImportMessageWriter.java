@@ -307,11 +307,12 @@ final class ImportMessageWriter {
     }
     List<Attachment> forwardedFiles = this.files.storeForwarded(target, author(message), item);
     MessageExtras extras = SourceExtras.of(message).initialState(accounts, forwardedFiles);
+    boolean staysWhole = own != null && MessageText.checkLong(text) == MessageText.Check.OK;
     List<Draft> drafts = new ArrayList<>();
     int from = 0;
     int attached = 0;
     while (from < text.length() || attached < files.size()) {
-      int to = type.equals(MessageText.DEFAULT_TYPE) ? endOfPart(text, from) : text.length();
+      int to = staysWhole ? text.length() : endOfPart(text, from);
       int next = Math.min(files.size(), attached + Attachment.MAX_PER_MESSAGE);
       String part = text.substring(from, to);
       drafts.add(

@@ -94,7 +94,7 @@ final class KodamaExtrasParser {
   private static SourceForward forward(JsonNode value, Function<JsonNode, SourceFile> files) {
     String text = value.path("text").asText("");
     long time = value.path("time").asLong();
-    require(MessageText.check(null, text) == MessageText.Check.OK, "invalid forwarded text");
+    require(MessageText.checkLong(text) == MessageText.Check.OK, "invalid forwarded text");
     require(time > 0 && time < MAX_TIME_MILLIS, "invalid time");
     require(value.path("files").size() <= Attachment.MAX_PER_MESSAGE, "too many files");
     return new SourceForward(
