@@ -24,6 +24,24 @@ class SlackButtonTest {
           {"type": "button", "name": "game", "value": "db1", "text": "Maze", "style": "danger"}]}]}""";
 
   @Test
+  void shouldFindPressedButtonWhoseFieldsAreTooLongOrRepeated() throws JsonProcessingException {
+    String block =
+        """
+    {"block_id": "%s", "accessory": {"type": "button", "action_id": "%s", "text": {"text": "Go"}}}""";
+    String action = "a".repeat(200);
+    var message =
+        new ObjectMapper()
+            .readTree(
+                "{\"blocks\": [%s, %s]}"
+                    .formatted(block.formatted("one", action), block.formatted("two", action)));
+
+    assertThat(SlackButton.toButtons(message))
+        .map(button -> SlackButton.findPressed(message, button.id()).orElseThrow())
+        .extracting(SlackButton::blockId, button -> button.element().path("action_id").asText())
+        .containsExactly(tuple("one", action), tuple("two", action));
+  }
+
+  @Test
   void shouldFindInteractiveButtonsWithDistinctIds() throws JsonProcessingException {
     assertThat(SlackButton.findAll(new ObjectMapper().readTree(MESSAGE)))
         .extracting(SlackButton::id, SlackButton::label, SlackButton::style)

@@ -18,6 +18,7 @@ import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.MessageKey;
 import io.kodama.model.Placement;
 import io.kodama.model.Poll;
 import io.kodama.model.Revision;
@@ -102,6 +103,28 @@ public abstract class MessageExtrasContractTest {
 
   private void execute(String sql) {
     stores().database.write(Sql.parse(sql)).update();
+  }
+
+  @Test
+  void shouldKeepSourceOfLongMessageUntilItIsEditedOrDeleted() {
+    MessageExtras extras = MessageExtras.NONE.withSource("{}");
+    Draft draft = draft("x".repeat(32_768), extras);
+    append(draft, draft("second", extras));
+    apply(1, bob, new Change.React("ok", true));
+
+    assertThat(
+            stores()
+                .messages()
+                .findStored(List.of(MessageKey.of(draft), MessageKey.of(draft("unsent", extras)))))
+        .containsExactly(read(1));
+    assertThat(read(1).extras()).isEqualTo(extras);
+
+    apply(1, ann, new Change.Edit("short", null));
+    apply(2, ann, new Change.Delete());
+
+    assertThat(List.of(read(1), read(2)))
+        .extracting(Message::extras)
+        .containsOnly(MessageExtras.NONE);
   }
 
   @Test
