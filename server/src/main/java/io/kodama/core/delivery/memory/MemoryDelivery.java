@@ -90,14 +90,19 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
       return CompletableFuture.completedFuture(null);
     }
     List<Message> copy = List.copyOf(messages);
-    long bytes =
-        copy.stream().mapToLong(m -> HINT_OVERHEAD_BYTES + 2L * m.content().length()).sum();
+    long bytes = copy.stream().mapToLong(MemoryDelivery::estimateBytes).sum();
     CompletableFuture<Void> done =
         enqueue(bytes, receiver -> receiver.onMessages(copy, committedAt));
     HintQueue queue = hintQueue;
     return queue == null || queue.isOverHalfFull() || done.isCompletedExceptionally()
         ? done
         : CompletableFuture.completedFuture(null);
+  }
+
+  private static long estimateBytes(Message message) {
+    String source = message.extras().source();
+    return HINT_OVERHEAD_BYTES
+        + 2L * (message.content().length() + (source == null ? 0 : source.length()));
   }
 
   @Override
