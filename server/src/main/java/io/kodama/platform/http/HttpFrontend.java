@@ -212,6 +212,8 @@ public final class HttpFrontend {
         .setIdleTimeout((int) config.idleTimeout().toMillis())
         .setTcpNoDelay(true)
         .setAcceptBacklog(4096)
+        .setPerMessageWebSocketCompressionSupported(false)
+        .setPerFrameWebSocketCompressionSupported(false)
         .setCompressionSupported(false);
   }
 

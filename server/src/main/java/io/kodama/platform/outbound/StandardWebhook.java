@@ -55,11 +55,16 @@ public final class StandardWebhook {
   }
 
   public static String signature(byte[] key, String id, String time, byte[] body) {
+    return "v1," + Base64.getEncoder().encodeToString(hmac(key, id + "." + time + ".", body));
+  }
+
+  /** Returns the HMAC-SHA256 of a prefix followed by a body. */
+  public static byte[] hmac(byte[] key, String prefix, byte[] body) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
       mac.init(new SecretKeySpec(key, "HmacSHA256"));
-      mac.update((id + "." + time + ".").getBytes(StandardCharsets.UTF_8));
-      return "v1," + Base64.getEncoder().encodeToString(mac.doFinal(body));
+      mac.update(prefix.getBytes(StandardCharsets.UTF_8));
+      return mac.doFinal(body);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("HMAC is not available in this Java runtime", e);
     }

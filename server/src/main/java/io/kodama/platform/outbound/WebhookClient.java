@@ -57,7 +57,14 @@ public final class WebhookClient implements AutoCloseable {
    */
   public Result post(String url, String secret, String id, byte[] body)
       throws InterruptedException {
-    URI target = URI.create(url);
+    return send(
+        StandardWebhook.request(
+            URI.create(url), StandardWebhook.key(secret), id, clock.instant(), body));
+  }
+
+  /** Sends a request that the caller has signed. */
+  public Result send(HttpRequest request) throws InterruptedException {
+    URI target = request.uri();
     long deadline = http.deadline();
     try {
       if (!isAllowed(target, deadline)) {
@@ -65,8 +72,6 @@ public final class WebhookClient implements AutoCloseable {
             "requests to %s are not allowed: see outbound.allowed-networks"
                 .formatted(target.getHost()));
       }
-      HttpRequest request =
-          StandardWebhook.request(target, StandardWebhook.key(secret), id, clock.instant(), body);
       HttpResponse<String> response = http.callHttp1(request, deadline);
       return response.statusCode() / 100 == 2
           ? new Result.Accepted(response.body())

@@ -167,6 +167,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
                     row.getString(4),
                     row.getString(5),
                     new RoomHead(row.getLong(6), row.getLong(7)),
+                    List.of((Long[]) row.getArray(10).getArray()),
                     row.getInt(8),
                     SqlValues.instant(row, 9),
                     until));
@@ -191,12 +192,13 @@ public record OutgoingWebhookStore(ChatDatabase database) {
   }
 
   /** Records the position up to which all events were delivered or skipped. */
-  public void advance(long id, RoomHead checkpoint) {
+  public void advance(long id, RoomHead checkpoint, Collection<Long> streamingSeqs) {
     database
         .write(ADVANCE_CHECKPOINT)
         .set("listener_id", id)
         .set("seq", checkpoint.seq())
         .set("rev", checkpoint.rev())
+        .setLongs("streaming_seqs", streamingSeqs, seq -> seq)
         .update();
   }
 
@@ -333,6 +335,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
   /**
    * A leased webhook.
    *
+   * @param streamingSeqs the streamed answers below the checkpoint that were not sent yet
    * @param attempts the failed attempts at the next event
    * @param activeSince when its last pause ended; the epoch when it was never paused
    * @param lease when the lease expires; identifies the lease
@@ -344,6 +347,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
       String url,
       String secret,
       RoomHead checkpoint,
+      List<Long> streamingSeqs,
       int attempts,
       Instant activeSince,
       Instant lease) {}

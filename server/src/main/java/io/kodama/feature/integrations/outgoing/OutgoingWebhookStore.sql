@@ -37,7 +37,8 @@ UPDATE listeners l SET due_at = :until FROM (
     AND (r.last_seq > n.done_seq OR r.last_rev > n.done_rev OR EXISTS (SELECT FROM untold WHERE listener_id = n.listener_id AND again))
   ORDER BY n.due_at LIMIT 1 FOR UPDATE OF n SKIP LOCKED) d
 WHERE l.listener_id = d.listener_id
-RETURNING l.listener_id, l.room_id, l.made_by, l.url, l.secret, l.done_seq, l.done_rev, l.attempts, coalesce(l.resumed_at, 'epoch')
+RETURNING l.listener_id, l.room_id, l.made_by, l.url, l.secret, l.done_seq, l.done_rev, l.attempts, coalesce(l.resumed_at, 'epoch'),
+  l.streaming_seqs
 
 -- name: check_lease
 SELECT FROM listeners WHERE listener_id = :listener_id AND due_at = :lease
@@ -50,7 +51,8 @@ UPDATE listeners SET paused = 'gone', error = :error WHERE listener_id = :listen
 
 -- name: advance_checkpoint
 -- Never moves backward, because a delivery can finish after its lease has expired.
-UPDATE listeners SET done_seq = greatest(done_seq, :seq), done_rev = greatest(done_rev, :rev), attempts = 0, error = NULL
+UPDATE listeners SET done_seq = greatest(done_seq, :seq), done_rev = greatest(done_rev, :rev), attempts = 0, error = NULL,
+  streaming_seqs = CASE WHEN done_seq <= :seq AND done_rev <= :rev THEN :streaming_seqs::bigint[] ELSE streaming_seqs END
 WHERE listener_id = :listener_id
 
 -- name: record_failed_attempt

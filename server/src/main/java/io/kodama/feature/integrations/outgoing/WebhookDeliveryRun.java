@@ -2,6 +2,7 @@ package io.kodama.feature.integrations.outgoing;
 
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.RoomHead;
+import io.kodama.feature.integrations.outgoing.LeaseDispatcher.DatabasePermit;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.FailedDelivery;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.LeasedWebhook;
 import io.kodama.model.Message;
@@ -13,8 +14,9 @@ import io.kodama.platform.runtime.RetryPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.Semaphore;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -41,23 +43,21 @@ final class WebhookDeliveryRun {
   private final OutgoingWebhookDispatcher.Ports ports;
   private final OutgoingWebhookStore webhooks;
   private final WebhookClient client;
-  private final Semaphore database;
+  private final DatabasePermit database;
   private final InstantSource clock;
   private final Instant deadline;
+  private final Set<Long> streaming;
   private RoomHead delivered;
   private int attempts;
 
   /** The earliest start of the next run. */
   private Instant nextRunAt = Instant.EPOCH;
 
-  /**
-   * @param database held by the run except while it waits for the receiver
-   */
   WebhookDeliveryRun(
       LeasedWebhook task,
       OutgoingWebhookDispatcher.Ports ports,
       WebhookClient client,
-      Semaphore database,
+      DatabasePermit database,
       InstantSource clock) {
     this.task = task;
     this.room = task.roomId();
@@ -67,28 +67,27 @@ final class WebhookDeliveryRun {
     this.database = database;
     this.clock = clock;
     this.deadline = clock.instant().plus(MAX_DURATION);
+    this.streaming = new HashSet<>(task.streamingSeqs());
     this.delivered = task.checkpoint();
     this.attempts = task.attempts();
   }
 
   void run() throws InterruptedException {
-    database.acquire();
-    try {
-      if (sendMessages() && sendChanges()) {
-        resendSkipped();
-      }
-      webhooks.release(task, later(nextRunAt, clock.instant()));
-    } finally {
-      database.release();
+    if (sendMessages() && sendChanges()) {
+      resendSkipped();
     }
+    webhooks.release(task, later(nextRunAt, clock.instant()));
   }
 
   /** Returns whether the run continues, as do the other methods that send. */
   private boolean sendMessages() throws InterruptedException {
     for (Message message :
         ports.messages().readRange(room, delivered.seq() + 1, Long.MAX_VALUE, BATCH_SIZE)) {
-      if (!sendInOrder(
-          WebhookEvent.created(message), new RoomHead(message.seq(), delivered.rev()))) {
+      RoomHead next = new RoomHead(message.seq(), delivered.rev());
+      if (message.extras().streaming()) {
+        streaming.add(message.seq());
+        advance(next);
+      } else if (!sendInOrder(WebhookEvent.created(message), next)) {
         return false;
       }
     }
@@ -99,9 +98,7 @@ final class WebhookDeliveryRun {
   private boolean sendChanges() throws InterruptedException {
     ChangePage page = ports.changes().listChangesAfter(room, delivered.rev(), 0, BATCH_SIZE);
     for (Message message : page.messages()) {
-      long rev = message.revision().rev();
-      if (message.seq() <= delivered.seq()
-          && !sendInOrder(event(message, rev), new RoomHead(delivered.seq(), rev))) {
+      if (message.seq() <= delivered.seq() && !sendChange(message)) {
         return false;
       }
     }
@@ -109,6 +106,19 @@ final class WebhookDeliveryRun {
       advance(new RoomHead(delivered.seq(), page.rev()));
     }
     return true;
+  }
+
+  /** A streamed answer is sent once, as a new message, when it has its final text. */
+  private boolean sendChange(Message message) throws InterruptedException {
+    RoomHead next = new RoomHead(delivered.seq(), message.revision().rev());
+    if (!streaming.contains(message.seq())) {
+      return sendInOrder(event(message, next.rev()), next);
+    }
+    if (message.extras().streaming()) {
+      return true;
+    }
+    streaming.remove(message.seq());
+    return message.isDeleted() || sendInOrder(WebhookEvent.created(message), next);
   }
 
   /** Retries once each skipped event for which a room admin requested it. */
@@ -187,12 +197,8 @@ final class WebhookDeliveryRun {
   }
 
   private Result post(WebhookEvent event) throws InterruptedException {
-    database.release();
-    try {
-      return client.post(task.url(), task.secret(), event.id(task.id()), event.body());
-    } finally {
-      database.acquireUninterruptibly();
-    }
+    return database.releaseDuring(
+        () -> client.post(task.url(), task.secret(), event.id(task.id()), event.body()));
   }
 
   private void skip(WebhookEvent event, String failure) {
@@ -206,7 +212,7 @@ final class WebhookDeliveryRun {
   private void advance(RoomHead next) {
     delivered = next;
     attempts = 0;
-    webhooks.advance(task.id(), next);
+    webhooks.advance(task.id(), next, streaming);
   }
 
   private static Instant later(Instant one, Instant other) {

@@ -21,6 +21,8 @@ import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.ConfirmResul
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.OutgoingWebhook;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.PauseReason;
 import io.kodama.model.Draft;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Placement;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -263,6 +265,34 @@ class OutgoingWebhookDeliveryIT {
             "kodama_webhooks_outgoing_total{outcome=\"postponed\"} 1.0",
             "kodama_webhooks_outgoing_total{outcome=\"skipped\"} 1.0",
             "kodama_webhooks_outgoing_total{outcome=\"gone\"} 1.0");
+  }
+
+  @Test
+  void shouldSendAStreamedAnswerOnceWithItsFinalText() throws Exception {
+    add(room, ann, HOOK);
+    messages.append(
+        List.of(
+            new Draft(
+                room,
+                ann,
+                UUID.randomUUID(),
+                "text",
+                "…",
+                now,
+                null,
+                Placement.PLAIN,
+                List.of(),
+                List.of(),
+                MessageExtras.NONE.withStreaming(true))));
+    send("later");
+    change(new Change.React("x", true));
+    deliver();
+    change(new Change.FinishStream("final", List.of(), null));
+    deliver();
+
+    assertThat(received()).containsExactly("later", "final");
+    assertThat(receiver.requests(HOOK))
+        .allMatch(request -> request.body().get("type").asText().equals("message.created"));
   }
 
   private void respondWithRetryAfter(String value) {
