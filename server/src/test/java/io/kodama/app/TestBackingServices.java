@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /** The RabbitMQ, Redis and PostgreSQL of a cluster whose servers run in the test's process. */
-record TestBackingServices(RabbitNode rabbit, RedisServer redis, PostgresServer postgres)
+public record TestBackingServices(RabbitNode rabbit, RedisServer redis, PostgresServer postgres)
     implements AutoCloseable {
 
-  static TestBackingServices start(Path folder) throws IOException {
+  public static TestBackingServices start(Path folder) throws IOException {
     TestBackingServices services =
         new TestBackingServices(
             RabbitNode.temporary(Files.createDirectory(folder.resolve("rabbit"))),
@@ -27,7 +27,7 @@ record TestBackingServices(RabbitNode rabbit, RedisServer redis, PostgresServer 
   }
 
   /** Returns the settings of a server of this cluster, to which the caller may add. */
-  Map<String, String> settings(String name, String roles) {
+  public Map<String, String> settings(String name, String roles) {
     Map<String, String> settings = new HashMap<>();
     settings.put("composition", "cluster");
     settings.put("roles", roles);

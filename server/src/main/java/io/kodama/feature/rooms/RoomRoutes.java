@@ -25,10 +25,16 @@ import io.kodama.platform.db.Slice;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and lists the caller's rooms. */
-public record RoomRoutes(RoomStore rooms, RoomAccess access, RoomViews views, RoomCreator creator)
+public record RoomRoutes(
+    RoomStore rooms,
+    RoomAccess access,
+    RoomViews views,
+    RoomCreator creator,
+    BiConsumer<UserId, RoomId> botConversationOpened)
     implements Routes {
 
   @Override
@@ -66,15 +72,20 @@ public record RoomRoutes(RoomStore rooms, RoomAccess access, RoomViews views, Ro
             ? creator.openDirect(request.userId(), members.iterator().next())
             : creator.create(request.userId(), type, name, List.copyOf(members));
     return switch (created) {
-      case CreateResult.New(Room room, _) -> ApiResponse.created(viewFor(request, room));
-      case CreateResult.Existing(Room room) -> ApiResponse.ok(viewFor(request, room));
+      case CreateResult.New(Room room, _) -> ApiResponse.created(open(request, room));
+      case CreateResult.Existing(Room room) -> ApiResponse.ok(open(request, room));
       case CreateResult.UnknownUsers(List<UserId> unknown) -> throw unknownUsers(unknown);
     };
   }
 
-  private RoomView viewFor(ApiRequest request, Room room) {
-    return views.afterChange(
-        access.requireMember(room.roomId(), request.userId()), request.requireUser());
+  private RoomView open(ApiRequest request, Room room) {
+    RoomView view =
+        views.afterChange(
+            access.requireMember(room.roomId(), request.userId()), request.requireUser());
+    if (view.peer() != null && view.peer().profile().bot()) {
+      botConversationOpened.accept(request.userId(), room.roomId());
+    }
+    return view;
   }
 
   private static ApiException unknownUsers(List<UserId> users) {

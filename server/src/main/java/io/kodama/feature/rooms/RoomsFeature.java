@@ -6,10 +6,28 @@ import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.util.function.BiConsumer;
 
 /** Rooms and channels: creating, joining, members, archiving and administration. */
 @DependsOn(AttachmentsFeature.class)
-public record RoomsFeature(CoreServices core) implements Feature {
+public final class RoomsFeature implements Feature {
+
+  private final CoreServices core;
+  private BiConsumer<UserId, RoomId> botConversationOpened = (_, _) -> {};
+
+  public RoomsFeature(CoreServices core) {
+    this.core = core;
+  }
+
+  /**
+   * Adds a listener for a user opening the direct room with a bot. Call it from {@link
+   * Feature#start}.
+   */
+  public void onBotConversationOpened(BiConsumer<UserId, RoomId> listener) {
+    botConversationOpened = botConversationOpened.andThen(listener);
+  }
 
   public RoomAdminService administration(ApiContext api) {
     return new RoomAdminService(
@@ -38,7 +56,7 @@ public record RoomsFeature(CoreServices core) implements Feature {
   public void registerRoutes(ApiContext api) {
     RoomStore rooms = core.stores().rooms();
     RoomAdminService administration = administration(api);
-    api.add(new RoomRoutes(rooms, api.access(), api.views(), creator(api)));
+    api.add(new RoomRoutes(rooms, api.access(), api.views(), creator(api), botConversationOpened));
     api.add(new RoomSettingsRoutes(rooms, api.access(), api.views(), administration));
     api.add(
         new RoomManagementRoutes(

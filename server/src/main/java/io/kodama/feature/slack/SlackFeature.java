@@ -22,6 +22,7 @@ import io.kodama.feature.slack.chat.HistoryMethods;
 import io.kodama.feature.slack.chat.PinMethods;
 import io.kodama.feature.slack.chat.ReactionMethods;
 import io.kodama.feature.slack.directory.DirectoryMethods;
+import io.kodama.feature.slack.events.SlackEvents;
 import io.kodama.feature.slack.messages.SlackFileJson;
 import io.kodama.feature.slack.streams.StreamMethods;
 import io.kodama.feature.streams.StreamsFeature;
@@ -45,8 +46,25 @@ public record SlackFeature(
     RoomsFeature rooms,
     StreamsFeature streams,
     AttachmentsFeature attachments,
-    IntegrationsFeature integrations)
+    IntegrationsFeature integrations,
+    SlackEvents events)
     implements Feature {
+
+  public SlackFeature(
+      CoreServices core,
+      RoomsFeature rooms,
+      StreamsFeature streams,
+      AttachmentsFeature attachments,
+      IntegrationsFeature integrations) {
+    this(core, rooms, streams, attachments, integrations, new SlackEvents(core));
+  }
+
+  @Override
+  public void start() {
+    rooms.onBotConversationOpened(events::directRoomOpened);
+    events.start();
+  }
+
   @Override
   public void registerRoutes(ApiContext api) throws StartupException {
     SlackChannels channels =
@@ -62,6 +80,7 @@ public record SlackFeature(
     StagedUploads uploads = new StagedUploads(attachments.files(), core.teamSettings(), core.ids());
     methods.add(new ChatMethods(chat));
     methods.add(new StreamMethods(core, api, streams.service(api), channels, timestamps));
+    methods.add(events.mountSocketMode(api, integrations.bots()));
     methods.add(new HistoryMethods(chat));
     methods.add(new ReactionMethods(chat));
     methods.add(new PinMethods(chat));
@@ -79,7 +98,11 @@ public record SlackFeature(
         .mount(
             WebApiRoutes.BASE,
             WebApiRoutes::convertError,
-            new WebApiRoutes(registry, integrations.bots(), api.settings().maxRequests()));
+            new WebApiRoutes(
+                registry,
+                integrations.bots(),
+                api.settings().maxRequests(),
+                call -> events.recordBaseUrl(call.userId(), api.urls().baseUrl(call.http()))));
   }
 
   @Override

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Authenticates calls of the Web API and dispatches them to their methods.
@@ -35,13 +36,17 @@ final class WebApiRoutes implements Routes {
   private final MethodRegistry methods;
   private final BotService bots;
   private final UserConcurrencyLimit callsPerBot;
+  private final Consumer<SlackRequest> observer;
 
   /**
    * @param maxRequests the number of requests that the server handles at a time
+   * @param observer receives each authenticated call before its method does
    */
-  WebApiRoutes(MethodRegistry methods, BotService bots, int maxRequests) {
+  WebApiRoutes(
+      MethodRegistry methods, BotService bots, int maxRequests, Consumer<SlackRequest> observer) {
     this.methods = methods;
     this.bots = bots;
+    this.observer = observer;
     this.callsPerBot = new UserConcurrencyLimit(Math.ceilDiv(maxRequests, 2), "requests");
   }
 
@@ -81,8 +86,9 @@ final class WebApiRoutes implements Routes {
       }
       TokenOwner bot = authenticate(token);
       try (var _ = callsPerBot.acquire(bot.userId())) {
-        return ApiResponse.ok(
-            methods.call(method, new SlackRequest(withCaller(http, bot), bot, arguments)));
+        SlackRequest request = new SlackRequest(withCaller(http, bot), bot, arguments);
+        observer.accept(request);
+        return ApiResponse.ok(methods.call(method, request));
       }
     } catch (SlackException e) {
       return ApiResponse.ok(e.toJson());

@@ -14,6 +14,7 @@ import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.ThreadSummary;
+import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
@@ -41,6 +42,7 @@ public final class ChangeBatch {
   private static final Sql READ_MESSAGES = Sql.combine(Sql.of("lock_rooms"), FIND_MESSAGES_AT);
   private static final Sql WRITE_MESSAGES =
       Sql.combine(Sql.of("update_room_revs"), Sql.of("upsert_changes"));
+  private static final Sql SET_PINNING_USERS = Sql.of("set_pinning_users");
   private static final Sql COMMIT = Sql.of("commit");
   private static final Sql READ =
       Sql.combine(
@@ -71,6 +73,7 @@ public final class ChangeBatch {
 
   private final Set<RoomId> changedRooms = new HashSet<>();
   private final Map<MessageRowKey, Message> changed = new LinkedHashMap<>();
+  private final Map<MessageRowKey, UserId> pinningUsers = new HashMap<>();
   private final Set<MessageRowKey> rewritten = new HashSet<>();
 
   /**
@@ -156,6 +159,9 @@ public final class ChangeBatch {
           state = MessageChangeRules.withStreamEnded(state, request.change());
         }
         recordChange(message, state);
+        if (request.change() instanceof Change.Pin) {
+          pinningUsers.put(position, request.userId());
+        }
         responses.record(request, state);
         reactions.record(request, rev);
         yield new Outcome.Done(state);
@@ -281,6 +287,12 @@ public final class ChangeBatch {
   }
 
   private void write() throws SQLException {
+    if (!pinningUsers.isEmpty()) {
+      MessageRowKey.bind(
+              SET_PINNING_USERS.on(connection), "room_ids", "seqs", pinningUsers.keySet())
+          .setLongs("user_ids", pinningUsers.values(), UserId::value)
+          .run();
+    }
     mentionResolver.writeGroupRecipients(connection);
     LinkPreviewQueue.add(
         connection,

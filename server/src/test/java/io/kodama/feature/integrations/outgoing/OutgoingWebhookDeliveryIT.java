@@ -26,6 +26,7 @@ import io.kodama.model.Placement;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
+import io.kodama.model.StreamState;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.IpNetwork;
 import io.kodama.platform.outbound.BoundedHttpClient;
@@ -283,7 +284,8 @@ class OutgoingWebhookDeliveryIT {
                 Placement.PLAIN,
                 List.of(),
                 List.of(),
-                MessageExtras.NONE.withStreaming(true))));
+                MessageExtras.NONE.withStream(new StreamState.Open()),
+                false)));
     send("later");
     change(new Change.React("x", true));
     deliver();

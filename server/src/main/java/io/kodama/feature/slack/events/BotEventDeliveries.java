@@ -1,0 +1,180 @@
+package io.kodama.feature.slack.events;
+
+import io.kodama.core.feature.CoreServices;
+import io.kodama.feature.integrations.outgoing.LeaseDispatcher;
+import io.kodama.feature.integrations.outgoing.LeaseDispatcher.DatabasePermit;
+import io.kodama.feature.slack.events.BotEventStore.Lease;
+import io.kodama.feature.slack.events.BotEventStore.Receiver;
+import io.kodama.feature.slack.events.EventTransport.Attempt;
+import io.kodama.feature.slack.socket.BotSocket;
+import io.kodama.feature.slack.socket.BotSockets;
+import io.kodama.model.Message;
+import io.kodama.model.Room;
+import io.kodama.model.UserId;
+import io.kodama.platform.outbound.FairShareLimiter;
+import io.kodama.platform.outbound.WebhookClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
+
+/** Delivers the events of each subscription in order and at least once. Thread-safe. */
+final class BotEventDeliveries implements LeaseDispatcher.Deliveries<Lease> {
+
+  private static final int BATCH_SIZE = 100;
+  private static final int MAX_RUNS = 512;
+  private static final int MAX_RUNS_PER_BOT = 16;
+
+  /** No event is sent later than this after the start of a run. */
+  private static final Duration MAX_RUN_DURATION = Duration.ofSeconds(1);
+
+  /** Longer than a run and its last request. After a crash, a room waits at most this long. */
+  private static final Duration LEASE_DURATION = Duration.ofSeconds(15);
+
+  /** Beyond this, an acknowledgment is dropped and its event is sent again. */
+  private static final int MAX_LATE_ACKS = 10_000;
+
+  private final CoreServices core;
+  private final BotEventStore store;
+  private final Function<UserId, SlackEventJson> formats;
+  private final WebhookClient client;
+  private final BotSockets sockets;
+  private final FairShareLimiter<UserId> slots = new FairShareLimiter<>(MAX_RUNS, MAX_RUNS_PER_BOT);
+  private final BlockingQueue<Long> lateAcks = new LinkedBlockingQueue<>(MAX_LATE_ACKS);
+
+  BotEventDeliveries(
+      CoreServices core,
+      Function<UserId, SlackEventJson> formats,
+      WebhookClient client,
+      BotSockets sockets) {
+    this.core = core;
+    this.store = new BotEventStore(core.database());
+    this.formats = formats;
+    this.client = client;
+    this.sockets = sockets;
+  }
+
+  @Override
+  public Optional<Lease> leaseNext() {
+    if (slots.isFull()) {
+      return Optional.empty();
+    }
+    Instant now = now();
+    return store
+        .leaseNext(now, now.plus(LEASE_DURATION), sockets.tokenIds(), slots.saturated())
+        .filter(lease -> slots.tryAcquire(lease.receiver().bot()));
+  }
+
+  @Override
+  public void releaseSlot(Lease lease) {
+    slots.release(lease.receiver().bot());
+  }
+
+  @Override
+  public boolean isIdle() {
+    return slots.isIdle();
+  }
+
+  @Override
+  public void deliver(Lease lease, DatabasePermit database) throws InterruptedException {
+    Optional<EventTransport> transport = findTransport(lease.receiver());
+    Duration backoff =
+        transport.isEmpty() ? Duration.ZERO : sendBatch(lease, transport.get(), database);
+    store.release(lease, now().plus(backoff));
+  }
+
+  private Optional<EventTransport> findTransport(Receiver receiver) {
+    if (receiver.endpoint() != null) {
+      return Optional.of(new HttpEventTransport(client, receiver.endpoint(), core.clock()));
+    }
+    List<BotSocket> open = sockets.writable(receiver.tokenId());
+    return open.isEmpty() ? Optional.empty() : Optional.of(new SocketEventTransport(open));
+  }
+
+  /** Returns how long the subscription waits before its next run. */
+  private Duration sendBatch(Lease lease, EventTransport transport, DatabasePermit database)
+      throws InterruptedException {
+    Instant deadline = now().plus(MAX_RUN_DURATION);
+    Optional<Room> room = Optional.ofNullable(lease.roomId()).flatMap(core.stores().rooms()::find);
+    SlackEventJson json = formats.apply(lease.receiver().bot());
+    for (BotEvent event : nextBatch(lease, room)) {
+      Optional<String> payload = json.toPayload(event, lease.receiver().bot(), room);
+      // Checked after reading, so nothing that was written after a loss of access is sent.
+      if (!store.isValid(lease)) {
+        break;
+      }
+      if (payload.isEmpty()) {
+        store.delete(List.of(event.id()));
+        continue;
+      }
+      switch (database.releaseDuring(() -> transport.send(event, payload.get()))) {
+        case Attempt.Acknowledged _ -> finish(event.id(), BotEventOutcome.DELIVERED);
+        case Attempt.Skipped _ -> finish(event.id(), BotEventOutcome.SKIPPED);
+        case Attempt.Pending(var acknowledgment, Duration delay) -> {
+          postpone(event, "timeout", now().plus(delay));
+          var _ = acknowledgment.thenRun(() -> lateAcks.offer(event.id()));
+        }
+        case Attempt.Failed(String reason, Duration delay) -> {
+          postpone(event, reason, Instant.EPOCH);
+          return delay;
+        }
+        case Attempt.NotSent _ -> {
+          return Duration.ZERO;
+        }
+      }
+      if (now().isAfter(deadline)) {
+        break;
+      }
+    }
+    return Duration.ZERO;
+  }
+
+  /** Queues new messages only when no event is due, so a dead bot accumulates none. */
+  private List<BotEvent> nextBatch(Lease lease, Optional<Room> room) {
+    List<BotEvent> due = store.listDue(lease, now(), BATCH_SIZE);
+    if (!due.isEmpty() || room.isEmpty() || room.get().lastSeq() <= lease.queuedSeq()) {
+      return due;
+    }
+    long lastSeq = room.get().lastSeq();
+    List<Message> messages =
+        core.stores()
+            .messages()
+            .readRange(room.get().roomId(), lease.queuedSeq() + 1, lastSeq, BATCH_SIZE);
+    Instant oldest = now().minus(BotEvent.MAX_AGE);
+    store.queueMessages(
+        lease,
+        messages.stream().filter(message -> message.timestamp().isAfter(oldest)).toList(),
+        message ->
+            message.extras().streaming()
+                || SlackEventJson.mentions(message, lease.receiver().bot()),
+        messages.isEmpty() ? lastSeq : messages.getLast().seq());
+    return store.listDue(lease, now(), BATCH_SIZE);
+  }
+
+  private void finish(long eventId, BotEventOutcome outcome) {
+    store.delete(List.of(eventId));
+    core.metrics().increment(outcome);
+  }
+
+  private void postpone(BotEvent event, String reason, Instant dueAt) {
+    store.recordFailedAttempt(event, reason, dueAt);
+    core.metrics().increment(BotEventOutcome.POSTPONED);
+  }
+
+  /** Deletes the events that were acknowledged after their run had stopped waiting. */
+  void flushLateAcks() {
+    List<Long> eventIds = new ArrayList<>();
+    if (lateAcks.drainTo(eventIds) > 0) {
+      store.delete(eventIds);
+      eventIds.forEach(_ -> core.metrics().increment(BotEventOutcome.DELIVERED));
+    }
+  }
+
+  private Instant now() {
+    return core.clock().instant();
+  }
+}

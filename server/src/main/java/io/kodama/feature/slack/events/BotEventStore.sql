@@ -1,0 +1,62 @@
+-- name: has_http_bots
+SELECT FROM bots WHERE protocol = 'slack' AND url IS NOT NULL LIMIT 1
+
+-- name: find_receiver
+SELECT user_id, t.token_id, b.url, b.secret FROM bots b JOIN bot_tokens t USING (user_id) WHERE user_id = :user_id AND t.ended_at IS NULL
+
+-- name: lease_next_subscription
+-- A bot without a URL is served only by a node that has a socket of its current token.
+UPDATE bot_subscriptions l SET due_at = :until FROM (
+  SELECT s.subscription_id, t.token_id, b.url, b.secret
+  FROM bot_subscriptions s JOIN bots b USING (user_id) JOIN bot_tokens t USING (user_id)
+  WHERE s.due_at <= :now AND s.user_id <> ALL (:excluded::bigint[])
+    AND t.ended_at IS NULL AND (b.url IS NOT NULL OR t.token_id = ANY (:connected::bigint[]))
+    AND (s.queued_seq < (SELECT last_seq FROM rooms WHERE room_id = s.room_id)
+      OR EXISTS (SELECT FROM deliverable_bot_events e WHERE e.subscription_id = s.subscription_id AND e.due_at <= :now OFFSET 0))
+  ORDER BY s.due_at LIMIT 1 FOR UPDATE OF s SKIP LOCKED) d
+WHERE l.subscription_id = d.subscription_id
+RETURNING l.user_id, d.token_id, d.url, d.secret, l.subscription_id, l.room_id, l.queued_seq
+
+-- name: check_lease
+SELECT FROM bot_subscriptions s JOIN bots b USING (user_id) JOIN bot_tokens t USING (user_id)
+WHERE s.subscription_id = :subscription_id AND s.due_at = :lease
+  AND t.token_id = :token_id AND t.ended_at IS NULL AND b.url IS NOT DISTINCT FROM :url::text
+
+-- name: release_lease
+UPDATE bot_subscriptions SET due_at = :due_at WHERE subscription_id = :subscription_id AND due_at = :lease
+
+-- name: release_all
+UPDATE bot_subscriptions SET due_at = '-infinity' WHERE due_at > now()
+
+-- name: queue_messages
+WITH s AS (UPDATE bot_subscriptions SET queued_seq = :queued_seq WHERE subscription_id = :subscription_id AND due_at = :lease
+  RETURNING subscription_id)
+INSERT INTO bot_events (subscription_id, after_seq, kind, seq, happened_at)
+SELECT s.subscription_id, m.seq, k.kind, m.seq, m.sent_at
+FROM s, unnest(:seqs::bigint[], :times::timestamptz[], :mentioned::boolean[]) AS m (seq, sent_at, mentioned),
+  (VALUES ('message'), ('mention')) AS k (kind)
+WHERE k.kind = 'message' OR m.mentioned
+
+-- name: queue_opened
+INSERT INTO bot_events (subscription_id, after_seq, kind, user_id)
+SELECT s.subscription_id, r.last_seq, 'opened', :user_id FROM bot_subscriptions s JOIN rooms r USING (room_id)
+WHERE room_id = :room_id AND s.user_id <> :user_id
+
+-- name: list_due_events
+SELECT event_id, upper(kind), seq, user_id, coalesce(detail, ''), happened_at, attempts, retry_reason FROM deliverable_bot_events
+WHERE subscription_id = :subscription_id AND due_at <= :now
+ORDER BY after_seq, kind <> 'message', kind <> 'mention', event_id LIMIT :limit
+
+-- name: record_failed_attempt
+UPDATE bot_events SET attempts = attempts + 1, retry_reason = :reason, due_at = :due_at WHERE event_id = :event_id
+
+-- name: restart_retries
+UPDATE bot_events SET attempts = 1, due_at = '-infinity' WHERE event_id IN (
+  SELECT e.event_id FROM bot_events e JOIN bot_subscriptions s USING (subscription_id)
+  WHERE s.user_id = :user_id AND e.attempts > 0 FOR UPDATE OF e SKIP LOCKED)
+
+-- name: delete_events
+DELETE FROM bot_events WHERE event_id = ANY (:event_ids)
+
+-- name: delete_expired_events
+DELETE FROM bot_events WHERE event_id IN (SELECT event_id FROM bot_events WHERE happened_at < :before LIMIT :limit FOR UPDATE SKIP LOCKED)

@@ -1,0 +1,209 @@
+package io.kodama.feature.slack.events;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.store.MessageStore;
+import io.kodama.feature.slack.api.SlackChannels;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.feature.slack.api.SlackTs;
+import io.kodama.feature.slack.api.SlackUsers;
+import io.kodama.feature.slack.events.BotEvent.Kind;
+import io.kodama.feature.slack.messages.SlackMessageJson;
+import io.kodama.model.Message;
+import io.kodama.model.Room;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.slack.EmojiNames;
+import java.time.Instant;
+import java.time.temporal.ChronoField;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Writes events in the format of Slack's Events API. Reads the current state; thread-safe. */
+record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, SlackUsers users) {
+
+  /** Returns the {@code event_callback}, or empty if the event no longer applies. */
+  Optional<String> toPayload(BotEvent event, UserId bot, Optional<Room> room) {
+    Optional<ObjectNode> body =
+        event.kind() == Kind.USER_CHANGED
+            ? userChange(event)
+            : room.flatMap(
+                in ->
+                    event.seq() == 0
+                        ? Optional.of(roomEvent(event, in))
+                        : messageEvent(event, bot, in));
+    return body.map(json -> callback(event, bot, json).toString());
+  }
+
+  /** Whether another user mentions the bot by name. */
+  static boolean mentions(Message message, UserId bot) {
+    return !message.userId().equals(bot)
+        && message.mentions().stream().anyMatch(mention -> bot.equals(mention.userId()));
+  }
+
+  private static ObjectNode callback(BotEvent event, UserId bot, ObjectNode body) {
+    ObjectNode callback =
+        SlackJson.object()
+            .put("type", "event_callback")
+            .put("token", "")
+            .put("team_id", SlackIds.TEAM)
+            .put("api_app_id", SlackIds.app(bot))
+            .put("event_id", "Ev%010X".formatted(event.id()))
+            .put("event_time", event.happenedAt().getEpochSecond())
+            .put("is_ext_shared_channel", false);
+    callback
+        .putArray("authorizations")
+        .addObject()
+        .putNull("enterprise_id")
+        .put("team_id", SlackIds.TEAM)
+        .put("user_id", SlackIds.user(bot))
+        .put("is_bot", true)
+        .put("is_enterprise_install", false);
+    return callback.set("event", body);
+  }
+
+  private Optional<ObjectNode> userChange(BotEvent event) {
+    return Optional.ofNullable(event.userId())
+        .flatMap(id -> users.find(id, true))
+        .map(user -> start("user_change", event).set("user", user));
+  }
+
+  private static ObjectNode roomEvent(BotEvent event, Room room) {
+    return switch (event.kind()) {
+      case JOINED -> {
+        ObjectNode json = membership("member_joined_channel", event, room);
+        yield event.detail().isEmpty()
+            ? json
+            : json.put("inviter", SlackIds.user(new UserId(Long.parseLong(event.detail()))));
+      }
+      case LEFT -> membership("member_left_channel", event, room);
+      case RENAMED -> rename(event, room);
+      case OPENED ->
+          start("app_home_opened", event)
+              .put("channel", SlackIds.channel(room))
+              .put("tab", "messages");
+      default -> throw new IllegalArgumentException("Not an event of a room: " + event.kind());
+    };
+  }
+
+  private static ObjectNode membership(String type, BotEvent event, Room room) {
+    return start(type, event)
+        .put("channel", SlackIds.channel(room))
+        .put("channel_type", room.type() == RoomType.CHANNEL ? "C" : "G")
+        .put("team", SlackIds.TEAM);
+  }
+
+  private static ObjectNode rename(BotEvent event, Room room) {
+    ObjectNode json =
+        start(room.type() == RoomType.CHANNEL ? "channel_rename" : "group_rename", event);
+    String name = SlackChannels.nameOf(room);
+    json.putObject("channel")
+        .put("id", SlackIds.channel(room))
+        .put("name", name)
+        .put("name_normalized", name)
+        .put("created", room.createdAt().getEpochSecond());
+    return json.without("user");
+  }
+
+  private Optional<ObjectNode> messageEvent(BotEvent event, UserId bot, Room room) {
+    return messages.readRange(room.roomId(), event.seq(), event.seq(), 1).stream()
+        .findFirst()
+        .filter(message -> !message.isDeleted() || event.kind() == Kind.DELETED)
+        .filter(
+            message ->
+                event.kind() != Kind.MENTION
+                    || (room.type() != RoomType.DIRECT && mentions(message, bot)))
+        .map(message -> messageEvent(event, message, room));
+  }
+
+  private ObjectNode messageEvent(BotEvent event, Message message, Room room) {
+    return switch (event.kind()) {
+      case MESSAGE -> posted(message, room).put("channel_type", channelType(room));
+      case MENTION -> posted(message, room).put("type", "app_mention").without("subtype");
+      case EDITED ->
+          change("message_changed", event, message, room)
+              .set("message", messageJson.toJson(message));
+      case DELETED ->
+          change("message_deleted", event, message, room).put("deleted_ts", ts(message));
+      case REACTION_ADDED -> reaction("reaction_added", event, message, room);
+      case REACTION_REMOVED -> reaction("reaction_removed", event, message, room);
+      case PINNED -> pin("pin_added", event, message, room);
+      case UNPINNED -> pin("pin_removed", event, message, room);
+      default -> throw new IllegalArgumentException("Not an event of a message: " + event.kind());
+    };
+  }
+
+  private ObjectNode posted(Message message, Room room) {
+    ObjectNode json =
+        messageJson
+            .toJson(message)
+            .put("channel", SlackIds.channel(room))
+            .put("event_ts", ts(message));
+    if (!message.files().isEmpty()) {
+      json.put("subtype", "file_share");
+    }
+    // A message that got replies before its delivery must not look like a reply itself.
+    return message.placement().threadSeq() == null ? json.without("thread_ts") : json;
+  }
+
+  /** The previous text is not stored, so {@code previous_message} only identifies the message. */
+  private ObjectNode change(String subtype, BotEvent event, Message message, Room room) {
+    return start("message", event)
+        .put("subtype", subtype)
+        .put("hidden", true)
+        .put("channel", SlackIds.channel(room))
+        .put("channel_type", channelType(room))
+        .put("ts", ts(event))
+        .set(
+            "previous_message",
+            messageJson
+                .toJson(message)
+                .retain("type", "user", "bot_id", "ts", "thread_ts")
+                .put("text", ""));
+  }
+
+  private static ObjectNode reaction(String type, BotEvent event, Message message, Room room) {
+    return start(type, event)
+        .put("reaction", EmojiNames.toSlackName(event.detail()))
+        .put("item_user", SlackIds.user(message.userId()))
+        .set("item", item(room).put("ts", ts(message)));
+  }
+
+  private ObjectNode pin(String type, BotEvent event, Message message, Room room) {
+    return start(type, event)
+        .put("channel_id", SlackIds.channel(room))
+        .put("item_user", SlackIds.user(message.userId()))
+        .set(
+            "item",
+            item(room)
+                .put("created", event.happenedAt().getEpochSecond())
+                .set("message", messageJson.toJson(message)));
+  }
+
+  private static ObjectNode item(Room room) {
+    return SlackJson.object().put("type", "message").put("channel", SlackIds.channel(room));
+  }
+
+  private static ObjectNode start(String type, BotEvent event) {
+    ObjectNode json = SlackJson.object().put("type", type).put("event_ts", ts(event));
+    return event.userId() == null ? json : json.put("user", SlackIds.user(event.userId()));
+  }
+
+  private static String channelType(Room room) {
+    return switch (room.type()) {
+      case DIRECT -> "im";
+      case GROUP -> "group";
+      case CHANNEL -> "channel";
+    };
+  }
+
+  private static String ts(Message message) {
+    return SlackTs.of(message).toString();
+  }
+
+  private static String ts(BotEvent event) {
+    Instant time = event.happenedAt();
+    return String.format(
+        Locale.ROOT, "%d.%06d", time.getEpochSecond(), time.get(ChronoField.MICRO_OF_SECOND));
+  }
+}

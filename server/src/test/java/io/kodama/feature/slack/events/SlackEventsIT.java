@@ -1,0 +1,213 @@
+package io.kodama.feature.slack.events;
+
+import static io.kodama.feature.slack.events.TestTeam.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.slack.api.app_backend.SlackSignature.Generator;
+import io.kodama.app.Server;
+import io.kodama.app.TestServers;
+import io.kodama.app.api.ApiUser;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.platform.outbound.TestWebhookReceiver;
+import io.kodama.platform.outbound.TestWebhookReceiver.Request;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests which events a bot receives, and their delivery over HTTP. */
+@Tag("system")
+class SlackEventsIT {
+
+  private static final String PATH = "/events";
+
+  @AutoClose private static Server server;
+  private static TestTeam team;
+
+  @AutoClose private final TestWebhookReceiver receiver = new TestWebhookReceiver();
+  private final ApiUser ann = team.admin();
+  private final ApiUser bot = createBot(PATH);
+  private final ReceivedEvents events =
+      new ReceivedEvents(() -> receiver.requests(PATH).stream().map(Request::body).toList());
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    server =
+        Server.start(
+            TestServers.config(
+                TestServers.initDataDirectory(folder),
+                Map.of("outbound.allowed-networks", "127.0.0.1")));
+    team = TestTeam.register(server);
+  }
+
+  /** Retries must not reach a later receiver on the same port. */
+  @AfterEach
+  void deleteBots() {
+    ann.get("/admin/bots")
+        .fieldValues("bots", "user_id")
+        .forEach(id -> ok(ann.delete("/admin/bots/" + id)));
+  }
+
+  private ApiUser createBot(String path) {
+    return team.createBot(Map.of("protocol", "slack", "url", receiver.url(path)));
+  }
+
+  @Test
+  void shouldKeepTheOrderOfAllEventsOfARoomThroughAnOutage() {
+    receiver.respondWith(PATH, 503);
+    ApiUser other = team.createBot(Map.of());
+    String room = team.createChannel(bot);
+    String first = room + "/messages/1";
+    team.send(room, "@" + bot.username() + " hello");
+    ok(ann.put(first + "/reactions/%F0%9F%8E%89", Map.of()));
+    ok(ann.delete(first + "/reactions/%F0%9F%8E%89"));
+    team.add(room, other);
+    team.send(room, "typo", "secret");
+    ok(ann.patch(room + "/messages/2", Map.of("content", "fixed")));
+    ok(ann.delete(room + "/messages/3"));
+    ok(ann.put(first + "/pin", Map.of()));
+    ok(ann.delete(first + "/pin"));
+    ok(ann.patch(room, Map.of("name", "renamed")));
+    team.remove(room, other);
+    receiver.respondWith(PATH, 204);
+
+    assertField("member_left_channel", "/user", SlackIds.user(other.userId()));
+    assertThat(events.types())
+        .containsExactly(
+            "member_joined_channel",
+            "message",
+            "app_mention",
+            "reaction_added",
+            "reaction_removed",
+            "member_joined_channel",
+            "message",
+            "message_changed",
+            "message_deleted",
+            "pin_added",
+            "pin_removed",
+            "channel_rename",
+            "member_left_channel");
+    assertField("app_mention", "/text", "<@" + SlackIds.user(bot.userId()) + "> hello");
+    assertField("reaction_added", "/reaction", "tada");
+    assertField("reaction_added", "/item/ts", events.awaitType("message").get("ts").asText());
+    assertField("message_changed", "/message/text", "fixed");
+    assertField("pin_added", "/user", SlackIds.user(ann.userId()));
+    assertField("channel_rename", "/channel/name", "renamed");
+    assertThat(events.all().toString()).doesNotContain("secret");
+  }
+
+  private void assertField(String type, String pointer, String expected) {
+    assertThat(events.awaitType(type).at(pointer).asText()).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldSignARetryAgainAndKeepItsBody() {
+    Generator sdk = new Generator(ann.post("/admin/bots/" + bot.id() + "/token").text("secret"));
+    receiver.respondWith(PATH, 500);
+    team.createChannel(bot);
+
+    List<Request> attempts =
+        await().until(() -> receiver.requests(PATH), all -> all.size() > 1).subList(0, 2);
+    assertThat(attempts.getLast().body()).isEqualTo(attempts.getFirst().body());
+    assertThat(attempts)
+        .map(one -> one.headers().getFirst("X-Slack-Retry-Num"))
+        .containsExactly(null, "1");
+    for (Request attempt : attempts) {
+      String time = attempt.headers().getFirst("X-Slack-Request-Timestamp");
+      assertThat(attempt.headers().getFirst("X-Slack-Signature"))
+          .isEqualTo(sdk.generate(time, attempt.body().toString()));
+    }
+  }
+
+  @Test
+  void shouldSkipEventsThatHaveNoHandler() {
+    receiver.handle(
+        PATH,
+        call -> {
+          call.sendResponseHeaders(404, 0);
+          call.getResponseBody()
+              .write("{\"error\":\"no handler found\"}".getBytes(StandardCharsets.UTF_8));
+        });
+    team.send(team.createChannel(bot), "one", "two");
+
+    assertThat(events.awaitText("two")).containsExactly("one", "two");
+  }
+
+  @Test
+  void shouldSendNothingFromATimeWithoutAccess() {
+    String room = team.createChannel();
+    team.send(room, "before joining");
+    team.add(room, bot);
+    sendAndAwait(room, "joined");
+    team.remove(room, bot);
+    team.send(room, "after leaving");
+    team.add(room, bot);
+    sendAndAwait(room, "rejoined");
+    team.setRights(bot, "write");
+    team.send(room, "without read");
+    team.setRights(bot, "read");
+    sendAndAwait(room, "with read");
+
+    assertThat(events.texts()).containsExactly("joined", "rejoined", "with read");
+  }
+
+  private void sendAndAwait(String room, String text) {
+    team.send(room, text);
+    events.awaitText(text);
+  }
+
+  @Test
+  void shouldNotWaitForBotsThatDoNotRespond() {
+    receiver.hold("/slow");
+    String room = team.createChannel(bot, team.createBot(Map.of("protocol", "slack")));
+    for (int i = 0; i < 8; i++) {
+      team.add(room, createBot("/slow"));
+    }
+    await().until(() -> receiver.requests("/slow").size() >= 8);
+    team.send(room, "one", "two");
+
+    assertThat(events.awaitText("two")).containsExactly("one", "two");
+  }
+
+  @Test
+  void shouldSendUserChangesOnlyWithTheUsersRight() {
+    ok(ann.patch("/admin/bots/" + bot.id(), Map.of("display_name", "Hidden")));
+    team.setRights(bot, "read", "users");
+    ok(ann.patch("/users/me", Map.of("display_name", "Annie")));
+
+    assertField("user_change", "/user/real_name", "Annie");
+  }
+
+  @Test
+  void shouldSendTheEventsOfADirectRoom() {
+    String room =
+        "/rooms/"
+            + ann.post("/rooms", Map.of("room_type", "direct", "member_ids", List.of(bot.id())))
+                .text("room_id");
+    team.send(room, "@" + bot.username());
+    sendAndAwait(room, "marker");
+
+    assertThat(events.types()).containsExactly("app_home_opened", "message", "message");
+    assertField("message", "/channel_type", "im");
+  }
+
+  @Test
+  void shouldSendAStreamedAnswerWhenItEnds() {
+    ApiUser writer = team.createBot(Map.of());
+    String room = team.createChannel(bot, writer);
+    ok(writer.post(room + "/streams", Map.of("client_id", UUID.randomUUID().toString())));
+    sendAndAwait(room, "later");
+    ok(writer.post(room + "/streams/1/finish", Map.of("content", "@" + bot.username())));
+
+    events.awaitType("app_mention");
+    assertThat(events.texts()).containsExactly("later", "<@" + SlackIds.user(bot.userId()) + ">");
+  }
+}
