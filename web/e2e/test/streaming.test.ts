@@ -3,12 +3,12 @@ import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { account } from "../src/accounts.js";
 import { botRoom } from "../src/bot-room.js";
-import { button, connectNow, jump, message } from "../src/browser.js";
+import { button, connectNow, jump, message, openSettings, sidebar } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { visitors } from "../src/visitors.js";
 
-const open = visitors();
+const open = visitors({ expectedErrors: /^WebSocket connection to/ });
 
 const STEPS = Array.from({ length: 50 }, (_, i) => `- Check server ${i + 1} 🌲\n`).join("");
 
@@ -45,6 +45,7 @@ test("an answer grows as Markdown, also for a late reader, and is announced once
   }
   await message(page, "server 50 🌲").waitFor();
   await expect.poll(() => below(log)).toBeLessThan(2);
+  await jump(page).waitFor({ state: "hidden" });
 
   // A reader who has scrolled up is not moved.
   await message(late, "server 50 🌲").waitFor();
@@ -52,7 +53,7 @@ test("an answer grows as Markdown, also for a late reader, and is announced once
   await jump(late).waitFor();
   writer.append("\nThat is\n\nall.");
   await message(late, "all.").waitFor();
-  expect(await late.getByRole("log").evaluate((list) => list.scrollTop)).toBe(300);
+  await expect.poll(() => late.getByRole("log").evaluate((list) => list.scrollTop)).toBe(300);
 
   expect(await announced(page, "Helper").count()).toBe(0);
   await writer.finish();
@@ -88,6 +89,19 @@ test("a thread follows a growing answer, and shows its own ephemeral messages", 
   await checkScreen(page, "stream-thread");
   await button(thread, "Dismiss").click();
   await thread.getByText("Ask Ben").waitFor({ state: "detached" });
+});
+
+test("a mention in the final text marks the room", async () => {
+  const { ann, bot, roomId } = await botRoom();
+  // Reading a first answer proves that the page is connected.
+  const writer = await StreamWriter.start(bot, roomId);
+  const page = await open(ann, `/r/${roomId}`);
+  writer.append("Done, ");
+  await message(page, "Done,").waitFor();
+  await openSettings(page);
+  const next = await StreamWriter.start(bot, roomId);
+  await next.finish({ content: `Please check, @${ann.username}` });
+  await sidebar(page).getByRole("link", { name: "Helper mentioned you" }).waitFor();
 });
 
 test("an abandoned answer is marked, and its bot can finish it across a restart", async (context) => {

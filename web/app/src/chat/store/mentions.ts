@@ -37,14 +37,14 @@ export class MentionStore {
   }
 
   /** Applies a new, edited or deleted message. */
-  changed(message: Message, isNew = false): void {
+  changed(message: Message, hasNewText = false): void {
     // The server also lists the user's own messages that mention them by name.
     const isMention = (message: Message) =>
       mentionsUser(message, this.#selfId) ||
       !!message.mentions?.some(({ userId }) => userId === this.#selfId);
     const isListed = this.list.items.some(({ messageId }) => messageId === message.messageId);
     const isOutdated = hasGroupMention(message)
-      ? isNew || message.editedAt
+      ? hasNewText || message.editedAt
       : isListed !== isMention(message) || (isListed && message.editedAt);
     if (isOutdated) {
       this.list.loadSoon();

@@ -102,15 +102,18 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     const room = roomOf(roomId);
     const isDeleted = message.messageType === "deleted";
     update((all) => withChangedMessage(all, message));
-    for (const list of [saved, threads, mentions]) {
-      list.changed(message);
-    }
+    // The final text of a bot's streamed answer can add mentions, but has no `editedAt`.
+    const author = store.getState().users.get(message.userId);
+    const mayHaveNewText = !!message.editedAt || !author || author.bot;
+    saved.changed(message);
+    threads.changed(message);
+    mentions.changed(message, mayHaveNewText);
     const wasCounted =
       (isInRoom(message) && seq > (room?.readSeq ?? 0)) ||
       (message.threadSeq !== undefined && room?.unreadThreads);
     const changesMention =
       hasGroupMention(message) || isUnreadMention(room, seq) !== mentionsUser(message, selfId);
-    if (isDeleted ? wasCounted || changesMention : message.editedAt && changesMention) {
+    if (isDeleted ? wasCounted || changesMention : mayHaveNewText && changesMention) {
       rooms.invalidate(roomId);
     } else if (isDeleted || message.editedAt || seq >= (room?.lastMessage?.seq ?? 0)) {
       rooms.touch(roomId);

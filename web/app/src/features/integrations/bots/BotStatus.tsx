@@ -62,7 +62,8 @@ export default function BotStatus({
 function StatusLine({ userId, text }: Status) {
   return (
     <p className="truncate leading-6">
-      <bdi translate="no">{useName(userId)}</bdi> <bdi>{text}</bdi>
+      <bdi translate="no">{useName(userId)}</bdi>
+      <bdi>{` ${text}`}</bdi>
     </p>
   );
 }
