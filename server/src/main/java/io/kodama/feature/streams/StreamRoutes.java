@@ -21,7 +21,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The routes for streamed answers and the status of a bot. */
-record StreamRoutes(StreamService streams, RoomAccess access) implements Routes {
+public record StreamRoutes(StreamService streams, RoomAccess access) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {
@@ -33,7 +33,7 @@ record StreamRoutes(StreamService streams, RoomAccess access) implements Routes 
         Endpoint.of("PUT", "/rooms/:room_id/bot-status", WRITE, this::setStatus));
   }
 
-  record StartRequest(
+  public record StartRequest(
       @Nullable String clientId,
       @Nullable Long quoteSeq,
       @Nullable Long threadSeq,
@@ -43,13 +43,14 @@ record StreamRoutes(StreamService streams, RoomAccess access) implements Routes 
   /**
    * @param text a node, because a string field cannot hold half a surrogate pair
    */
-  record AppendRequest(@Nullable Integer offset, @Nullable JsonNode text) {}
+  public record AppendRequest(@Nullable Integer offset, @Nullable JsonNode text) {}
 
   record AppendResponse(int length) {}
 
-  record FinishRequest(@Nullable String content, @Nullable List<@Nullable ButtonFields> buttons) {}
+  public record FinishRequest(
+      @Nullable String content, @Nullable List<@Nullable ButtonFields> buttons) {}
 
-  record StatusRequest(@Nullable String text, @Nullable Long threadSeq) {}
+  public record StatusRequest(@Nullable String text, @Nullable Long threadSeq) {}
 
   private ApiResponse start(ApiRequest request) {
     StartRequest body = request.body(StartRequest.class);
