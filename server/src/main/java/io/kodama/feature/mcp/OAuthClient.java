@@ -9,6 +9,7 @@ import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.TokenHash;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,6 +33,11 @@ record OAuthClient(String id, String name, List<URI> redirectUris, @Nullable Tok
     JSONObject used = new JSONObject(json);
     used.entrySet()
         .removeIf(field -> field.getValue() == null || !USED_FIELDS.contains(field.getKey()));
+    if (used.get("redirect_uris") instanceof List<?> uris
+        && uris.stream().anyMatch(Objects::isNull)) {
+      throw new ParseException(
+          "redirect_uris must not contain null."); // Nimbus does not check this
+    }
     return ClientMetadata.parse(used);
   }
 
