@@ -1312,7 +1312,7 @@ paths:
       x-permission: user_read
       tags: [accounts]
       summary: List MCP tokens
-      description: Returns the AI assistants that the caller has authorized. The token values are not included.
+      description: Returns the AI assistants that the caller has authorized with a token or OAuth. The token values are not included.
       responses:
         "200":
           description: The authorized assistants.
@@ -1379,6 +1379,73 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /auth/consents/{request}:
+    parameters:
+      - name: request
+        in: path
+        required: true
+        description: The last path segment of the consent page to which `GET /oauth/authorize` redirects.
+        schema: {type: string}
+    get:
+      operationId: getMcpConsent
+      x-permission: user_read
+      tags: [accounts]
+      summary: Get an OAuth authorization request
+      description: |
+        Returns the details that the consent page shows. Returns 404, with the reason in `detail`, if the client or its redirect URI
+        cannot be verified.
+      responses:
+        "200":
+          description: The request.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/McpConsent"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    post:
+      operationId: approveMcpConsent
+      x-permission: user_read_write
+      tags: [accounts]
+      summary: Approve an OAuth authorization request
+      description: |
+        Creates a grant, which is listed and revoked like an MCP token and counts towards the same limit. Returns 422 if the request
+        has an `error`, the scope is wider than requested, or the limit is reached.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [scope]
+              properties:
+                scope: {$ref: "#/components/schemas/McpScope"}
+            examples:
+              read:
+                value: {scope: read}
+      responses:
+        "201":
+          description: The grant is created.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [redirect_url]
+                properties:
+                  redirect_url: {type: string, description: The client's redirect URI with the authorization code.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /mcp:
     post:
       operationId: askAsAssistant
@@ -1392,8 +1459,9 @@ paths:
         The tools search and read messages, list conversations and users, and send messages. Each tool behaves like the corresponding
         operation of this API and has the permissions of the token's user.
 
-        Send a token from `POST /auth/assistants` in `Authorization: Bearer`. Other tokens and OAuth are not supported. An `Origin` that
-        `http.allowed-origins` does not allow returns 403.
+        Send an OAuth access token or a token from `POST /auth/assistants` in `Authorization: Bearer`. The `WWW-Authenticate` header
+        of a 401 response links to the OAuth metadata. A tool that the token's scope does not allow returns 403, as does an `Origin`
+        that `http.allowed-origins` does not allow.
       security: []
       requestBody:
         required: true
@@ -7460,8 +7528,9 @@ components:
       required: true
       schema: {type: integer, minimum: 1}
     WwwAuthenticate:
+      description: Only `POST /mcp` adds parameters.
       required: true
-      schema: {type: string, const: Bearer}
+      schema: {type: string, pattern: "^Bearer( .+)?$"}
     Allow:
       description: The methods that the path supports.
       required: true
@@ -9808,7 +9877,28 @@ components:
           description: When the token was last used, accurate to the hour. Absent if it has never been used.
         expires_at:
           $ref: "#/components/schemas/Timestamp"
-          description: When the token expires. Present if it was created with a token from `POST /admin/tokens`.
+          description: When the token expires. Present for an OAuth grant, and if it was created with a token from `POST /admin/tokens`.
+        scope:
+          $ref: "#/components/schemas/McpScope"
+          description: Present for an OAuth grant. Other tokens can read and write.
+        redirect_host: {type: string, description: The host that received an OAuth grant.}
+    McpScope:
+      type: string
+      enum: [read, write]
+      description: The tools that an MCP client may call. `write` includes `read`.
+    McpConsent:
+      type: object
+      required: [client_name, redirect_host, loopback, cancel_url]
+      properties:
+        client_name: {type: string, description: Chosen by the client and not verified.}
+        client_host: {type: string, description: The host of the client ID metadata document. Absent for a registered client.}
+        redirect_host: {type: string}
+        loopback: {type: boolean, description: Whether the redirect leads to the user's own device.}
+        scope:
+          $ref: "#/components/schemas/McpScope"
+          description: The widest scope that can be granted. Absent if there is an `error`.
+        error: {type: string, description: Why the request cannot be approved.}
+        cancel_url: {type: string, description: The client's redirect URI with the error or with `access_denied`.}
     AddedAssistant:
       type: object
       required: [assistant_id, name, token, url, created_at]

@@ -32,6 +32,8 @@ final class AuthorizationTables {
       GET     /auth/assistants               | 200 200 200 403
       POST    /auth/assistants               | 201 201 201 403
       DELETE  /auth/assistants/{assistant_id} | 404 404 404 403
+      GET     /auth/consents/{request}       | 404 404 404 403
+      POST    /auth/consents/{request}       | 404 404 404 403
       POST    /auth/logout                   | 204 204 204 403
       POST    /auth/qr-code                  | 201 403 403 403
       DELETE  /auth/qr-code                  | 204 204 204 403
