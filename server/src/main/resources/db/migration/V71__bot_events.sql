@@ -84,6 +84,14 @@ CREATE TRIGGER bot_changed AFTER UPDATE ON bots
 CREATE TRIGGER bot_status_changed AFTER UPDATE OF deactivated, is_guest ON users
   FOR EACH ROW WHEN (NEW.is_bot) EXECUTE FUNCTION sync_changed_bot();
 
+CREATE FUNCTION end_bot_backoff() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  UPDATE bot_subscriptions SET due_at = '-infinity' WHERE user_id = NEW.user_id;
+  RETURN NULL;
+END
+$$;
+CREATE TRIGGER bot_url_changed AFTER UPDATE OF url ON bots FOR EACH ROW WHEN (OLD.url IS DISTINCT FROM NEW.url) EXECUTE FUNCTION end_bot_backoff();
+
 CREATE FUNCTION sync_bot_member() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM sync_bot_subscriptions(NEW.user_id, NEW.room_id);

@@ -117,7 +117,14 @@ public final class LeaseDispatcher<T> implements AutoCloseable {
 
   /** Starts no further run, and waits for the active ones to end their leases. */
   public void drain(Duration timeout) throws InterruptedException {
-    threads.shutdown();
+    // Under the lock, a lease that is being taken still gets its run.
+    if (dispatchLock.tryLock(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+      try {
+        threads.shutdown();
+      } finally {
+        dispatchLock.unlock();
+      }
+    }
     threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 

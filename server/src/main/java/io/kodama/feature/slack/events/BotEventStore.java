@@ -97,11 +97,7 @@ record BotEventStore(Database database) {
 
   /** Whether the lease holds, and the bot still has the subscription, its token and its URL. */
   boolean isValid(Lease lease) {
-    CallbackEndpoint endpoint = lease.receiver().endpoint();
-    return withLease(CHECK_LEASE, lease)
-        .set("token_id", lease.receiver().tokenId())
-        .set("url", endpoint == null ? null : endpoint.url())
-        .exists();
+    return withLease(CHECK_LEASE, lease).set("token_id", lease.receiver().tokenId()).exists();
   }
 
   void release(Lease lease, Instant dueAt) {

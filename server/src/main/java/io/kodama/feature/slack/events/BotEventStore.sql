@@ -18,9 +18,8 @@ WHERE l.subscription_id = d.subscription_id
 RETURNING l.user_id, d.token_id, d.url, d.secret, l.subscription_id, l.room_id, l.queued_seq
 
 -- name: check_lease
-SELECT FROM bot_subscriptions s JOIN bots b USING (user_id) JOIN bot_tokens t USING (user_id)
-WHERE s.subscription_id = :subscription_id AND s.due_at = :lease
-  AND t.token_id = :token_id AND t.ended_at IS NULL AND b.url IS NOT DISTINCT FROM :url::text
+SELECT FROM bot_subscriptions s JOIN bot_tokens t USING (user_id)
+WHERE s.subscription_id = :subscription_id AND s.due_at = :lease AND t.token_id = :token_id AND t.ended_at IS NULL
 
 -- name: release_lease
 UPDATE bot_subscriptions SET due_at = :due_at WHERE subscription_id = :subscription_id AND due_at = :lease

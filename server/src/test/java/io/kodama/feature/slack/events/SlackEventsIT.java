@@ -128,6 +128,22 @@ class SlackEventsIT {
   }
 
   @Test
+  void shouldEndTheBackoffWhenTheUrlChanges() {
+    receiver.handle(
+        "/old",
+        call -> {
+          call.getResponseHeaders().add("Retry-After", "3600");
+          call.sendResponseHeaders(429, -1);
+        });
+    ApiUser moved = createBot("/old");
+    team.send(team.createChannel(moved), "one");
+    await().until(() -> !receiver.requests("/old").isEmpty());
+    ok(ann.patch("/admin/bots/" + moved.id(), Map.of("url", receiver.url(PATH))));
+
+    assertThat(events.awaitText("one")).containsExactly("one");
+  }
+
+  @Test
   void shouldSkipEventsThatHaveNoHandler() {
     receiver.handle(
         PATH,
