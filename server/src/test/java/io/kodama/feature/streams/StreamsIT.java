@@ -64,7 +64,7 @@ class StreamsIT {
         });
   }
 
-  private long count(String sql) {
+  private long queryLong(String sql) {
     return api.database.autocommit(
         "test",
         connection -> {
@@ -102,7 +102,7 @@ class StreamsIT {
       }
 
       assertThat(answer.finish().text("content")).isEqualTo(text.toString());
-      assertThat(count("SELECT count(DISTINCT id) FROM probe.writes")).isEqualTo(2);
+      assertThat(queryLong("SELECT count(DISTINCT id) FROM probe.writes")).isEqualTo(2);
     } finally {
       // One table at a time, so that no concurrent reader can cause a deadlock.
       execute(
@@ -140,7 +140,7 @@ class StreamsIT {
 
   @Test
   void shouldTreatTheFinalTextAsTheMessageDespiteTheEditWindow() {
-    api.admin().patch("/admin/settings", Map.of("edit_window_s", 60));
+    api.admin().patch("/admin/settings", Map.of("edit_window_s", 60, "link_previews", true));
     await().until(() -> !ann.get("/search?q=Writing").json().findValues("content").isEmpty());
     execute("UPDATE messages SET accepted_at = now() - interval '5 min' WHERE room_id = " + room);
     stream.append(0, "@" + ann.username() + " camphor https://tree.example");
@@ -151,7 +151,9 @@ class StreamsIT {
         .toIterable()
         .doesNotContain("edited_at", "streaming", "interrupted");
     assertThat(message.at("/mentions/0/user_id").asText()).isEqualTo(ann.id());
-    assertThat(count("SELECT count(*) FROM link_preview_jobs WHERE room_id = " + room)).isOne();
+    assertThat(
+            queryLong("DELETE FROM link_preview_jobs WHERE room_id = " + room + " RETURNING seq"))
+        .isOne();
     await().until(() -> !ann.get("/search?q=camphor").json().findValues("content").isEmpty());
   }
 
