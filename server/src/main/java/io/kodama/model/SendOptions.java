@@ -1,5 +1,6 @@
 package io.kodama.model;
 
+import io.kodama.model.MessageExtras.StreamState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

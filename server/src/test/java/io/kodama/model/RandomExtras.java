@@ -3,6 +3,7 @@ package io.kodama.model;
 import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.MessageExtras.StreamState;
 import java.time.Instant;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -4,6 +4,7 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,6 +52,9 @@ public interface StreamBuffers {
 
   /** Makes all further appends fail, and returns the state with the whole text. Idempotent. */
   Optional<Snapshot> seal(Key key);
+
+  /** Lists the buffers that are lost when this process ends. */
+  List<Key> listLocal();
 
   /** Frees a buffer, without waiting. A buffer that is never removed is evicted eventually. */
   void remove(Key key);

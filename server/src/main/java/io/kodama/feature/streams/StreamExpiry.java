@@ -28,14 +28,7 @@ record StreamExpiry(
 
   /** Ends the idle streams. Runs one query if none is open. */
   void runOnce() {
-    interruptIdleSince(clock.instant().minus(idleTimeout));
-  }
-
-  void interruptAll() {
-    interruptIdleSince(Instant.MAX);
-  }
-
-  private void interruptIdleSince(Instant deadline) {
+    Instant deadline = clock.instant().minus(idleTimeout);
     for (Key key : store.listOpen()) {
       if (buffers.read(key, 0).orElse(Snapshot.EMPTY).appendedAt().isBefore(deadline)) {
         store
@@ -43,6 +36,16 @@ record StreamExpiry(
             .filter(message -> message.timestamp().isBefore(deadline))
             .ifPresent(this::interrupt);
       }
+    }
+  }
+
+  /** Saves the texts that a shutdown would lose. Without any, it does not use the database. */
+  void interruptLocal() {
+    List<Key> local = buffers.listLocal();
+    if (!local.isEmpty()) {
+      store.listOpen().stream()
+          .filter(local::contains)
+          .forEach(key -> store.find(key).ifPresent(this::interrupt));
     }
   }
 

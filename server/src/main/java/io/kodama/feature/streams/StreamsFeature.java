@@ -5,7 +5,6 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.rules.SendingRules;
-import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;
@@ -22,10 +21,7 @@ public record StreamsFeature(CoreServices core) implements Feature {
       return;
     }
     StreamExpiry expiry = expiry();
-    if (core.config().composition() == Composition.EMBEDDED) {
-      // The buffers end with this process.
-      core.lifecycle().onStop("open streams", expiry::interruptAll);
-    }
+    core.lifecycle().onStop("open streams", expiry::interruptLocal);
     PeriodicTask task = new PeriodicTask("stream-expiry", EXPIRY_INTERVAL, expiry::runOnce);
     core.lifecycle().onStop("stream expiry", task::close);
     task.startDelayed();

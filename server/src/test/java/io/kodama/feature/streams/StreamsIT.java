@@ -212,6 +212,17 @@ class StreamsIT {
   }
 
   @Test
+  void shouldEndAStreamInAnArchivedRoom() {
+    stream.append(0, "so far");
+    execute("UPDATE rooms SET archived_at = now() WHERE room_id = " + room);
+    assertThat(stream.append(6, "!")).isEqualTo("not_allowed");
+
+    expire();
+
+    assertThat(stream.message().get("content").asText()).isEqualTo("so far");
+  }
+
+  @Test
   void shouldEndAStreamThatLastsTooLong() {
     execute("UPDATE messages SET accepted_at = now() - interval '31 min' WHERE room_id = " + room);
 

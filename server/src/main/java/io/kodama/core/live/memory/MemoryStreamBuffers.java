@@ -3,6 +3,7 @@ package io.kodama.core.live.memory;
 import io.kodama.core.live.StreamBuffers;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -55,6 +56,11 @@ public final class MemoryStreamBuffers implements StreamBuffers {
       buffer.sealed = true;
     }
     return read(key, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public synchronized List<Key> listLocal() {
+    return List.copyOf(buffers.keySet());
   }
 
   @Override

@@ -63,6 +63,11 @@ public final class RedisStreamBuffers implements StreamBuffers {
   }
 
   @Override
+  public List<Key> listLocal() {
+    return List.of();
+  }
+
+  @Override
   public void remove(Key key) {
     redis.send(commands -> commands.expire(name(key), 0));
   }

@@ -22,11 +22,11 @@ import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.OutgoingWebh
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.PauseReason;
 import io.kodama.model.Draft;
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageExtras.StreamState;
 import io.kodama.model.Placement;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
-import io.kodama.model.StreamState;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.IpNetwork;
 import io.kodama.platform.outbound.BoundedHttpClient;
