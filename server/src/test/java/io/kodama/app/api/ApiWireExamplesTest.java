@@ -61,6 +61,7 @@ import io.kodama.feature.signin.SessionRoutes;
 import io.kodama.feature.signin.SignInCodeRoutes;
 import io.kodama.feature.signin.SingleSignOnRoutes;
 import io.kodama.feature.signin.TwoFactorRoutes;
+import io.kodama.feature.streams.StreamRoutes;
 import io.kodama.feature.users.UserRoutes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -178,6 +179,10 @@ class ApiWireExamplesTest {
           entry("addAssistant", McpRoutes.CreateMcpClientRequest.class),
           entry("approveMcpConsent", ConsentRoutes.ApprovalRequest.class),
           entry("askAsAssistant", JsonNode.class),
+          entry("startStream", StreamRoutes.StartRequest.class),
+          entry("appendStream", StreamRoutes.AppendRequest.class),
+          entry("finishStream", StreamRoutes.FinishRequest.class),
+          entry("setBotStatus", StreamRoutes.StatusRequest.class),
           entry("addBot", BotRoutes.CreateBotRequest.class),
           entry("changeBot", BotRoutes.UpdateBotRequest.class),
           entry("sendEphemeralMessage", EphemeralMessageRoutes.SendRequest.class),
