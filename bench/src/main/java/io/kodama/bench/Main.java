@@ -14,6 +14,7 @@ import io.kodama.bench.scenario.OverloadScenario;
 import io.kodama.bench.scenario.Scenario;
 import io.kodama.bench.scenario.ScenarioException;
 import io.kodama.bench.scenario.SearchScenario;
+import io.kodama.bench.scenario.SlackScenario;
 import io.kodama.bench.scenario.SoakScenario;
 import io.kodama.bench.scenario.StormScenario;
 import io.kodama.bench.scenario.VotesScenario;
@@ -146,6 +147,7 @@ public final class Main implements Runnable {
         "files",
         "Measure 100 concurrent uploads and downloads under message load.",
         new FilesScenario());
+    addScenario(line, "slack", "Measure chat.postMessage calls of one bot.", new SlackScenario());
     line.addSubcommand(new CompareCommand());
     line.addSubcommand(new RegressionCommand());
     line.addSubcommand(new ViewersCommand());

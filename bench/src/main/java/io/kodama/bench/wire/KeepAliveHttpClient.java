@@ -57,6 +57,12 @@ public final class KeepAliveHttpClient implements AutoCloseable {
     return send("POST", path, json);
   }
 
+  /** Sends a POST request and returns the whole response. */
+  public HttpReply postForReply(String path, String json) throws IOException {
+    int status = post(path, json);
+    return new HttpReply(status, false, body);
+  }
+
   private int send(String method, String path, String json) throws IOException {
     return execute(
         method
