@@ -40,7 +40,7 @@ describe("the dictionaries", () => {
       .filter(
         (file) =>
           /(?<!\.test)\.tsx?$/.test(file) &&
-          !/texts.(en|ja)Admin|^features.(admin|importexport|compliance.LegalHold|integrations.bots.Bot)/.test(
+          !/texts.(en|ja)Admin|^features.(admin|importexport|compliance.LegalHold|integrations.bots.(Bots|BotDialog|botSecrets))/.test(
             file,
           ),
       )
