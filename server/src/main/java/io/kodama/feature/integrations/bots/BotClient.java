@@ -70,6 +70,11 @@ public final class BotClient implements AutoCloseable {
     }
   }
 
+  /** Returns the underlying client, for requests in another format. See {@link #withinLimits}. */
+  public WebhookClient http() {
+    return client;
+  }
+
   /** Returns a new signing secret in the format of Standard Webhooks. */
   public static String newSecret() {
     return StandardWebhook.newSecret();

@@ -66,7 +66,7 @@ public record BotCalls(BotClient client, Metrics metrics) {
     };
   }
 
-  public static void requireWriteRight(Bot bot) {
+  static void requireWriteRight(Bot bot) {
     if (!bot.rights().contains(Right.WRITE)) {
       throw botFailed("The bot does not have the write permission.");
     }

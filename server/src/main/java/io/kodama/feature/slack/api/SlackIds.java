@@ -18,6 +18,11 @@ public final class SlackIds {
 
   private SlackIds() {}
 
+  /** Returns the team's domain, which is the host of the server's public URL. */
+  public static String teamDomain(String baseUrl) {
+    return baseUrl.replaceAll("^\\w+://|(:\\d+)?(/.*)?$", "");
+  }
+
   public static String user(UserId user) {
     return format('U', user.value());
   }

@@ -49,7 +49,7 @@ record TeamMethods(CoreServices core, PublicUrls urls) implements SlackMethods {
             .put("id", SlackIds.TEAM)
             .put("name", core.teamSettings().current().name())
             .put("url", urls.baseUrl(request.http()) + "/")
-            .put("domain", urls.origin(request.http()).replaceAll("^\\w+://|:\\d+$", ""))
+            .put("domain", SlackIds.teamDomain(urls.baseUrl(request.http())))
             .put("email_domain", "");
     team.putObject("icon").put("image_default", true);
     return SlackJson.ok().set("team", team);

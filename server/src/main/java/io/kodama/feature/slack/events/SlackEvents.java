@@ -2,6 +2,7 @@ package io.kodama.feature.slack.events;
 
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.outgoing.LeaseDispatcher;
 import io.kodama.feature.slack.api.SlackMethods;
@@ -77,8 +78,9 @@ public final class SlackEvents {
         new SlackUsers(core));
   }
 
-  public SlackBotCaller caller() {
-    return new SlackBotCaller(store, client, sockets, core.clock());
+  /** Returns a caller that does not share the HTTP client of event deliveries. */
+  public SlackBotCaller caller(BotClient botClient) {
+    return new SlackBotCaller(store, botClient.http(), sockets, core.clock());
   }
 
   /** Serves the WebSocket of Socket Mode, and returns the method that issues its URLs. */
