@@ -77,7 +77,7 @@ public final class TokenSigner {
    * @throws ParseException if the text is not a JWT
    */
   public JWTClaimsSet verify(String token) throws JOSEException, ParseException {
-    SignedJWT jwt = SignedJWT.parse(token);
+    SignedJWT jwt = parse(token);
     String keyId = jwt.getHeader().getKeyID();
     KeyVerifier keyVerifier = keyId == null ? null : verifiers.get(keyId);
     if (keyVerifier == null
@@ -87,5 +87,14 @@ public final class TokenSigner {
       throw new JOSEException("invalid token signature");
     }
     return jwt.getJWTClaimsSet();
+  }
+
+  /** Nimbus throws unchecked exceptions for some headers, such as the JSON value {@code null}. */
+  private static SignedJWT parse(String token) throws ParseException {
+    try {
+      return SignedJWT.parse(token);
+    } catch (RuntimeException e) {
+      throw new ParseException("malformed token header", 0);
+    }
   }
 }
