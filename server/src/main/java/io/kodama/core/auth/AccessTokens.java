@@ -205,8 +205,8 @@ public final class AccessTokens {
   }
 
   /** Returns a signer with the same keys, for tokens that have their own {@code typ} header. */
-  public TokenSigner signer(String type) {
-    return new TokenSigner(keys, new JOSEObjectType(type));
+  public StateSigner signer(String type) {
+    return new StateSigner(keys, type);
   }
 
   /** Registers a listener for deactivated users. It is called on any thread and must not block. */

@@ -22,7 +22,7 @@ import java.util.Map;
  * Signs and verifies JWTs with the installation's keys. Each kind of token has a distinct type
  * header (RFC 8725, 3.11), so that one cannot be used as another. Thread-safe.
  */
-public final class TokenSigner {
+final class TokenSigner {
 
   private final JWSHeader header;
   private final JWSSigner signer;
@@ -60,7 +60,7 @@ public final class TokenSigner {
         : new MACVerifier(key.toOctetSequenceKey());
   }
 
-  public String sign(JWTClaimsSet claims) {
+  String sign(JWTClaimsSet claims) {
     SignedJWT token = new SignedJWT(header, claims);
     try {
       token.sign(signer);
@@ -76,7 +76,7 @@ public final class TokenSigner {
    * @throws JOSEException if the signature or the type is wrong
    * @throws ParseException if the text is not a JWT
    */
-  public JWTClaimsSet verify(String token) throws JOSEException, ParseException {
+  JWTClaimsSet verify(String token) throws JOSEException, ParseException {
     SignedJWT jwt = parse(token);
     String keyId = jwt.getHeader().getKeyID();
     KeyVerifier keyVerifier = keyId == null ? null : verifiers.get(keyId);

@@ -1,17 +1,14 @@
 package io.kodama.feature.integrations.interactions;
 
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jwt.JWTClaimsSet;
-import io.kodama.core.auth.TokenSigner;
+import io.kodama.core.auth.StateSigner;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.model.UserId;
 import java.nio.charset.StandardCharsets;
-import java.text.ParseException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Date;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,10 +20,7 @@ import java.util.Optional;
  * @param type a record that can be written as JSON
  */
 public record BotTickets<T>(
-    BotService bots, TokenSigner signer, Class<T> type, Duration lifetime, InstantSource clock) {
-
-  private static final String TOKEN_CLAIM = "tid";
-  private static final String STATE_CLAIM = "state";
+    BotService bots, StateSigner signer, Class<T> type, Duration lifetime, InstantSource clock) {
 
   /** A valid ticket, with the current settings of its bot. */
   public record Ticket<T>(Bot bot, T state) {}
@@ -38,29 +32,23 @@ public record BotTickets<T>(
                 () ->
                     BotCalls.botFailed(
                         "The bot is deactivated or has no token. Contact an administrator."));
+    String json = new String(ApiJson.write(state), StandardCharsets.UTF_8);
     return signer.sign(
-        new JWTClaimsSet.Builder()
-            .subject(bot.toString())
-            .claim(TOKEN_CLAIM, tokenId)
-            .claim(STATE_CLAIM, new String(ApiJson.write(state), StandardCharsets.UTF_8))
-            .expirationTime(Date.from(clock.instant().plus(lifetime)))
-            .build());
+        List.of(bot.toString(), Long.toString(tokenId), json), clock.instant().plus(lifetime));
   }
 
   /** Returns empty if the ticket is malformed, expired or revoked. */
   public Optional<Ticket<T>> read(String ticket) {
-    try {
-      JWTClaimsSet claims = signer.verify(ticket);
-      UserId bot = UserId.parse(claims.getSubject()).orElseThrow();
-      if (!clock.instant().isBefore(claims.getExpirationTime().toInstant())
-          || !bots.findTokenId(bot).equals(Optional.of(claims.getLongClaim(TOKEN_CLAIM)))) {
-        return Optional.empty();
-      }
-      T state =
-          ApiJson.read(claims.getStringClaim(STATE_CLAIM).getBytes(StandardCharsets.UTF_8), type);
-      return bots.find(bot).map(found -> new Ticket<>(found, state));
-    } catch (JOSEException | ParseException | IllegalArgumentException e) {
-      return Optional.empty();
-    }
+    return signer.verify(ticket, clock.instant()).flatMap(this::resolve);
+  }
+
+  private Optional<Ticket<T>> resolve(List<String> fields) {
+    UserId bot = UserId.parse(fields.get(0)).orElseThrow();
+    long tokenId = Long.parseLong(fields.get(1));
+    T state = ApiJson.read(fields.get(2).getBytes(StandardCharsets.UTF_8), type);
+    return bots.findTokenId(bot)
+        .filter(current -> current == tokenId)
+        .flatMap(_ -> bots.find(bot))
+        .map(found -> new Ticket<>(found, state));
   }
 }

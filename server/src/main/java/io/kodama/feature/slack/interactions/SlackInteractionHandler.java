@@ -1,7 +1,7 @@
 package io.kodama.feature.slack.interactions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kodama.core.auth.TokenSigner;
+import io.kodama.core.auth.StateSigner;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.rest.ApiException;
@@ -57,7 +57,7 @@ public final class SlackInteractionHandler implements InteractionHandler {
             new SlackContentParser(core.stores()),
             channels);
     this.responses = new ResponseApplier(api.access(), messages, ephemeral);
-    TokenSigner signer = core.accessTokens().signer("kodama-response+jwt");
+    StateSigner signer = core.accessTokens().signer("kodama-response+jwt");
     this.urls =
         new ResponseUrls(
             new BotTickets<>(
