@@ -189,7 +189,7 @@ class SlackInteractionsIT {
     assertThat(ann.post(path + "/messages/1/buttons/ship").status()).isEqualTo(404);
 
     respond("{'delete_original':'true'}");
-    assertThat(history()).containsExactly("");
+    assertThat(ann.get(path + "/messages/1").text("message_type")).isEqualTo(Message.DELETED_TYPE);
   }
 
   @Test
