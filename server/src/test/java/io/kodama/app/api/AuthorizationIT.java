@@ -595,6 +595,8 @@ public class AuthorizationIT {
       case "POST/call", "POST/call/leave" -> Map.of("session_id", "closed");
       case "POST/webhooks" -> Map.of("name", "Builds");
       case "POST/commands" -> Map.of("name", "deploy", "text", "staging");
+      case "POST/ephemeral-messages" -> Map.of("user_id", "1", "content", "hello");
+      case "POST/ephemeral-messages/buttons" -> Map.of("button_token", "x", "button_id", "x");
       case "POST/outgoing-webhooks", "POST/listeners" ->
           Map.of("url", "https://archive.example/chat");
       case "PUT/notifications" -> Map.of("level", "mentions");
