@@ -28,6 +28,7 @@ test("an answer grows as Markdown, also for a late reader, and is announced once
   await expect
     .poll(() => bot.bots.setStatus(roomId, { text: "is thinking…" }).then(() => status.count()))
     .toBe(1);
+  expect(await page.getByText("is typing").count()).toBe(0);
   await checkScreen(page, "bot-status");
 
   const writer = await StreamWriter.start(bot, roomId);

@@ -1,7 +1,8 @@
 import { liveEvents } from "@kodama/client";
-import { useEffect, useState } from "react";
-import { useChat } from "../../../chat/context";
+import { useEffect, useLayoutEffect, useState } from "react";
+import { useChat, useChatState } from "../../../chat/context";
 import { useName } from "../../../chat/store/names";
+import { withTyping } from "../../../chat/store/typing";
 
 const EXPIRY_MS = 2 * 60_000;
 
@@ -56,6 +57,14 @@ export default function BotStatus({
     const timer = status && setTimeout(() => setStatus(undefined), EXPIRY_MS);
     return () => clearTimeout(timer);
   }, [status]);
+  // For other clients, the server also reports the bot as typing.
+  const isTyping = useChatState(({ typing }) => typing.get(roomId)?.includes(status?.userId ?? ""));
+  useLayoutEffect(() => {
+    if (status && isTyping) {
+      const stopped = { roomId, userId: status.userId, isTyping: false };
+      store.setState(({ typing }) => ({ typing: withTyping(typing, stopped, client.userId) }));
+    }
+  }, [client, store, roomId, status, isTyping]);
   return status && <StatusLine key={status.text} {...status} />;
 }
 
