@@ -83,6 +83,17 @@ public final class MessageChangeService {
       throw ApiException.notAllowed(
           "Only the room owner and room admins can pin or unpin messages in a channel.");
     }
+    return submitAs(member, seq, change);
+  }
+
+  /**
+   * Pins or unpins regardless of the member's role. The caller must have checked the permission.
+   */
+  public void pinAsManager(Membership member, long seq, boolean pinned) {
+    submitAs(member, seq, new Change.Pin(pinned));
+  }
+
+  private Message submitAs(Membership member, long seq, Change change) {
     UserId user = member.userId();
     limits.checkMessageChange(user);
     Room room = member.room();

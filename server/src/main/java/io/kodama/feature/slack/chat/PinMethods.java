@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.Right;
+import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
@@ -14,7 +15,9 @@ import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.feature.slack.chat.ChatContext.Target;
 import io.kodama.feature.slack.messages.SlackMessageJson;
 import io.kodama.model.Message;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Room;
+import io.kodama.model.RoomType;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
@@ -38,7 +41,16 @@ public record PinMethods(ChatContext context) implements SlackMethods {
       throw new SlackException(add ? "already_pinned" : "no_pin");
     }
     try {
-      context.messages().change(target.member(), target.message(), new Change.Pin(add));
+      Room room = target.member().room();
+      if (room.type() == RoomType.CHANNEL
+          && room.postsFrom() != PostsFrom.ADMINS
+          && !room.archived()) {
+        // Pinning in a channel needs a room admin, which a bot never is.
+        request.requireGrant(BotGrant.ROOMS);
+        context.api().messageChanges().pinAsManager(target.member(), target.message().seq(), add);
+      } else {
+        context.messages().change(target.member(), target.message(), new Change.Pin(add));
+      }
     } catch (ApiException problem) {
       throw problem.code() == ApiException.Code.INVALID
           ? new SlackException("too_many_pins", problem.detail())

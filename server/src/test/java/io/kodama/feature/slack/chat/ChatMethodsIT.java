@@ -145,6 +145,22 @@ class ChatMethodsIT extends ChatFixture {
     assertThat(error("pins.remove", "timestamp", ts)).isEqualTo("no_pin");
   }
 
+  @Test
+  void shouldPinInPublicChannelOnlyWithRoomsRight() {
+    SlackBot manager = SlackBot.create(api, "read", "write", "rooms");
+    String channel =
+        manager.ok("conversations.create", "name", "pins-" + room).at("/channel/id").asText();
+    manager.ok("conversations.invite", "channel", channel, "users", bot.id());
+    String ts = bot.ok("chat.postMessage", "channel", channel, "text", "a").path("ts").asText();
+
+    assertThat(bot.error("pins.add", "channel", channel, "timestamp", ts))
+        .isEqualTo("missing_scope");
+    manager.ok("pins.add", "channel", channel, "timestamp", ts);
+
+    assertThat(bot.ok("pins.list", "channel", channel).at("/items/0/message/ts").asText())
+        .isEqualTo(ts);
+  }
+
   static Stream<Receipt> receipts() {
     return Stream.of(new Receipt.Durable(), Receipt.Busy.forFillLevel(1));
   }
