@@ -56,7 +56,7 @@ public final class GatewayConnection extends ProtocolConnection
     this.handlers = handlers;
     this.rateLimits = new ConnectionRateLimits(handlers.config());
     this.subscriptions = new RoomSubscriptions(this, shard, handlers.feeds());
-    this.sendQueue = new SubmissionQueue(shard::execute);
+    this.sendQueue = new SubmissionQueue(shard);
     this.state = new AwaitingHello(System.nanoTime() + handlers.config().helloTimeout().toNanos());
   }
 

@@ -20,9 +20,9 @@ public interface StreamBuffers {
   int MAX_STREAMS = 1_000;
 
   /** The position of a stream's message. */
-  record Key(RoomId roomId, long seq) {
-    public static Key of(Message message) {
-      return new Key(message.roomId(), message.seq());
+  record StreamKey(RoomId roomId, long seq) {
+    public static StreamKey of(Message message) {
+      return new StreamKey(message.roomId(), message.seq());
     }
   }
 
@@ -40,7 +40,7 @@ public interface StreamBuffers {
   }
 
   /** Returns the state with at most {@code maxLength} code units from the end of the text. */
-  Optional<Snapshot> read(Key key, int maxLength);
+  Optional<Snapshot> read(StreamKey key, int maxLength);
 
   /**
    * Appends atomically. Creates a missing buffer if the expected length is 0.
@@ -48,14 +48,14 @@ public interface StreamBuffers {
    * @param bytes the new {@link Snapshot#bytes}
    * @return false if the buffer is sealed or has another length
    */
-  boolean compareAndAppend(Key key, int expectedLength, String text, int bytes, Instant now);
+  boolean compareAndAppend(StreamKey key, int expectedLength, String text, int bytes, Instant now);
 
   /** Makes all further appends fail, and returns the state with the whole text. Idempotent. */
-  Optional<Snapshot> seal(Key key);
+  Optional<Snapshot> seal(StreamKey key);
 
   /** Lists the buffers that are lost when this process ends. */
-  List<Key> listLocal();
+  List<StreamKey> listLocal();
 
   /** Frees a buffer, without waiting. A buffer that is never removed is evicted eventually. */
-  void remove(Key key);
+  void remove(StreamKey key);
 }

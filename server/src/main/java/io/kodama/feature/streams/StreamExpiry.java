@@ -3,8 +3,8 @@ package io.kodama.feature.streams;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.live.StreamBuffers;
-import io.kodama.core.live.StreamBuffers.Key;
 import io.kodama.core.live.StreamBuffers.Snapshot;
+import io.kodama.core.live.StreamBuffers.StreamKey;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
@@ -29,7 +29,7 @@ record StreamExpiry(
   /** Ends the idle streams. Runs one query if none is open. */
   void runOnce() {
     Instant deadline = clock.instant().minus(idleTimeout);
-    for (Key key : store.listOpen()) {
+    for (StreamKey key : store.listOpen()) {
       if (buffers.read(key, 0).orElse(Snapshot.EMPTY).appendedAt().isBefore(deadline)) {
         store
             .find(key)
@@ -41,7 +41,7 @@ record StreamExpiry(
 
   /** Saves the texts that a shutdown would lose. Without any, it does not use the database. */
   void interruptLocal() {
-    List<Key> local = buffers.listLocal();
+    List<StreamKey> local = buffers.listLocal();
     if (!local.isEmpty()) {
       store.listOpen().stream()
           .filter(local::contains)
@@ -51,7 +51,7 @@ record StreamExpiry(
 
   /** Stores the text so far and marks the message as interrupted. */
   void interrupt(Message placeholder) {
-    Key key = Key.of(placeholder);
+    StreamKey key = StreamKey.of(placeholder);
     String text = texts.visiblePart(buffers.seal(key).orElse(Snapshot.EMPTY).tail());
     // The store rejects a text that is blank or mentions more members than the bot may.
     for (String content : List.of(text, text.replaceAll("\\B@", ""), StreamText.NO_TEXT)) {

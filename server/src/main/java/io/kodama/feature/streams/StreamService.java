@@ -7,8 +7,8 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.live.StreamBuffers;
-import io.kodama.core.live.StreamBuffers.Key;
 import io.kodama.core.live.StreamBuffers.Snapshot;
+import io.kodama.core.live.StreamBuffers.StreamKey;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.store.MessageChangeStore.Change;
@@ -122,7 +122,7 @@ public final class StreamService {
   }
 
   private int extend(Membership bot, Message message, @Nullable Integer offset, String text) {
-    Key key = Key.of(message);
+    StreamKey key = StreamKey.of(message);
     // Repeats only if another request has changed the buffer, whose size is bounded.
     while (true) {
       Optional<Snapshot> found = buffers.read(key, StreamText.CONTEXT);
@@ -140,7 +140,7 @@ public final class StreamService {
     }
   }
 
-  private String withoutOverlap(Key key, int length, int offset, String text) {
+  private String withoutOverlap(StreamKey key, int length, int offset, String text) {
     if (offset > length) {
       throw ApiException.of(
           Code.OFFSET_MISMATCH,
@@ -164,7 +164,7 @@ public final class StreamService {
    */
   public String seal(Membership bot, Message message, String lastText) {
     requireOpen(bot, message);
-    Key key = Key.of(message);
+    StreamKey key = StreamKey.of(message);
     texts.check(buffers.read(key, StreamText.CONTEXT).orElse(Snapshot.EMPTY), lastText);
     return StreamText.wholeCharacters(
         requireComplete(message, buffers.seal(key)).tail() + lastText);
@@ -185,7 +185,7 @@ public final class StreamService {
     Message finished =
         api.messageChanges()
             .submit(bot, message.seq(), new Change.FinishStream(content, buttons, source));
-    buffers.remove(Key.of(message));
+    buffers.remove(StreamKey.of(message));
     if (!finished.content().equals(content)) {
       throw ended();
     }
@@ -202,7 +202,7 @@ public final class StreamService {
   Progress read(Membership member, long seq) {
     Message message = find(member, seq);
     if (message.extras().streaming()) {
-      String text = bufferedText(Key.of(message));
+      String text = bufferedText(StreamKey.of(message));
       // The stream may have ended since, which removes its buffer.
       message = text.isEmpty() ? find(member, seq) : message;
       if (message.extras().streaming()) {
@@ -229,11 +229,11 @@ public final class StreamService {
 
   Message find(Membership member, long seq) {
     return store
-        .find(new Key(member.room().roomId(), seq))
+        .find(new StreamKey(member.room().roomId(), seq))
         .orElseThrow(() -> ApiException.notFound("message"));
   }
 
-  private String bufferedText(Key key) {
+  private String bufferedText(StreamKey key) {
     return buffers.read(key, Integer.MAX_VALUE).orElse(Snapshot.EMPTY).tail();
   }
 
@@ -264,7 +264,7 @@ public final class StreamService {
 
   private void requireOwnStream(Membership bot, Message message) {
     if (message.isDeleted()) {
-      buffers.remove(Key.of(message));
+      buffers.remove(StreamKey.of(message));
       throw ApiException.of(Code.DELETED, "The message was deleted.");
     }
     if (!message.userId().equals(bot.userId()) || message.extras().stream() == null) {

@@ -1,7 +1,7 @@
 package io.kodama.feature.streams;
 
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.live.StreamBuffers.Key;
+import io.kodama.core.live.StreamBuffers.StreamKey;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -17,15 +17,15 @@ record StreamStore(CoreStores stores) {
 
   record Counts(int total, int ofBot) {}
 
-  Optional<Message> find(Key key) {
+  Optional<Message> find(StreamKey key) {
     return stores.messages().readRange(key.roomId(), key.seq(), key.seq(), 1).stream().findFirst();
   }
 
-  List<Key> listOpen() {
+  List<StreamKey> listOpen() {
     return stores
         .database()
         .query(LIST_OPEN)
-        .all(row -> new Key(new RoomId(row.getLong(1)), row.getLong(2)));
+        .all(row -> new StreamKey(new RoomId(row.getLong(1)), row.getLong(2)));
   }
 
   Counts countOpen(UserId bot) {

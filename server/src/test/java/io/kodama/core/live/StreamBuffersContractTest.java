@@ -2,8 +2,8 @@ package io.kodama.core.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.core.live.StreamBuffers.Key;
 import io.kodama.core.live.StreamBuffers.Snapshot;
+import io.kodama.core.live.StreamBuffers.StreamKey;
 import io.kodama.model.RoomId;
 import java.time.Instant;
 import java.util.Random;
@@ -16,7 +16,7 @@ public abstract class StreamBuffersContractTest {
   private static final AtomicLong SEQS = new AtomicLong();
   protected static final Instant NOW = Instant.ofEpochMilli(1_700_000_000_123L);
 
-  protected final Key key = new Key(new RoomId(7), SEQS.incrementAndGet());
+  protected final StreamKey key = new StreamKey(new RoomId(7), SEQS.incrementAndGet());
 
   protected abstract StreamBuffers buffers();
 

@@ -9,7 +9,7 @@ import io.kodama.app.api.ApiUser;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.memory.MemoryDelivery;
-import io.kodama.core.live.StreamBuffers.Key;
+import io.kodama.core.live.StreamBuffers.StreamKey;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import java.sql.ResultSet;
@@ -233,7 +233,7 @@ class StreamsIT {
   @Test
   void shouldReportALostBufferAndAcceptTheWholeText() {
     stream.append(0, "one");
-    api.streams.remove(new Key(room, 1));
+    api.streams.remove(new StreamKey(room, 1));
 
     assertThat(stream.append(3, " two")).isEqualTo("offset_mismatch");
     assertThat(stream.finish().code()).isEqualTo("closed");

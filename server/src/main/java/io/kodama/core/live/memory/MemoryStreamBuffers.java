@@ -13,7 +13,7 @@ public final class MemoryStreamBuffers implements StreamBuffers {
   /** Leaves room for the buffers of messages that were deleted while they were streamed. */
   private static final int CAPACITY = 2 * MAX_STREAMS;
 
-  private final SequencedMap<Key, Buffer> buffers = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<StreamKey, Buffer> buffers = new LinkedHashMap<>(16, 0.75f, true);
 
   private static final class Buffer {
     final StringBuilder text = new StringBuilder();
@@ -28,13 +28,13 @@ public final class MemoryStreamBuffers implements StreamBuffers {
   }
 
   @Override
-  public synchronized Optional<Snapshot> read(Key key, int maxLength) {
+  public synchronized Optional<Snapshot> read(StreamKey key, int maxLength) {
     return Optional.ofNullable(buffers.get(key)).map(buffer -> buffer.snapshot(maxLength));
   }
 
   @Override
   public synchronized boolean compareAndAppend(
-      Key key, int expectedLength, String text, int bytes, Instant now) {
+      StreamKey key, int expectedLength, String text, int bytes, Instant now) {
     Buffer buffer =
         expectedLength == 0 ? buffers.computeIfAbsent(key, _ -> new Buffer()) : buffers.get(key);
     if (buffer == null || buffer.sealed || buffer.text.length() != expectedLength) {
@@ -50,7 +50,7 @@ public final class MemoryStreamBuffers implements StreamBuffers {
   }
 
   @Override
-  public synchronized Optional<Snapshot> seal(Key key) {
+  public synchronized Optional<Snapshot> seal(StreamKey key) {
     Buffer buffer = buffers.get(key);
     if (buffer != null) {
       buffer.sealed = true;
@@ -59,12 +59,12 @@ public final class MemoryStreamBuffers implements StreamBuffers {
   }
 
   @Override
-  public synchronized List<Key> listLocal() {
+  public synchronized List<StreamKey> listLocal() {
     return List.copyOf(buffers.keySet());
   }
 
   @Override
-  public synchronized void remove(Key key) {
+  public synchronized void remove(StreamKey key) {
     buffers.remove(key);
   }
 }

@@ -41,13 +41,13 @@ public final class RedisStreamBuffers implements StreamBuffers {
   }
 
   @Override
-  public Optional<Snapshot> read(Key key, int maxLength) {
+  public Optional<Snapshot> read(StreamKey key, int maxLength) {
     return parse(run(READ, key, PAGE_BYTES, (long) maxLength * Character.BYTES, false));
   }
 
   @Override
   public boolean compareAndAppend(
-      Key key, int expectedLength, String text, int bytes, Instant now) {
+      StreamKey key, int expectedLength, String text, int bytes, Instant now) {
     // A charset would replace half of a surrogate pair.
     byte[] units = new byte[text.length() * Character.BYTES];
     ByteBuffer.wrap(units).asCharBuffer().put(text);
@@ -58,17 +58,17 @@ public final class RedisStreamBuffers implements StreamBuffers {
   }
 
   @Override
-  public Optional<Snapshot> seal(Key key) {
+  public Optional<Snapshot> seal(StreamKey key) {
     return parse(run(READ, key, PAGE_BYTES, Integer.MAX_VALUE, true));
   }
 
   @Override
-  public List<Key> listLocal() {
+  public List<StreamKey> listLocal() {
     return List.of();
   }
 
   @Override
-  public void remove(Key key) {
+  public void remove(StreamKey key) {
     redis.send(commands -> commands.expire(name(key), 0));
   }
 
@@ -87,7 +87,7 @@ public final class RedisStreamBuffers implements StreamBuffers {
             appendedAt.isBefore(reconnectedAt)));
   }
 
-  private List<Object> run(LuaScript script, Key key, Object... arguments) {
+  private List<Object> run(LuaScript script, StreamKey key, Object... arguments) {
     try {
       return redis.run(script, List.of(name(key)), List.of(arguments)).join();
     } catch (CompletionException e) {
@@ -95,7 +95,7 @@ public final class RedisStreamBuffers implements StreamBuffers {
     }
   }
 
-  private static String name(Key key) {
+  private static String name(StreamKey key) {
     return "kodama:stream:" + key.roomId() + ":" + key.seq();
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Resolves the {@code channel} argument: an ID, {@code #name}, {@code name}, or a user ID for a
+ * Resolves the {@code channel} argument: an ID, a name with or without "#", or a user ID for a
  * direct room. A private room of which the bot is not a member appears not to exist.
  */
 public record SlackChannels(

@@ -3,7 +3,7 @@ package io.kodama.core.live.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.live.StreamBuffers;
-import io.kodama.core.live.StreamBuffers.Key;
+import io.kodama.core.live.StreamBuffers.StreamKey;
 import io.kodama.core.live.StreamBuffersContractTest;
 import io.kodama.model.RoomId;
 import org.junit.jupiter.api.Test;
@@ -22,9 +22,9 @@ class MemoryStreamBuffersTest extends StreamBuffersContractTest {
     RoomId room = new RoomId(8);
     buffers.compareAndAppend(key, 0, "a", 1, NOW);
     for (int seq = 1; seq <= 2 * StreamBuffers.MAX_STREAMS; seq++) {
-      buffers.compareAndAppend(new Key(room, seq), 0, "b", 1, NOW);
+      buffers.compareAndAppend(new StreamKey(room, seq), 0, "b", 1, NOW);
       assertThat(buffers.read(key, 0)).isPresent();
     }
-    assertThat(buffers.read(new Key(room, 1), 0)).isEmpty();
+    assertThat(buffers.read(new StreamKey(room, 1), 0)).isEmpty();
   }
 }

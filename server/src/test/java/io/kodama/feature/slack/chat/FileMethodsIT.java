@@ -63,8 +63,13 @@ class FileMethodsIT extends ChatFixture {
     send(
         posting(
                 form.url(),
-                "--x\r\nContent-Disposition: form-data; name=\"body\"; filename=\"Untitled\"\r\n"
-                    + "\r\ntwo\r\n--x--\r\n")
+                """
+                --x\r
+                Content-Disposition: form-data; name="body"; filename="Untitled"\r
+                \r
+                two\r
+                --x--\r
+                """)
             .header("Content-Type", "multipart/form-data; boundary=x"));
     Object[] arguments = {
       "channel_id",

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
-import io.kodama.core.live.StreamBuffers.Key;
+import io.kodama.core.live.StreamBuffers.StreamKey;
 import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.streams.TestStream;
@@ -108,7 +108,7 @@ class StreamMethodsIT {
   @Test
   void shouldNotContinueAfterTextWasLost() {
     call("chat.appendStream", "markdown_text", "Do not ");
-    api.streams.remove(new Key(room, 1));
+    api.streams.remove(new StreamKey(room, 1));
 
     assertThat(call("chat.appendStream", "markdown_text", "deploy"))
         .isEqualTo("message_not_in_streaming_state");
