@@ -1,6 +1,5 @@
 package io.kodama.client.http;
 
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.client.fake.WireJson;
