@@ -17,6 +17,7 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.local.ClusterComponent;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.HashMap;
@@ -95,7 +96,8 @@ final class BoltBot {
 
   private AutoCloseable listen() throws IOException {
     app.start();
-    HttpServer http = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+    HttpServer http =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     http.createContext("/slack/events", this::handle);
     http.start();
     return () -> http.stop(0);
