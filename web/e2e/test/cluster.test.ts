@@ -1,6 +1,7 @@
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
+import { BoltBot } from "../src/bolt.js";
 import {
   connectNow,
   delivery,
@@ -29,11 +30,13 @@ const LOST = "Connection lost";
 const PROGRAMS = ["redis", "rabbitmq", "postgresql", "nginx"] as const;
 let cluster: KodamaCluster;
 let browser: Browser;
+let admin: Account;
 
 beforeAll(async () => {
   if (missingPrograms(...PROGRAMS).length === 0) {
     browser = await launch(CALL_ARGS);
     cluster = await KodamaCluster.start();
+    admin = await account(cluster.url, "Ada"); // The first user becomes the administrator.
   }
 }, 600_000);
 
@@ -123,6 +126,50 @@ async function agree(
   expect(await here.shown()).toEqual(all);
   expect(await there.shown()).toEqual(all);
 }
+
+test("serves a Slack bot over Socket Mode", async () => {
+  const bot = await BoltBot.create(cluster.url, admin, "Socket Mode");
+  onTestFinished(() => bot.stop());
+  await bot.start();
+  const room = await bot.roomWith(admin);
+
+  const answer = await room.botMessage({ threadSeq: await room.mentionBot() });
+  expect(answer.content).toBe(`Hello, @${admin.username}`);
+
+  await admin.api.bots.run(room.id, "deploy", "staging");
+  const { seq, buttons } = await room.botMessage({ content: "Deploy to **staging**?" });
+  await admin.api.bots.press(room.id, seq, buttons?.[0]?.id ?? "");
+  await room.botMessage({ seq, content: `@${admin.username} approved staging` });
+
+  await admin.api.bots.run(room.id, "transcript", "");
+  const { files } = await room.botMessage({ content: "2 messages" });
+  expect(files).toMatchObject([{ name: "transcript.txt" }]);
+});
+
+test("streams an answer to both gateways, and to a reader who joins midway", async () => {
+  const bot = await BoltBot.create(cluster.url, admin, "Socket Mode");
+  const room = await bot.roomWith(admin);
+  const client = bot.client();
+  const { channel = "", ts = "" } = await client.chat.postMessage({ channel: "#ops", text: "Q" });
+  const path = `/r/${room.id}/thread/1`;
+  const here = await Watched.open(admin, path);
+  const stream = client.chatStream({ channel, thread_ts: ts, buffer_size: 1 });
+  await stream.append({ markdown_text: "One" });
+  await stream.append({ markdown_text: " two" });
+  await message(here.page, "One two").waitFor();
+
+  const there = await Watched.open(admin, path);
+  await there.leave(here.gateway);
+  await message(there.page, "One two").waitFor();
+  const pages = [here.page, there.page];
+  await stream.append({ markdown_text: " three" });
+  await Promise.all(pages.map((page) => message(page, "One two three").waitFor()));
+  await stream.stop({ markdown_text: " four" });
+
+  await Promise.all(pages.map((page) => message(page, "One two three four").waitFor()));
+  expect(await stored(admin, room.id)).toEqual(["Q", "One two three four"]);
+  await Promise.all(pages.map((page) => page.context().close()));
+});
 
 test("delivers a conversation exactly once and in order while each gateway crashes", {
   timeout: 600_000,

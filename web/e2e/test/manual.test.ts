@@ -16,9 +16,10 @@ afterAll(async () => {
   await server?.close();
 });
 
-/** Runs the shell blocks of a page in one shell, against the test server, and returns the output. */
-async function runCommandsOf(page: string): Promise<string> {
-  const blocks = readFileSync(join(ROOT, "docs", page), "utf8").matchAll(/^```sh\n(.*?)^```/gms);
+/** Runs the shell blocks of pages in one shell, against the test server, and returns the output. */
+async function runCommandsOf(...pages: string[]): Promise<string> {
+  const text = pages.map((page) => readFileSync(join(ROOT, "docs", page), "utf8")).join("\n");
+  const blocks = text.matchAll(/^ *```sh\n(.*?)^ *```/gms);
   const script = [...blocks]
     .map(([, commands]) => commands)
     .join("\n")
@@ -32,10 +33,11 @@ async function runCommandsOf(page: string): Promise<string> {
   return stdout;
 }
 
-test("the commands of the API quick start work", async () => {
-  const output = await runCommandsOf("develop/quick-start.md");
+test("the commands of the API quick start and the Slack migration work", async () => {
+  const output = await runCommandsOf("develop/quick-start.md", "develop/slack.md");
 
   expect(output).toContain("1 Hello from curl\n2 Hello from the WebSocket\n");
+  expect(output).toContain('"user":"ops-bot"');
 });
 
 test("the commands of the embedding guide work", async () => {
