@@ -20,7 +20,7 @@ import java.util.Set;
  * @param style {@code primary}, {@code danger} or an empty string
  * @param element the button's JSON, with an {@code action_id} if it is in a block
  * @param blockId the {@code block_id} of its block, or the {@code callback_id} of its attachment.
- *     Missing IDs are derived from the content, so they are stable.
+ *     Missing IDs are derived from the position or content, so they are stable.
  */
 public record SlackButton(String id, String label, String style, JsonNode element, String blockId) {
 
@@ -78,7 +78,7 @@ public record SlackButton(String id, String label, String style, JsonNode elemen
   }
 
   private static void addBlocks(JsonNode blocks, Map<String, SlackButton> found) {
-    blocks.forEach(block -> addNested(block, hash(block), 1, found));
+    blocks.forEach(block -> addNested(block, "block-" + found.size(), 1, found));
   }
 
   /** A button can be an action, an accessory, or part of a card, a container or a table. */
