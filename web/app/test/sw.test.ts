@@ -85,7 +85,7 @@ function pushCall(callId: string, reason?: string): Promise<unknown> {
 }
 
 test("a stop briefly replaces the ring of its call only", async () => {
-  vi.useFakeTimers();
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
   const { shown } = iphone();
 
   await Promise.all([pushCall("8"), pushCall("9"), pushCall("8", "answered")]);
@@ -96,7 +96,7 @@ test("a stop briefly replaces the ring of its call only", async () => {
 });
 
 test("a missed call and its message leave one notification, in either order", async () => {
-  vi.useFakeTimers();
+  vi.useFakeTimers({ toFake: ["setTimeout"] });
   const { push, shown } = iphone();
 
   await Promise.all([pushCall("8"), pushCall("8", "missed")]);

@@ -5,7 +5,7 @@ import type { Credentials } from "./sessions.js";
 import { visitors } from "./visitors.js";
 import { installProbe, type PeerStats, readPeerStats } from "./webrtc-probe.js";
 
-/** Chromium flags for synthetic devices, and for calls on a machine that has only loopback. */
+/** Chromium flags for synthetic devices, and for calls within one machine. */
 export const CALL_ARGS = [
   "--use-fake-device-for-media-stream",
   "--use-fake-ui-for-media-stream",

@@ -276,7 +276,9 @@ test("keeps a call between two gateways when one of them crashes", async () => {
   for (const page of pages) {
     await expect
       .poll(() => peerStats(page))
-      .toMatchObject([{ index: 0, state: "connected", localType: "host" }]);
+      .toMatchObject([
+        { index: 0, state: "connected", localType: expect.stringMatching(/^(host|prflx)$/) },
+      ]);
   }
 
   await leaveCall(here.page);

@@ -94,7 +94,7 @@ class ConfigFileTest {
   @CsvSource({
     "http.prot, http.port",
     "HTTP.Port, http.port",
-    "idleTimeout, http.idle-timeout",
+    "idleTimeout, http.idle-timeout or streams.idle-timeout",
     "port, http.port or mail.port",
     "data, data.dir",
     "http.tls-cert, http.tls-certificate",
