@@ -10,7 +10,7 @@ import { restoreFocus } from "./focus";
 import { requestCall } from "./store";
 import { useNameList } from "./useNameList";
 
-/** Shows who is in a room's call, unless this tab has joined it or is ringing. */
+/** Shows the participants of a room's call, unless this tab has joined it or is ringing. */
 export default function OngoingCall({ room }: { readonly room: Room }) {
   const t = useT();
   const chat = useChat();

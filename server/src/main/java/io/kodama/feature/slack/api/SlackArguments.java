@@ -39,7 +39,7 @@ public final class SlackArguments {
     if (!text.isBlank()) {
       String declared = Objects.requireNonNullElse(contentType, "");
       String type = declared.toLowerCase(Locale.ROOT);
-      // curl declares a form unless it is told otherwise.
+      // curl declares a form by default.
       if (type.startsWith("application/json") || text.startsWith("{")) {
         if (!(parseJson(text, "invalid_json") instanceof ObjectNode object)) {
           throw new SlackException("json_not_object");
