@@ -81,7 +81,9 @@ class ReleasedDeploymentTest {
 
   private static Map<?, ?> yaml(String file) throws IOException {
     try (Reader reader = Files.newBufferedReader(ROOT.resolve(file))) {
-      return new Yaml(new SafeConstructor(new LoaderOptions())).load(reader);
+      LoaderOptions options = new LoaderOptions();
+      options.setMaxAliasesForCollections(1_000);
+      return new Yaml(new SafeConstructor(options)).load(reader);
     }
   }
 

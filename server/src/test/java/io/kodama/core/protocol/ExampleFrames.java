@@ -162,6 +162,11 @@ final class ExampleFrames {
     }
     json.remove(List.of("group_mentions", "forwarded"));
     MessageExtras extras = WireJson.read(json, MessageExtras.class).withGroupMentions(mentions);
+    if (message.has("streaming")) {
+      extras = extras.withStream(new MessageExtras.StreamState.Open());
+    } else if (message.has("interrupted")) {
+      extras = extras.withStream(new MessageExtras.StreamState.Ended(number(message, "rev"), true));
+    }
     return message.get("forwarded") instanceof ObjectNode forwarded
         ? extras.withForwarded(
             WireJson.read(forwarded.deepCopy().without("files"), MessageExtras.Forwarded.class)

@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.kodama.core.live.RetainMode;
 import io.kodama.model.DeviceId;
 import io.kodama.model.FileId;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -151,6 +152,10 @@ final class WireJson {
       json.setAll(placement);
     }
     if (json.remove("options") instanceof ObjectNode options) {
+      if (frame instanceof ClientFrame.Send send
+          && send.options().preset().equals(MessageExtras.NONE)) {
+        options.remove("preset"); // only the server sets it
+      }
       if (options.get("poll") instanceof ObjectNode poll) {
         List<JsonNode> texts = poll.findValues("text");
         poll.putArray("options").addAll(texts);
