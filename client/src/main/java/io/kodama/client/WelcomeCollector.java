@@ -2,6 +2,7 @@ package io.kodama.client;
 
 import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
+import io.kodama.client.frame.EphemeralMessage;
 import io.kodama.client.frame.FrameHandler;
 import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.MarkedUnread;
@@ -102,6 +103,11 @@ final class WelcomeCollector implements FrameHandler {
   }
 
   @Override
+  public void onEphemeral(EphemeralMessage message) {
+    buffered.add(handler -> handler.onEphemeral(message));
+  }
+
+  @Override
   public void onEvent(LiveEvent event) {
     buffered.add(handler -> handler.onEvent(event));
   }
@@ -114,6 +120,11 @@ final class WelcomeCollector implements FrameHandler {
   @Override
   public void onSignal(CallSignal signal) {
     buffered.add(handler -> handler.onSignal(signal));
+  }
+
+  @Override
+  public void onSignalRefused(String callId, @Nullable String to, ServerFrame.Refusal rejection) {
+    buffered.add(handler -> handler.onSignalRefused(callId, to, rejection));
   }
 
   @Override
