@@ -40,6 +40,22 @@ const ringtones = (page: Page) =>
     return held.flatMap(({ name }) => name?.match(/^kodama\.ringtone\.(.+)/)?.[1] ?? []);
   });
 
+test("a call rings before its code is downloaded, and connects afterwards", async () => {
+  const { caller, callee } = await directRoom();
+  let release: () => void = () => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await callee.route("**/assets/CallLayer-*", (route) => released.then(() => route.continue()));
+
+  await startCall(caller);
+  await expect.poll(() => ringtones(callee)).toEqual(["incoming"]);
+  await answerCall(callee);
+  release();
+
+  await expectMedia(callee, "audioEnergy");
+});
+
 test("a call rings on all devices until it is declined, and can be returned", async () => {
   const { ken, caller, callee } = await directRoom();
   const phone = await open(ken, "/", { locale: "ja-JP", viewport: { width: 390, height: 800 } });

@@ -4,14 +4,13 @@ import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { CallBar } from "./bar/CallBar";
 import { CallAlert } from "./CallAlert";
-import { IncomingCalls } from "./IncomingCalls";
 import { joinRequestedCall } from "./joinCall";
 import type { CallFailure } from "./media/types";
 import { ownCallOf } from "./store";
 
 /**
- * The user's call and the incoming calls. All that a call needs is imported statically from here,
- * because a deploy during the call removes this version's scripts from the server.
+ * The user's call. All that a call needs is imported statically from here, because a deploy during
+ * the call removes this version's scripts from the server.
  */
 export default function CallLayer() {
   const t = useT();
@@ -31,7 +30,6 @@ export default function CallLayer() {
           />
         </div>
       )}
-      <IncomingCalls />
     </>
   );
 }

@@ -1,9 +1,5 @@
 export const texts = {
   "call.title": "Call",
-  "call.incoming": "Incoming call",
-  "call.answer": "Answer",
-  "call.decline": "Decline",
-  "call.second": "If you answer, you leave your current call.",
   "call.join": "Join",
   "call.elsewhere": "You joined in another tab or on another device.",
   "call.back": "Call back",
@@ -24,7 +20,6 @@ export const texts = {
   "call.status.meeting": "External meeting",
   "call.meeting.start": "Start a meeting",
   "call.meeting.open": "Open the meeting",
-  "call.meeting.incoming": "Meeting invitation",
   "call.meeting.ongoing": "Ongoing meeting",
   "call.devices": "Devices",
   "call.device.default": "System default",

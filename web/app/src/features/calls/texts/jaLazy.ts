@@ -3,10 +3,6 @@ import type { texts as english } from "./enLazy";
 
 export const texts: Translated<typeof english> = {
   "call.title": "通話",
-  "call.incoming": "着信中",
-  "call.answer": "応答",
-  "call.decline": "拒否",
-  "call.second": "応答すると、現在の通話から退出します。",
   "call.join": "参加",
   "call.elsewhere": "別のタブか端末で参加しています。",
   "call.back": "かけ直す",
@@ -27,7 +23,6 @@ export const texts: Translated<typeof english> = {
   "call.status.meeting": "外部ミーティング",
   "call.meeting.start": "ミーティングを開始",
   "call.meeting.open": "ミーティングを開く",
-  "call.meeting.incoming": "ミーティングへの招待",
   "call.meeting.ongoing": "ミーティング中",
   "call.devices": "デバイス",
   "call.device.default": "システムの既定",
