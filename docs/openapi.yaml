@@ -2812,6 +2812,8 @@ paths:
         removed.
 
         Returns 404 if the button no longer exists.
+      parameters:
+        - $ref: "#/components/parameters/AskConfirmation"
       responses:
         "200":
           description: The integration's reply to the caller.
@@ -2878,6 +2880,8 @@ paths:
 
         Returns 404 if the caller is not the recipient, the message is more than 24 hours old, the bot has left the room, or its token
         was replaced.
+      parameters:
+        - $ref: "#/components/parameters/AskConfirmation"
       requestBody:
         required: true
         content:
@@ -7470,6 +7474,13 @@ components:
       required: true
       description: The room ID. A malformed ID is treated like a room that does not exist.
       schema: {type: string, example: "18236051738700"}
+    AskConfirmation:
+      name: ask_confirmation
+      in: query
+      description: |
+        If true and the button has a confirmation dialog, the server returns it as `confirmation` and does not call the bot. When the
+        user accepts it, repeat the request without this parameter. Only buttons sent through the Slack-compatible API have such a dialog.
+      schema: {type: boolean, default: false}
     MessageSeq:
       name: seq
       in: path
@@ -10068,6 +10079,16 @@ components:
           description: |
             Present if the reply has buttons and was therefore also sent as an `ephemeral` frame. A client that receives those frames
             ignores `text`.
+        confirmation:
+          type: object
+          description: A dialog to show before the button acts. Returned only with `ask_confirmation`. Clients supply absent titles and labels.
+          required: [danger]
+          properties:
+            title: {type: string}
+            text: {type: string, description: Markdown.}
+            confirm_label: {type: string}
+            cancel_label: {type: string}
+            danger: {type: boolean, description: Whether the action is destructive.}
     EphemeralMessageRequest:
       type: object
       required: [user_id, content]

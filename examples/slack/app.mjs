@@ -34,6 +34,12 @@ app.command("/deploy", async ({ command, ack, respond }) => {
     action_id: "approve",
     text: { type: "plain_text", text: "Approve" },
     value: command.text,
+    confirm: {
+      title: { type: "plain_text", text: "Start the deployment?" },
+      text: { type: "mrkdwn", text: `This restarts *${command.text}*.` },
+      confirm: { type: "plain_text", text: "Deploy" },
+      deny: { type: "plain_text", text: "Not now" },
+    },
   };
   await respond({
     response_type: "in_channel",

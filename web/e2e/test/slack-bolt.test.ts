@@ -1,10 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
 import { BoltBot, TRANSPORTS, type Transport } from "../src/bolt.js";
+import { button, message } from "../src/browser.js";
+import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
+import { visitors } from "../src/visitors.js";
 
 const ALLOW_LOOPBACK = "--outbound.allowed-networks=127.0.0.1";
 
+const open = visitors();
 let server: KodamaServer;
 let ann: Account;
 const bots: BoltBot[] = [];
@@ -67,6 +71,24 @@ describe.each(TRANSPORTS)("Bolt for JavaScript over %s", (transport) => {
 
     const updated = await room.botMessage({ seq, content: `@${ann.username} approved 東京` });
     expect(updated.buttons).toBeUndefined();
+  });
+
+  test("acts on a button only after the user accepts its confirmation dialog", async () => {
+    const room = await bot.roomWith(ann);
+    await ann.api.bots.run(room.id, "deploy", "staging");
+    const page = await open(ann, `/r/${room.id}`, { baseURL: server.url });
+    const dialog = page.getByRole("dialog", { name: "Start the deployment?" });
+
+    await button(page, "Approve").click();
+    await dialog.getByText("This restarts staging.").waitFor();
+    await checkScreen(page, "bot-confirmation");
+    await button(dialog, "Not now").click();
+    await dialog.waitFor({ state: "detached" });
+    await button(page, "Approve").press("Enter");
+    await button(dialog, "Deploy").press("Enter");
+
+    await message(page, "approved staging").waitFor();
+    expect((await room.botMessage({ seq: 1 })).buttons).toBeUndefined();
   });
 
   test("pages through the history and uploads it as a file", async () => {

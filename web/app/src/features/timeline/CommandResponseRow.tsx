@@ -52,7 +52,9 @@ export default function CommandResponseRow({
             <BotButtons
               messageId={ephemeralId}
               buttons={buttons}
-              onPress={(id) => client.api.bots.pressEphemeral(roomId, buttonToken, id)}
+              onPress={(id, options) =>
+                client.api.bots.pressEphemeral(roomId, buttonToken, id, options)
+              }
             />
           )}
         </EphemeralMessage>

@@ -1,4 +1,4 @@
-import { type BotResponse, ProblemError } from "@kodama/client";
+import { type BotResponse, type BotsApi, ProblemError } from "@kodama/client";
 import { act, render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -14,7 +14,7 @@ const question = message(1, {
     { id: "no", label: "Wait" },
   ],
 });
-const press = vi.fn<(roomId: string, seq: number, id: string) => Promise<BotResponse>>();
+const press = vi.fn<BotsApi["press"]>();
 
 /** Renders the message and returns a function that re-renders it with a changed one. */
 function show() {
@@ -48,7 +48,7 @@ test("a button is submitted once, and the bot's response can be dismissed", asyn
   await userEvent.tab();
   await userEvent.keyboard("{Enter}{Enter}");
   await userEvent.click(button("Wait"));
-  expect(press).toHaveBeenCalledExactlyOnceWith("r1", 1, "yes");
+  expect(press).toHaveBeenCalledExactlyOnceWith("r1", 1, "yes", { askConfirmation: true });
   expect(button("Deploy")).toHaveAttribute("aria-busy", "true");
 
   await act(async () => answer({ text: "It is **under way**" }));

@@ -1,13 +1,15 @@
-import type { BotResponse, Message } from "@kodama/client";
-import { useEffect, useRef } from "react";
+import type { BotResponse, Message, PressOptions } from "@kodama/client";
+import { Suspense, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
 import { cx } from "../../../ui/classes";
+import { lazyComponent } from "../../../ui/lazy";
 import { dismissResponse, type Press, pressButton, pressesOf } from "./buttonPresses";
 import { EphemeralMessage } from "./EphemeralMessage";
 
+const ConfirmPressDialog = lazyComponent(() => import("./ConfirmPressDialog"));
 const EMPTY: Press = {};
 
 /** The buttons of a stored message. */
@@ -18,7 +20,7 @@ export default function MessageButtons({ message }: { readonly message: Message 
     <BotButtons
       messageId={messageId}
       buttons={buttons}
-      onPress={(id) => api.bots.press(roomId, seq, id)}
+      onPress={(id, options) => api.bots.press(roomId, seq, id, options)}
     />
   );
 }
@@ -31,14 +33,16 @@ export function BotButtons({
 }: {
   readonly messageId: string;
   readonly buttons: Message["buttons"];
-  readonly onPress: (id: string) => Promise<BotResponse>;
+  readonly onPress: (id: string, options: PressOptions) => Promise<BotResponse>;
 }) {
   const t = useT();
   const chat = useChat();
-  const { pending, text, failure } = useStore(
+  const { pending, text, failure, unconfirmed } = useStore(
     pressesOf(chat),
     (presses) => presses.get(messageId) ?? EMPTY,
   );
+  const press = (id: string, options: PressOptions) =>
+    void pressButton(chat, messageId, id, () => onPress(id, options));
   const part = useRef<HTMLDivElement>(null);
   const focused = useRef<HTMLElement>(null);
   const focusMessage = () => part.current?.closest<HTMLElement>("article, [role=log]")?.focus();
@@ -72,7 +76,7 @@ export function BotButtons({
               // A disabled button would lose focus.
               aria-disabled={pending !== undefined}
               aria-busy={pending === id}
-              onClick={() => void pressButton(chat, messageId, id, onPress)}
+              onClick={() => press(id, { askConfirmation: true })}
               className={cx(
                 "max-w-full whitespace-normal max-md:min-h-10 max-md:px-4",
                 style === "danger" && "border border-current bg-surface",
@@ -84,6 +88,15 @@ export function BotButtons({
             </Button>
           ))}
         </div>
+      )}
+      {unconfirmed && (
+        <Suspense>
+          <ConfirmPressDialog
+            confirmation={unconfirmed.confirmation}
+            onConfirm={() => press(unconfirmed.id, {})}
+            onClose={() => dismissResponse(chat, messageId)}
+          />
+        </Suspense>
       )}
       <div role="status">
         {pending !== undefined && <span className="sr-only">{t("bots.asking")}</span>}

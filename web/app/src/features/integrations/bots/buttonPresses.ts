@@ -1,4 +1,4 @@
-import { type BotResponse, ProblemError } from "@kodama/client";
+import { type BotResponse, type ButtonConfirmation, ProblemError } from "@kodama/client";
 import { createStore } from "zustand";
 import type { Chat } from "../../../chat/chat";
 import { perChat } from "../../../chat/perChat";
@@ -13,6 +13,8 @@ export interface Press {
   /** The bot's ephemeral response. */
   readonly text?: string | undefined;
   readonly failure?: string;
+  /** The button that waits for the user's confirmation. */
+  readonly unconfirmed?: { readonly id: string; readonly confirmation: ButtonConfirmation };
 }
 
 type Presses = ReadonlyMap<string, Press>;
@@ -25,7 +27,7 @@ export async function pressButton(
   chat: Chat,
   messageId: string,
   id: string,
-  submit: (id: string) => Promise<BotResponse>,
+  submit: () => Promise<BotResponse>,
 ): Promise<void> {
   if (pressesOf(chat).getState().get(messageId)?.pending !== undefined) {
     return;
@@ -33,8 +35,12 @@ export async function pressButton(
   pressedMessages.add(messageId);
   put(chat, messageId, { pending: id });
   try {
-    const { text, ephemeralId } = await submit(id);
-    put(chat, messageId, ephemeralId ? {} : { text });
+    const { text, ephemeralId, confirmation } = await submit();
+    if (confirmation) {
+      put(chat, messageId, { unconfirmed: { id, confirmation } });
+    } else {
+      put(chat, messageId, ephemeralId ? {} : { text });
+    }
   } catch (cause) {
     const t = currentTranslator();
     const isGone = cause instanceof ProblemError && cause.code === "not_found";
@@ -42,7 +48,7 @@ export async function pressButton(
   }
 }
 
-/** Dismisses the response. */
+/** Dismisses the response or the confirmation dialog. */
 export function dismissResponse(chat: Chat, messageId: string): void {
   put(chat, messageId, {});
 }

@@ -8,6 +8,8 @@ export const texts = {
   "bots.putAway": "Dismiss",
   "bots.buttons": "Message buttons",
   "bots.asking": "Waiting for the bot…",
+  "bots.confirm.title": "Are you sure?",
+  "bots.confirm.action": "Continue",
   "bots.buttonGone": "This button is no longer available.",
   "commands.runs": "Runs {usage}",
   "outgoing.title": "Outgoing webhooks",

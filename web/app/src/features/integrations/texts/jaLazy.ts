@@ -11,6 +11,8 @@ export const texts: Translated<typeof english> = {
   "bots.putAway": "閉じる",
   "bots.buttons": "このメッセージのボタン",
   "bots.asking": "ボットの応答を待っています…",
+  "bots.confirm.title": "実行しますか？",
+  "bots.confirm.action": "実行",
   "bots.buttonGone": "このボタンは利用できなくなりました。",
   "commands.runs": "{usage} を実行します",
   "outgoing.title": "送信Webhook",

@@ -8,6 +8,7 @@ import type {
   BotStatus,
   NewEphemeralMessage,
   NewStream,
+  PressOptions,
   RoomCommand,
   StreamPiece,
   StreamResult,
@@ -34,9 +35,9 @@ export class BotsApi extends ApiBase {
   }
 
   /** Presses a button of a message. Not idempotent: each press calls the bot. */
-  press(roomId: string, seq: number, id: string, options?: CallOptions): Promise<BotResponse> {
+  press(roomId: string, seq: number, id: string, options?: PressOptions): Promise<BotResponse> {
     const path = `${messagePath(roomId, seq)}/buttons/${encodeURIComponent(id)}`;
-    return this.http.post(path, undefined, options);
+    return this.http.post(path + pressQuery(options), undefined, options);
   }
 
   /** Presses a button of an ephemeral message. */
@@ -44,10 +45,10 @@ export class BotsApi extends ApiBase {
     roomId: string,
     buttonToken: string,
     buttonId: string,
-    options?: CallOptions,
+    options?: PressOptions,
   ): Promise<BotResponse> {
     const path = `${roomPath(roomId)}/ephemeral-messages/buttons`;
-    return this.http.post(path, toWire({ buttonToken, buttonId }), options);
+    return this.http.post(path + pressQuery(options), toWire({ buttonToken, buttonId }), options);
   }
 
   /** Sends a message to the open connections of one member, without storing it. For bots. */
@@ -93,4 +94,8 @@ export class BotsApi extends ApiBase {
   stream(roomId: string, seq: number, options?: CallOptions): Promise<StreamState> {
     return this.http.get(`${roomPath(roomId)}/streams/${seq}`, options);
   }
+}
+
+function pressQuery(options?: PressOptions): string {
+  return options?.askConfirmation ? "?ask_confirmation=true" : "";
 }

@@ -1,3 +1,4 @@
+import type { CallOptions } from "../../http/types.js";
 import type { MessageButton, Placement } from "../messages/types.js";
 
 /** An event that could not be delivered within a day. `rev` is 0 for a new message. */
@@ -81,6 +82,27 @@ export interface BotResponse {
   readonly text?: string;
   /** Present if `text` was also sent as an `ephemeral` event. Show only one of the two. */
   readonly ephemeralId?: string;
+  /** Present if the bot was not called. See {@link PressOptions.askConfirmation}. */
+  readonly confirmation?: ButtonConfirmation;
+}
+
+/** A dialog that the user must accept before a button acts. */
+export interface ButtonConfirmation {
+  readonly title?: string;
+  /** Markdown. */
+  readonly text?: string;
+  readonly confirmLabel?: string;
+  readonly cancelLabel?: string;
+  /** Whether the action is destructive. */
+  readonly danger: boolean;
+}
+
+export interface PressOptions extends CallOptions {
+  /**
+   * If the button has a confirmation dialog, returns it instead of calling the bot. When the user
+   * accepts it, press the button again without this option.
+   */
+  readonly askConfirmation?: boolean;
 }
 
 /** A bot account, as administrators see it. */

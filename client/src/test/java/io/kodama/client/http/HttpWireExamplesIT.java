@@ -39,6 +39,7 @@ class HttpWireExamplesIT {
           "events_from",
           "asked",
           "ephemeral_id",
+          "confirmation",
           "admin",
           "bot",
           "guest",

@@ -183,7 +183,8 @@ public record BotInteractionRoutes(
   private Interaction begin(ApiRequest request, Room room) {
     limits.checkBotInteraction(request.userId());
     User user = stores.users().find(request.userId()).orElseThrow(ApiException::userDeleted);
-    return new Interaction(room, user, urls.baseUrl(request));
+    return new Interaction(
+        room, user, urls.baseUrl(request), request.queryFlag("ask_confirmation"));
   }
 
   private static ApiException buttonNotFound() {

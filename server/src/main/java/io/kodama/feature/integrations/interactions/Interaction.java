@@ -8,5 +8,7 @@ import io.kodama.model.Room;
  *
  * @param user the member who waits for the response
  * @param baseUrl the server's public URL
+ * @param asksConfirmation whether to return a button's {@link ButtonConfirmation}, if it has one,
+ *     instead of calling the bot
  */
-public record Interaction(Room room, User user, String baseUrl) {}
+public record Interaction(Room room, User user, String baseUrl, boolean asksConfirmation) {}

@@ -17,14 +17,18 @@ public interface InteractionHandler {
   /**
    * @param text shown only to the caller
    * @param ephemeralId not null if the text was also sent as an ephemeral message, with buttons
+   * @param confirmation not null if the bot was not called, because the user must confirm first
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record Reply(@Nullable String text, @Nullable String ephemeralId) {
+  record Reply(
+      @Nullable String text,
+      @Nullable String ephemeralId,
+      @Nullable ButtonConfirmation confirmation) {
 
     public static final Reply NONE = new Reply(null);
 
     public Reply(@Nullable String text) {
-      this(text, null);
+      this(text, null, null);
     }
   }
 

@@ -3,8 +3,13 @@ package io.kodama.feature.slack.interactions;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiJson;
+import io.kodama.feature.integrations.interactions.ButtonConfirmation;
 import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.feature.slack.messages.SlackContentParser;
 import io.kodama.model.Button;
+import io.kodama.model.Shortcodes;
+import io.kodama.model.UserId;
+import io.kodama.platform.slack.EmojiNames;
 import io.kodama.platform.slack.SlackButton;
 import java.nio.charset.StandardCharsets;
 
@@ -18,7 +23,8 @@ record ButtonAction(String blockId, JsonNode element) {
   static ButtonAction of(SlackButton button) {
     ObjectNode element = button.element().deepCopy();
     return new ButtonAction(
-        button.blockId(), element.retain("type", "action_id", "name", "text", "value", "style"));
+        button.blockId(),
+        element.retain("type", "action_id", "name", "text", "value", "style", "confirm"));
   }
 
   /** Describes a button that was sent through Kodama's own API. */
@@ -38,6 +44,25 @@ record ButtonAction(String blockId, JsonNode element) {
 
   String encode() {
     return new String(ApiJson.write(this), StandardCharsets.UTF_8);
+  }
+
+  boolean hasConfirmation() {
+    return element.path("confirm").isObject();
+  }
+
+  /** Converts the {@code confirm} object, which has other fields in a legacy attachment. */
+  ButtonConfirmation confirmation(UserId bot, SlackContentParser parser) {
+    JsonNode dialog = element.path("confirm");
+    return new ButtonConfirmation(
+        plainText(dialog.path("title")),
+        parser.textToMarkdown(bot, dialog.path("text")),
+        plainText(dialog.path(isLegacy() ? "ok_text" : "confirm")),
+        plainText(dialog.path(isLegacy() ? "dismiss_text" : "deny")),
+        (isLegacy() ? element : dialog).path("style").asText().equals("danger"));
+  }
+
+  private static String plainText(JsonNode text) {
+    return Shortcodes.replace(text.path("text").asText(text.asText("")), EmojiNames::toText);
   }
 
   /** Returns whether the button is in the {@code actions} of an attachment, not in a block. */

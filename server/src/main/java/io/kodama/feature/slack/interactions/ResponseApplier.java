@@ -32,7 +32,7 @@ record ResponseApplier(
     }
     EphemeralAddress sent =
         ephemeral.send(requireWriter(bot, target), target.userId(), response.message());
-    return new Reply(content.markdown(), sent.ephemeralId());
+    return new Reply(content.markdown(), sent.ephemeralId(), null);
   }
 
   /** Posts a message, or replaces or deletes the original. A command has no original. */

@@ -102,7 +102,11 @@ public final class SlackInteractionHandler implements InteractionHandler {
     String threadTs = json.path("thread_ts").textValue();
     String ts = json.path("ts").asText();
     return sendAction(
-        bot, target, action, payloads(interaction, bot, target).action(action, ts, threadTs, json));
+        interaction,
+        bot,
+        target,
+        action,
+        payloads(interaction, bot, target).action(action, ts, threadTs, json));
   }
 
   @Override
@@ -119,7 +123,11 @@ public final class SlackInteractionHandler implements InteractionHandler {
                 .of(message.roomId(), message.threadSeq());
     String ts = SlackEphemeralMessages.ts(message);
     return sendAction(
-        bot, target, action, payloads(interaction, bot, target).action(action, ts, threadTs, null));
+        interaction,
+        bot,
+        target,
+        action,
+        payloads(interaction, bot, target).action(action, ts, threadTs, null));
   }
 
   private InteractionPayloads payloads(Interaction interaction, Bot bot, ResponseTarget target) {
@@ -128,7 +136,14 @@ public final class SlackInteractionHandler implements InteractionHandler {
   }
 
   private Reply sendAction(
-      Bot bot, ResponseTarget target, ButtonAction action, ObjectNode payload) {
+      Interaction interaction,
+      Bot bot,
+      ResponseTarget target,
+      ButtonAction action,
+      ObjectNode payload) {
+    if (interaction.asksConfirmation() && action.hasConfirmation()) {
+      return new Reply(null, null, action.confirmation(bot.userId(), ephemeral.parser()));
+    }
     String ack =
         calls.call(bot.userId(), target.userId(), () -> caller.interaction(bot.userId(), payload));
     if (!action.isLegacy()) {

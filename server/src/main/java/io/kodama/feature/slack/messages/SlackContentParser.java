@@ -93,6 +93,15 @@ public record SlackContentParser(CoreStores stores) {
     return new SlackContent(markdown, buttons, isReproducible(kept, markdown) ? null : source);
   }
 
+  /** Converts a Block Kit text object or a string. Returns an empty string for anything else. */
+  public String textToMarkdown(UserId bot, JsonNode text) {
+    ObjectNode message = SlackJson.object().put("text", text.isTextual() ? text.asText() : "");
+    if (text.isObject()) {
+      message.putArray("blocks").addObject().put("type", "section").set("text", text);
+    }
+    return toMarkdown(bot, message, message);
+  }
+
   /** Resolves Slack's mentions and emoji names in a text that is already Markdown. */
   public String resolveMentions(UserId bot, String markdown) {
     return IdMentionResolver.separate(

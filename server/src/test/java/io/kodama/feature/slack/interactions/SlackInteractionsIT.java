@@ -44,6 +44,17 @@ class SlackInteractionsIT {
        {'type':'actions','block_id':'release','elements':[
          {'type':'button','action_id':'ship','value':'512','text':{'type':'plain_text','text':'Ship'}}]}]
       """);
+  private static final String CONFIRMED_BLOCKS =
+      json(
+          """
+      [{'type':'actions','elements':[
+         {'type':'button','action_id':'ship','text':{'type':'plain_text','text':'Ship'},'confirm':{
+           'title':{'type':'plain_text','text':'Ship :rocket:?'},
+           'text':{'type':'mrkdwn','text':'This is *final*'},
+           'confirm':{'type':'plain_text','text':'Yes'},
+           'deny':{'type':'plain_text','text':'No'},'style':'danger'}}]}]
+      """);
+  private static final String ASK = "?ask_confirmation=true";
 
   private final ApiFixture api = ApiFixture.shared();
   private final ApiUser ann = api.createUser();
@@ -227,6 +238,54 @@ class SlackInteractionsIT {
     assertThat(received("/type", "/callback_id", "/actions/0/name"))
         .containsExactly("interactive_message", "release", "step");
     assertThat(history()).containsExactly("Shipped");
+  }
+
+  @Test
+  void shouldReturnAConfirmationInsteadOfCallingTheBot() throws IOException {
+    bot.ok("chat.postMessage", "channel", channel, "blocks", CONFIRMED_BLOCKS);
+    runCommand("{'blocks':" + CONFIRMED_BLOCKS + "}");
+    var press = Map.of("button_token", frame(0).get("button_token").asText(), "button_id", "ship");
+    String expected =
+        json(
+            "{'confirmation':{'title':'Ship 🚀?','text':'This is **final**','confirm_label':'Yes',"
+                + "'cancel_label':'No','danger':true}}");
+
+    for (TestResponse response :
+        List.of(
+            ann.post(path + "/messages/1/buttons/ship" + ASK),
+            ann.post(path + "/ephemeral-messages/buttons" + ASK, press))) {
+      assertThat(Json.JSON.readTree(response.body())).isEqualTo(Json.JSON.readTree(expected));
+    }
+    assertThat(payload.has("actions")).isFalse();
+
+    ack = "";
+    pressShip();
+    assertThat(received("/actions/0/action_id")).containsExactly("ship");
+  }
+
+  @Test
+  void shouldReturnTheConfirmationOfALegacyButton() {
+    String attachments =
+        json(
+            """
+        [{'text':'Ready','actions':[
+          {'type':'button','value':'ship','text':'Ship','confirm':{'text':'Sure?','ok_text':'Go'}},
+          {'type':'button','value':'odd','text':'Odd','confirm':{'title':[],'text':null}}]}]
+        """);
+    bot.ok("chat.postMessage", "channel", channel, "attachments", attachments);
+
+    assertThat(ann.post(path + "/messages/1/buttons/ship" + ASK).body())
+        .isEqualTo(json("{'confirmation':{'text':'Sure?','confirm_label':'Go','danger':false}}"));
+    assertThat(ann.post(path + "/messages/1/buttons/odd" + ASK).body())
+        .isEqualTo(json("{'confirmation':{'danger':false}}"));
+  }
+
+  @Test
+  void shouldCallTheBotAtOnceIfAButtonHasNoConfirmation() {
+    bot.ok("chat.postMessage", "channel", channel, "blocks", BLOCKS);
+
+    assertThat(ann.post(path + "/messages/1/buttons/ship" + ASK).body()).isEqualTo("{}");
+    assertThat(received("/actions/0/action_id")).containsExactly("ship");
   }
 
   @Test

@@ -1,0 +1,41 @@
+import type { ButtonConfirmation } from "@kodama/client";
+import { useT } from "../../../i18n/i18n";
+import { Markdown } from "../../../markdown/Markdown";
+import { Button } from "../../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
+
+/** The confirmation dialog that a bot has attached to a button. */
+export default function ConfirmPressDialog({
+  confirmation: { title, text, confirmLabel, cancelLabel, danger },
+  onConfirm,
+  onClose,
+}: {
+  readonly confirmation: ButtonConfirmation;
+  readonly onConfirm: () => void;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  return (
+    <Dialog open onClose={onClose} title={title ?? t("bots.confirm.title")}>
+      {text && (
+        <DialogBody isText>
+          <div data-prose className="text-body wrap-anywhere text-ink">
+            <Markdown source={text} />
+          </div>
+        </DialogBody>
+      )}
+      <DialogActions>
+        <Button onClick={onClose} className="shrink whitespace-normal wrap-anywhere">
+          {cancelLabel ?? t("app.cancel")}
+        </Button>
+        <Button
+          kind={danger ? "danger" : "primary"}
+          onClick={onConfirm}
+          className="shrink whitespace-normal wrap-anywhere"
+        >
+          {confirmLabel ?? t("bots.confirm.action")}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  );
+}
