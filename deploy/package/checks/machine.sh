@@ -13,7 +13,7 @@ create_machine() {
   # shellcheck disable=SC2016  # $1 is the hook's argument
   mmdebstrap --quiet --variant=minbase --aptopt='Acquire::Check-Valid-Until "false"' --aptopt='Acquire::Retries "3"' \
     --dpkgopt=force-unsafe-io --include=procps,systemd,systemd-container,dbus,sudo --skip=cleanup/apt \
-    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq install --download-only libheif-examples coturn' \
+    --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq install --download-only libheif-examples coturn nftables' \
     bookworm "$root" >"$work/log" 2>&1 || fail "mmdebstrap could not create a Debian system: $(tail -n 20 "$work/log")"
   echo chat >"$root/etc/hostname"
   echo '127.0.0.1 localhost chat' >"$root/etc/hosts"

@@ -17,6 +17,16 @@ relays() { # two clients exchange data, with credentials from the running server
   [[ $output =~ tot_recv_msgs=[1-9] ]] || fail "the relay passed no data: $output"
 }
 
+sends_to_local_port() { # sends_to_local_port PORT: starts a UDP echo service on the relay's address, and sends to it through the relay
+  local credentials
+  credentials=$(user relay)
+  run systemd-run --collect --unit "echo-$1" turnutils_peer -L $relay_ip -p "$1"
+  await "the echo service" inside grep -q "$(printf ':%04X ' "$1")" /proc/net/udp
+  run turnutils_uclient -s -c -n 3 -e $relay_ip -r "$1" -u "${credentials% *}" -w "${credentials#* }" $relay_ip
+  inside systemctl stop "echo-$1"
+  [[ $output =~ tot_recv_msgs=[1-9] ]]
+}
+
 relay_setup() {
   add_network
   refused runuser -u nobody -- kodama-relay enable $relay_ip
@@ -27,6 +37,8 @@ relay_setup() {
   refused systemctl is-active coturn
   refused runuser -u nobody -- cat /etc/kodama/relay.env
   relays
+  sends_to_local_port 60000 || fail "the relay passed no data to its own port range: $output"
+  ! sends_to_local_port 5000 || fail "the relay exposes another UDP service of its machine"
   refused turnutils_uclient -y -c -W wrong-secret $relay_ip
   printed "Cannot complete Allocation"
 
@@ -40,7 +52,9 @@ relay_after_reboot() {
   add_network
   await "the relay to start" inside systemctl is-active --quiet kodama-relay
   relays -t
+  run nft list table ip kodama_relay
   run kodama-relay disable
+  refused nft list table ip kodama_relay
   refused systemctl is-active kodama-relay
   ready
   # Leaves a running relay for the purge to remove.
