@@ -15,6 +15,9 @@ export const CALL_ARGS = [
   "--disable-features=WebRtcHideLocalIpsWithMdns",
 ];
 
+/** Without this, the headless shell uses only the default route, which an offline machine lacks. */
+export const CALL_PERMISSIONS = ["microphone", "camera"];
+
 /** The growth of each counter that proves media. Silence has a small amount of energy too. */
 const MIN_GROWTH = { audioEnergy: 0.000_1, cameraFrames: 2, screenFrames: 2 };
 
@@ -25,7 +28,12 @@ interface ProbedPage {
 
 /** Like `visitors`, with synthetic devices and the WebRTC probe. */
 export function callers(expectedErrors?: RegExp) {
-  return visitors({ args: CALL_ARGS, initScript: installProbe, expectedErrors });
+  return visitors({
+    args: CALL_ARGS,
+    initScript: installProbe,
+    permissions: CALL_PERMISSIONS,
+    expectedErrors,
+  });
 }
 
 /** Opens a room with the WebRTC probe, in a browser that was started with `CALL_ARGS`. */

@@ -7,6 +7,7 @@ interface VisitorOptions {
   /** Additional Chromium flags. */
   readonly args?: readonly string[];
   readonly initScript?: () => void;
+  readonly permissions?: readonly string[];
   /** Console errors that do not fail a test. */
   readonly expectedErrors?: RegExp | undefined;
 }
@@ -15,7 +16,7 @@ interface VisitorOptions {
  * Starts a browser for a test file. Returns a function that opens a page, signed in unless the user is
  * null. After each test, the pages are closed and must have logged no error.
  */
-export function visitors({ args, initScript, expectedErrors }: VisitorOptions = {}) {
+export function visitors({ args, initScript, permissions, expectedErrors }: VisitorOptions = {}) {
   let browser: Browser;
   const opened: Visitor[] = [];
   beforeAll(async () => {
@@ -34,6 +35,9 @@ export function visitors({ args, initScript, expectedErrors }: VisitorOptions = 
   ): Promise<Page> => {
     const visitor = await Visitor.open(browser, options.baseURL ?? inject("url"), options);
     opened.push(visitor);
+    if (permissions) {
+      await visitor.page.context().grantPermissions(permissions);
+    }
     if (initScript) {
       await visitor.page.context().addInitScript(initScript);
     }

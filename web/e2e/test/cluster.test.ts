@@ -14,6 +14,7 @@ import {
 import {
   answerCall,
   CALL_ARGS,
+  CALL_PERMISSIONS,
   callBar,
   expectMedia,
   leaveCall,
@@ -71,6 +72,7 @@ class Watched {
 
   static async open(user: Account, path: string): Promise<Watched> {
     const watched = new Watched(await Visitor.open(browser, cluster.url));
+    await watched.page.context().grantPermissions(CALL_PERMISSIONS);
     await watched.page.addInitScript(installProbe);
     await watched.visitor.openSignedIn(user, path);
     await expect.poll(() => watched.gateways.length).toBeGreaterThan(0);
