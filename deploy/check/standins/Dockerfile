@@ -64,6 +64,12 @@ FROM base AS nginx
 RUN groupadd -r -g 101 nginx && useradd -r -g nginx -u 101 -d /nonexistent nginx \
   && apt-get -qy install --no-install-recommends nginx curl
 
+FROM base AS coturn
+RUN apt-get -qy install --no-install-recommends coturn libcap2-bin \
+  && setcap CAP_NET_BIND_SERVICE=+ep /usr/bin/turnserver
+USER nobody
+VOLUME /var/lib/coturn
+
 FROM base AS watching
 RUN apt-get -qy install --no-install-recommends prometheus prometheus-postgres-exporter prometheus-redis-exporter wget \
   && install -d -o nobody -g nogroup /prometheus
