@@ -16,18 +16,24 @@ public final class KeepAliveHttpClient implements AutoCloseable {
 
   private static final int TIMEOUT_MS = 30_000;
 
-  private final Socket socket;
-  private final InputStream in;
+  private final URI api;
   private final String headers;
+  private Socket socket;
+  private InputStream in;
   private byte[] body = {};
 
   public KeepAliveHttpClient(URI api, String token) throws IOException {
-    this.socket = new Socket(api.getHost(), api.getPort() > 0 ? api.getPort() : 80);
-    this.socket.setTcpNoDelay(true);
-    this.socket.setSoTimeout(TIMEOUT_MS);
-    this.in = new BufferedInputStream(socket.getInputStream(), 64 * 1024);
+    this.api = api;
     this.headers =
         " HTTP/1.1\r\nHost: " + api.getRawAuthority() + "\r\nAuthorization: Bearer " + token;
+    connect();
+  }
+
+  private void connect() throws IOException {
+    socket = new Socket(api.getHost(), api.getPort() > 0 ? api.getPort() : 80);
+    socket.setTcpNoDelay(true);
+    socket.setSoTimeout(TIMEOUT_MS);
+    in = new BufferedInputStream(socket.getInputStream(), 64 * 1024);
   }
 
   /**
@@ -76,15 +82,23 @@ public final class KeepAliveHttpClient implements AutoCloseable {
   }
 
   private int execute(String request) throws IOException {
+    if (socket.isClosed()) {
+      connect();
+    }
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     int status = Integer.parseInt(readLine().split(" ", 3)[1]);
     int length = 0;
+    boolean closes = false;
     for (String header = readLine(); !header.isEmpty(); header = readLine()) {
       if (header.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
         length = Integer.parseInt(header.substring(header.indexOf(':') + 1).strip());
       }
+      closes |= header.equalsIgnoreCase("Connection: close");
     }
     body = in.readNBytes(length);
+    if (closes) {
+      socket.close();
+    }
     return status;
   }
 
