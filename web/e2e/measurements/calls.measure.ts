@@ -131,6 +131,7 @@ test("eight participants who speak in turn", { timeout: 300_000 }, async () => {
     await press(speaker, "Unmute");
     const listeners = pages.filter((page) => page !== speaker);
     await Promise.all(listeners.map((page) => expectMedia(page, "audioEnergy")));
+    await pause(2_000); // A part of the first beep can be too little to count below.
     await press(speaker, "Mute");
     await pause(1_500); // The listeners play what they have buffered.
   }
