@@ -1,5 +1,5 @@
 import { type BotResponse, type BotsApi, ProblemError } from "@kodama/client";
-import { act, render, screen } from "@testing-library/react";
+import { act, render, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
 import { message } from "../../../../test/values";
@@ -15,10 +15,11 @@ const question = message(1, {
   ],
 });
 const press = vi.fn<BotsApi["press"]>();
+const newChat = () => ({ client: { api: { bots: { press } } } }) as unknown as Chat;
 
 /** Renders the message and returns a function that re-renders it with a changed one. */
 function show() {
-  const chat = { client: { api: { bots: { press } } } } as unknown as Chat;
+  const chat = newChat();
   const page = (shown = question) => (
     <ChatProvider value={chat}>
       <article tabIndex={-1}>
@@ -77,4 +78,24 @@ test("when the pressed button is removed, its message gets focus and the respons
   expect(screen.queryByRole("button", { name: "Deploy" })).toBeNull();
   expect(screen.getByRole("article")).toHaveFocus();
   expect(screen.getByText("Thank you")).toBeVisible();
+});
+
+test("a message that is shown twice opens one confirmation dialog", async () => {
+  await import("./ConfirmPressDialog");
+  press.mockResolvedValueOnce({ confirmation: { confirmLabel: "Proceed", danger: true } });
+  press.mockResolvedValueOnce({});
+  render(
+    <ChatProvider value={newChat()}>
+      <MessageButtons message={question} />
+      <aside>
+        <MessageButtons message={question} />
+      </aside>
+    </ChatProvider>,
+  );
+  await userEvent.click(within(screen.getByRole("complementary")).getByText("Deploy"));
+  expect(await screen.findAllByText("Proceed")).toHaveLength(1);
+
+  await userEvent.click(button("Proceed"));
+  expect(press).toHaveBeenLastCalledWith("r1", 1, "yes", {});
+  expect(screen.queryByText("Proceed")).toBeNull();
 });
