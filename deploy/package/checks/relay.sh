@@ -36,8 +36,10 @@ relay_setup() {
   run kodama-relay enable $relay_ip
   refused systemctl is-active coturn
   refused runuser -u nobody -- cat /etc/kodama/relay.env
-  relays
+  ready
+  # Runs before the first allocation, which could take this port.
   sends_to_local_port 60000 || fail "the relay passed no data to its own port range: $output"
+  relays
   ! sends_to_local_port 5000 || fail "the relay exposes another UDP service of its machine"
   refused turnutils_uclient -y -c -W wrong-secret $relay_ip
   printed "Cannot complete Allocation"
