@@ -3,6 +3,7 @@ package io.kodama.platform.http;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.LogCapture;
 import io.kodama.platform.config.AllowedOrigins;
@@ -178,6 +179,11 @@ class HttpFrontIT {
     assertThat(stopping).isNotDone();
     stopDelay.countDown();
     stopping.join();
-    assertThatThrownBy(() -> post("/api")).isInstanceOf(ConnectException.class);
+    assertThatThrownBy(() -> post("/api")).isInstanceOf(IOException.class);
+    // The JDK releases a closed channel's socket in the selector's next pass. Until then, the
+    // kernel accepts connections and resets them afterwards.
+    await()
+        .untilAsserted(
+            () -> assertThatThrownBy(() -> post("/api")).isInstanceOf(ConnectException.class));
   }
 }
