@@ -1,5 +1,6 @@
 -- name: list_expired
-SELECT user_id FROM users WHERE expires_at <= :now AND NOT deactivated LIMIT 1
+-- Without ORDER BY, the generic plan expects an early match and scans the table instead of the index.
+SELECT user_id FROM users WHERE expires_at <= :now AND NOT deactivated ORDER BY expires_at LIMIT 1
 
 -- name: lock_expired
 -- The lock makes a concurrent extension either visible here or wait for the deactivation.
