@@ -1,8 +1,22 @@
 import type { ButtonConfirmation } from "@kodama/client";
+import { useId, useLayoutEffect } from "react";
+import { createStore, useStore } from "zustand";
 import { useT } from "../../../i18n/i18n";
 import { Markdown } from "../../../markdown/Markdown";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
+
+const instances = createStore<readonly string[]>(() => []);
+
+/** The timeline and a thread can show the same message at once, but only one dialog may open. */
+function useIsFirstInstance(): boolean {
+  const id = useId();
+  useLayoutEffect(() => {
+    instances.setState((ids) => [...ids, id], true);
+    return () => instances.setState((ids) => ids.filter((other) => other !== id), true);
+  }, [id]);
+  return useStore(instances, (ids) => ids[0] === id);
+}
 
 /** The confirmation dialog that a bot has attached to a button. */
 export default function ConfirmPressDialog({
@@ -15,6 +29,10 @@ export default function ConfirmPressDialog({
   readonly onClose: () => void;
 }) {
   const t = useT();
+  const isFirst = useIsFirstInstance();
+  if (!isFirst) {
+    return null;
+  }
   return (
     <Dialog open onClose={onClose} title={title ?? t("bots.confirm.title")}>
       {text && (

@@ -99,3 +99,20 @@ test("a message that is shown twice opens one confirmation dialog", async () => 
   expect(press).toHaveBeenLastCalledWith("r1", 1, "yes", {});
   expect(screen.queryByText("Proceed")).toBeNull();
 });
+
+test("the confirmation dialog stays open when its message is remounted", async () => {
+  press.mockResolvedValueOnce({ confirmation: { confirmLabel: "Proceed", danger: true } });
+  const chat = newChat();
+  const page = (layout: string) => (
+    <ChatProvider value={chat}>
+      <MessageButtons key={layout} message={question} />
+    </ChatProvider>
+  );
+  const { rerender } = render(page("wide"));
+  await userEvent.click(button("Deploy"));
+  await screen.findByText("Proceed");
+
+  rerender(page("narrow"));
+
+  expect(button("Proceed")).toBeVisible();
+});

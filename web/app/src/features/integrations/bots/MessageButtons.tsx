@@ -1,5 +1,5 @@
-import type { BotResponse, ButtonConfirmation, Message, PressOptions } from "@kodama/client";
-import { Suspense, useEffect, useRef, useState } from "react";
+import type { BotResponse, Message, PressOptions } from "@kodama/client";
+import { Suspense, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -11,11 +11,6 @@ import { EphemeralMessage } from "./EphemeralMessage";
 
 const ConfirmPressDialog = lazyComponent(() => import("./ConfirmPressDialog"));
 const EMPTY: Press = {};
-
-interface UnconfirmedPress {
-  readonly id: string;
-  readonly confirmation: ButtonConfirmation;
-}
 
 /** The buttons of a stored message. */
 export default function MessageButtons({ message }: { readonly message: Message }) {
@@ -42,19 +37,12 @@ export function BotButtons({
 }) {
   const t = useT();
   const chat = useChat();
-  const { pending, text, failure } = useStore(
+  const { pending, text, failure, unconfirmed } = useStore(
     pressesOf(chat),
     (presses) => presses.get(messageId) ?? EMPTY,
   );
-  // Not in the store: the timeline and a thread can show the same message at once.
-  const [unconfirmed, setUnconfirmed] = useState<UnconfirmedPress>();
-  const press = async (id: string, options: PressOptions) => {
-    setUnconfirmed(undefined);
-    const confirmation = await pressButton(chat, messageId, id, () => onPress(id, options));
-    if (confirmation) {
-      setUnconfirmed({ id, confirmation });
-    }
-  };
+  const press = (id: string, options: PressOptions) =>
+    void pressButton(chat, messageId, id, () => onPress(id, options));
   const part = useRef<HTMLDivElement>(null);
   const focused = useRef<HTMLElement>(null);
   const focusMessage = () => part.current?.closest<HTMLElement>("article, [role=log]")?.focus();
@@ -88,7 +76,7 @@ export function BotButtons({
               // A disabled button would lose focus.
               aria-disabled={pending !== undefined}
               aria-busy={pending === id}
-              onClick={() => void press(id, { askConfirmation: true })}
+              onClick={() => press(id, { askConfirmation: true })}
               className={cx(
                 "max-w-full whitespace-normal max-md:min-h-10 max-md:px-4",
                 style === "danger" && "border border-current bg-surface",
@@ -105,8 +93,8 @@ export function BotButtons({
         <Suspense>
           <ConfirmPressDialog
             confirmation={unconfirmed.confirmation}
-            onConfirm={() => void press(unconfirmed.id, {})}
-            onClose={() => setUnconfirmed(undefined)}
+            onConfirm={() => press(unconfirmed.id, {})}
+            onClose={() => dismissResponse(chat, messageId)}
           />
         </Suspense>
       )}

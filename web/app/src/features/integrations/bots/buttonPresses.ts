@@ -13,6 +13,8 @@ export interface Press {
   /** The bot's ephemeral response. */
   readonly text?: string | undefined;
   readonly failure?: string;
+  /** The button that waits for the user's confirmation. */
+  readonly unconfirmed?: { readonly id: string; readonly confirmation: ButtonConfirmation };
 }
 
 type Presses = ReadonlyMap<string, Press>;
@@ -20,34 +22,33 @@ type Presses = ReadonlyMap<string, Press>;
 /** Presses by message, kept per chat so that the next user to sign in does not see them. */
 export const pressesOf = perChat(() => createStore<Presses>(() => new Map()));
 
-/**
- * Submits a button press, unless one is in flight for the same message. Returns the dialog to show
- * if the button needs the user's confirmation.
- */
+/** Submits a button press, unless one is in flight for the same message. */
 export async function pressButton(
   chat: Chat,
   messageId: string,
   id: string,
   submit: () => Promise<BotResponse>,
-): Promise<ButtonConfirmation | undefined> {
+): Promise<void> {
   if (pressesOf(chat).getState().get(messageId)?.pending !== undefined) {
-    return undefined;
+    return;
   }
   pressedMessages.add(messageId);
   put(chat, messageId, { pending: id });
   try {
     const { text, ephemeralId, confirmation } = await submit();
-    put(chat, messageId, ephemeralId ? {} : { text });
-    return confirmation;
+    if (confirmation) {
+      put(chat, messageId, { unconfirmed: { id, confirmation } });
+    } else {
+      put(chat, messageId, ephemeralId ? {} : { text });
+    }
   } catch (cause) {
     const t = currentTranslator();
     const isGone = cause instanceof ProblemError && cause.code === "not_found";
     put(chat, messageId, { failure: isGone ? t("bots.buttonGone") : describeError(cause, t) });
-    return undefined;
   }
 }
 
-/** Dismisses the bot's response. */
+/** Dismisses the response or the confirmation dialog. */
 export function dismissResponse(chat: Chat, messageId: string): void {
   put(chat, messageId, {});
 }
