@@ -54,8 +54,6 @@ final class EmbeddedComposition implements ServerPorts {
   /** The embedded PostgreSQL allows 100 connections, but a larger pool would not be faster. */
   private static final int POOL_SIZE = 16;
 
-  private static final Duration DB_TIMEOUT = Duration.ofSeconds(10);
-
   private final Lifecycle lifecycle;
   private final CoreStores stores;
   private final LongSupplier ids;
@@ -100,7 +98,7 @@ final class EmbeddedComposition implements ServerPorts {
       LongSupplier ids = new IdGenerator(NodeNumber.fixed(0), InstantSource.system());
       CoreStores stores =
           DatabaseStartup.open(
-              database(postgres),
+              database(postgres, config.dbTimeout()),
               Duration.ZERO,
               ids,
               schema -> PreUpgradeBackup.write(config, schema));
@@ -155,9 +153,9 @@ final class EmbeddedComposition implements ServerPorts {
         : DiskSpace.explain(dataFolder, failure);
   }
 
-  private static DbConfig database(EmbeddedPostgres postgres) {
+  private static DbConfig database(EmbeddedPostgres postgres, Duration timeout) {
     return new DbConfig(
-        postgres.jdbcUrl(), postgres.user(), postgres.password(), POOL_SIZE, DB_TIMEOUT);
+        postgres.jdbcUrl(), postgres.user(), postgres.password(), POOL_SIZE, timeout);
   }
 
   @Override

@@ -38,8 +38,6 @@ public final class Installation implements AutoCloseable {
   /** Enough for one command. */
   private static final int POOL_SIZE = 2;
 
-  private static final Duration DB_TIMEOUT = Duration.ofSeconds(10);
-
   private final Lifecycle lifecycle;
   private final CoreStores stores;
   private final DbConfig database;
@@ -72,7 +70,7 @@ public final class Installation implements AutoCloseable {
     try {
       DbConfig database =
           switch (config.composition()) {
-            case EMBEDDED -> embeddedDatabase(config.dataDir(), lifecycle, isServerRunning);
+            case EMBEDDED -> embeddedDatabase(config, lifecycle, isServerRunning);
             case CLUSTER -> config.db().orElseThrow();
           };
       CoreStores stores =
@@ -143,17 +141,18 @@ public final class Installation implements AutoCloseable {
   }
 
   private static DbConfig embeddedDatabase(
-      Path dataFolder, Lifecycle lifecycle, AtomicBoolean isServerRunning) throws StartupException {
+      Config config, Lifecycle lifecycle, AtomicBoolean isServerRunning) throws StartupException {
+    Path dataFolder = config.dataDir();
     try {
       EmbeddedPostgres postgres = EmbeddedPostgres.start(dataFolder);
       lifecycle.onStop("PostgreSQL", postgres::close);
       return new DbConfig(
-          postgres.jdbcUrl(), postgres.user(), postgres.password(), POOL_SIZE, DB_TIMEOUT);
+          postgres.jdbcUrl(), postgres.user(), postgres.password(), POOL_SIZE, config.dbTimeout());
     } catch (DataDirectoryInUseException e) {
       isServerRunning.set(true);
       RunningPostgres running = awaitRunning(dataFolder);
       return new DbConfig(
-          running.jdbcUrl(), running.user(), running.password(), POOL_SIZE, DB_TIMEOUT);
+          running.jdbcUrl(), running.user(), running.password(), POOL_SIZE, config.dbTimeout());
     } catch (IOException e) {
       throw EmbeddedComposition.cannotStart(dataFolder, e);
     }

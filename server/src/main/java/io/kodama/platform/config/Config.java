@@ -1,6 +1,7 @@
 package io.kodama.platform.config;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param filesDir empty if there is no folder for uploaded files
  * @param db empty in embedded mode, which starts its own database
  * @param standby a read replica, used for the queries that it can serve
+ * @param dbTimeout also applies to the database of embedded mode
  * @param redisUrl empty in embedded mode
  * @param redisSentinel the password is empty if the Sentinels require none
  * @param rabbitUrls empty in embedded mode
@@ -33,6 +35,7 @@ public record Config(
     HttpConfig http,
     Optional<DbConfig> db,
     Optional<DbConfig> standby,
+    Duration dbTimeout,
     String redisUrl,
     ServiceCredentials redisSentinel,
     List<String> rabbitUrls,
@@ -117,6 +120,7 @@ public record Config(
             HttpSettings.read(v),
             dbUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, dbUrl)),
             readUrl.isEmpty() ? Optional.empty() : Optional.of(ServiceSettings.read(v, readUrl)),
+            v.get(ServiceSettings.DB_TIMEOUT),
             redis.addTo(v.get(ServiceSettings.REDIS_URL)),
             new ServiceCredentials(
                 v.get(ServiceSettings.REDIS_SENTINEL_USER),
