@@ -96,10 +96,14 @@ final class WebApp implements UserConnection.Listener {
     connection.connect();
   }
 
-  /** Starts an action. It is recorded when its last response has arrived. */
-  void perform(Action action, long dueNanos, SplittableRandom random) {
+  /**
+   * Starts an action. It is recorded when its last response has arrived.
+   *
+   * @param phase the phase in which the action was due, which may have ended by now
+   */
+  void perform(Action action, long dueNanos, Measurements phase, SplittableRandom random) {
     long typingNanos = action == Action.POST ? TYPING_TIME.toNanos() : 0;
-    Operation operation = simulation.begin(action, dueNanos + typingNanos);
+    Operation operation = new Operation(action, dueNanos + typingNanos, phase, simulation.running);
     switch (action) {
       case OPEN_ROOM -> openRoom(operation, anyOf(rooms, random));
       case READ_ANNOUNCEMENT -> openRoom(operation, everyone());

@@ -108,17 +108,18 @@ public final class Workday implements AutoCloseable {
         () -> {
           simulation.phase = new Measurements();
           long now = System.nanoTime();
-          scheduleNext(now, now + duration.toNanos(), random.split());
+          scheduleNext(simulation.phase, now, now + duration.toNanos(), random.split());
           return simulation.phase;
         });
   }
 
-  /** Stops counting frames and background requests. Actions in progress are still recorded. */
+  /** Stops counting frames and background requests. Actions that were due are still recorded. */
   public void endPhase() {
     runOnLoop(() -> simulation.phase = new Measurements());
   }
 
-  private void scheduleNext(long previousNanos, long endNanos, SplittableRandom schedule) {
+  private void scheduleNext(
+      Measurements phase, long previousNanos, long endNanos, SplittableRandom schedule) {
     int users = simulation.users.size();
     long due =
         previousNanos + (long) (schedule.nextExponential() * ACTION_INTERVAL.toNanos() / users);
@@ -128,14 +129,15 @@ public final class Workday implements AutoCloseable {
           () -> {
             WebApp user = simulation.users.get(schedule.nextInt(users));
             // An action draws from its own generator, so its state cannot change the schedule.
-            user.perform(Action.pick(schedule.nextDouble()), due, schedule.split());
-            scheduleNext(due, endNanos, schedule);
+            user.perform(Action.pick(schedule.nextDouble()), due, phase, schedule.split());
+            scheduleNext(phase, due, endNanos, schedule);
           });
     }
   }
 
   /** Posts an announcement now. Every user opens it at a random time within the period. */
   public void announce(Duration period) {
+    Measurements phase = onLoop(() -> simulation.phase);
     SplittableRandom times = new SplittableRandom(Team.SEED);
     long now = System.nanoTime();
     simulation.runAt(
@@ -144,18 +146,19 @@ public final class Workday implements AutoCloseable {
           simulation.users.getFirst().announce(now);
           for (WebApp user : simulation.users) {
             long due = now + times.nextLong(period.toNanos());
-            simulation.runAt(due, () -> readAnnouncement(user, due, times));
+            simulation.runAt(due, () -> readAnnouncement(user, due, phase, times));
           }
         });
   }
 
   /** A user cannot open the announcement before it has arrived. The wait counts as latency. */
-  private void readAnnouncement(WebApp user, long dueNanos, SplittableRandom random) {
+  private void readAnnouncement(
+      WebApp user, long dueNanos, Measurements phase, SplittableRandom random) {
     if (user.everyone().newestSeq > user.everyone().room.stored.history()) {
-      user.perform(Action.READ_ANNOUNCEMENT, dueNanos, random);
+      user.perform(Action.READ_ANNOUNCEMENT, dueNanos, phase, random);
     } else {
       long retry = System.nanoTime() + Duration.ofMillis(20).toNanos();
-      simulation.runAt(retry, () -> readAnnouncement(user, dueNanos, random));
+      simulation.runAt(retry, () -> readAnnouncement(user, dueNanos, phase, random));
     }
   }
 
