@@ -26,7 +26,7 @@ public final class WorkdayScenario implements Scenario {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
 
   /** Time after the measurement within which all actions must end. */
-  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(2);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
