@@ -250,6 +250,41 @@ class ProgramsScriptTest {
     assertThat(output("hint", "redis", "nginx")).isEqualTo("brew install redis nginx\n");
   }
 
+  @Test
+  void shouldInstallActionlintIntoTheUsersCacheOnce() throws Exception {
+    variables.put("HOME", root + "/my home");
+    createScript("bin/id", "echo 1000");
+    Path prefix = root.resolve("my home/.cache/kodama/programs/actionlint");
+    Files.createDirectories(prefix.resolve("bin"));
+    createScript(
+        "bin/micromamba",
+        """
+        echo "$*" >>"$PROGRAMS_ROOT/micromamba.log"
+        : >"$4/bin/actionlint" && chmod +x "$4/bin/actionlint"
+        """);
+
+    output("install", "actionlint");
+    output("install", "actionlint");
+
+    assertThat(output("path", "actionlint")).isEqualTo(prefix + "/bin/actionlint\n");
+    assertThat(Files.readAllLines(root.resolve("micromamba.log")))
+        .singleElement()
+        .asString()
+        .endsWith("--override-channels --channel conda-forge actionlint");
+  }
+
+  @Test
+  void shouldReportActionlintAsMissingIfMicromambaIsAbsentOrFails() throws Exception {
+    output("install", "actionlint");
+    assertThat(aptCalls()).isEmpty();
+    assertThat(output("hint", "actionlint")).contains("micromamba").hasLineCount(1);
+
+    createScript("bin/micromamba", "echo 'no network'; exit 1");
+    assertThat(run("install", "actionlint", "redis").err())
+        .contains("no network", "could not install actionlint", "Installing redis-server");
+    assertThat(output("missing", "actionlint")).isEqualTo("actionlint\n");
+  }
+
   /** The stub logs the exit status of the policy and its own arguments. */
   private void aptGet(String then) throws IOException {
     createScript(
