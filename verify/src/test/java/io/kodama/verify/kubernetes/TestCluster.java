@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Controls the single-node cluster of deploy/kubernetes and runs commands in it. */
+/** Controls the single-node cluster of deploy/check/kubernetes and runs commands in it. */
 final class TestCluster {
 
   static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
@@ -101,7 +101,7 @@ final class TestCluster {
 
   private ProcessBuilder script(String... arguments) {
     ProcessBuilder builder =
-        new ProcessBuilder(CHECKOUT.resolve("deploy/kubernetes/cluster").toString());
+        new ProcessBuilder(CHECKOUT.resolve("deploy/check/kubernetes/cluster").toString());
     builder.command().addAll(List.of(arguments));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("CHECKOUT", CHECKOUT.toString());
