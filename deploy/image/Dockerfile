@@ -17,6 +17,8 @@ FROM maven:3.9.16-eclipse-temurin-25 AS server
 WORKDIR /src
 COPY . ./
 COPY --from=web /src/web/app/dist web/app/dist
+# Needed only in a linked Git worktree, whose references are outside the build context.
+ARG SOURCE_COMMIT
 RUN --mount=type=cache,target=/root/.m2 mvn -B -q -Dquick -pl cassandra -am package
 # The build starts the server once, and its embedded PostgreSQL does not run as root.
 RUN install -d -o nobody /opt/kodama && deploy/image/manual /manual

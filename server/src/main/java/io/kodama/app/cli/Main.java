@@ -63,7 +63,7 @@ public final class Main implements Runnable {
 
     @Override
     public String[] getVersion() {
-      return new String[] {"kodama " + Version.text()};
+      return new String[] {"kodama " + Version.text() + " (commit " + Version.commit() + ")"};
     }
   }
 
