@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Kodama HTTP API
-  version: "1"
+  version: 0.2.0
   summary: Manage the accounts, rooms, members and messages of a Kodama chat server.
   license:
     name: Apache-2.0
@@ -2487,7 +2487,7 @@ paths:
         `client_id` is case-insensitive and is returned in lowercase. `timestamp` is the time at which this request was accepted. The
         stored message has the timestamp of the first request.
 
-        **Rolling upgrades.** `poll`, `confirm` and `forward` return 403 while a server of a release without them is running.
+        **Rolling upgrades.** `poll`, `confirm` and `forward` return 403 while a server of 0.2.0 or earlier is running.
 
         **Quotes and threads.** The message referenced by `quote_seq` or `thread_seq` must exist in the room, or the request returns
         422. If the quoted message is deleted before the reply is stored, the reply is stored without the quote. The thread of a deleted
@@ -8568,7 +8568,7 @@ components:
               seq: {$ref: "#/components/schemas/Seq"}
               user_id:
                 $ref: "#/components/schemas/Id"
-                description: The author. May be absent for a message that an earlier release moved to Cassandra.
+                description: The author. May be absent for a message that Kodama 0.2.0 moved to Cassandra.
               thread_seq:
                 $ref: "#/components/schemas/Seq"
                 description: The `seq` of the thread's root message, if the message is a reply.
