@@ -6,11 +6,8 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,32 +26,11 @@ class DocumentationLinksTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern MANUAL_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
 
-  /** Build output, local data, and the recorded files of releases. */
-  private static final Pattern SKIPPED_DIRECTORY =
-      Pattern.compile("(.*/)?(\\.(?!ci$)[^/]+|target|node_modules|dist|releases)|data|.*-results");
-
   private static final List<Path> FILES = new ArrayList<>();
 
   @BeforeAll
   static void findFiles() throws IOException {
-    Files.walkFileTree(
-        ROOT,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes unused) {
-            return SKIPPED_DIRECTORY.matcher(ROOT.relativize(directory).toString()).matches()
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (attributes.isRegularFile()) {
-              FILES.add(file);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
+    FILES.addAll(RepositoryFiles.sources());
   }
 
   /** A link from a file to a path relative to a directory, with an optional anchor. */

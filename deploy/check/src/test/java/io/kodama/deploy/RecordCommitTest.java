@@ -21,7 +21,8 @@ class RecordCommitTest {
   void createRepository(@TempDir Path root) throws Exception {
     checkout = new ScratchDirectory(root);
     checkout.copy(
-        List.of(".gitattributes", "kodama", "deploy/image/record-commit", "deploy/image/jvm-options"));
+        List.of(
+            ".gitattributes", "kodama", "deploy/image/record-commit", "deploy/image/jvm-options"));
     // Restores the placeholder if the tests themselves run from a source archive.
     checkout.run("sed -i.old -E 's/[0-9a-f]{40}/$Format:%H$/' deploy/image/record-commit");
     checkout.run("git init; git add .; git commit -m first; git pack-refs --all");

@@ -10,7 +10,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 
-/** Runs copies of the repository's scripts in a temporary directory, without the user's Git settings. */
+/**
+ * Runs copies of the repository's scripts in a temporary directory, without the user's Git
+ * settings.
+ */
 record ScratchDirectory(Path root) {
 
   /** Copies files of the repository to the same relative paths. */
@@ -31,7 +34,9 @@ record ScratchDirectory(Path root) {
   /** Runs shell commands, which must succeed, and returns their standard output and error. */
   String run(String commands) throws IOException, InterruptedException {
     ProcessBuilder builder =
-        new ProcessBuilder("sh", "-ec", commands).directory(root.toFile()).redirectErrorStream(true);
+        new ProcessBuilder("sh", "-ec", commands)
+            .directory(root.toFile())
+            .redirectErrorStream(true);
     Map<String, String> variables = builder.environment();
     variables.clear();
     variables.put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));

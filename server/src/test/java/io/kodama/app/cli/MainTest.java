@@ -41,6 +41,13 @@ class MainTest {
   }
 
   @Test
+  void shouldPrintVersionAndCommit() {
+    assertThat(execute("--version")).isZero();
+
+    assertThat(out.toString()).matches("kodama \\S+ \\(commit ([0-9a-f]{8}|unknown)\\)\\R");
+  }
+
+  @Test
   void shouldBuildOnlyTheNamedCommand() {
     var all = Main.commandLine().getSubcommands();
 
