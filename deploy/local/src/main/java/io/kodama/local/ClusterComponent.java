@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class ClusterComponent implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+  private static final Duration MAX_POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
   private final String name;
@@ -153,7 +154,8 @@ public abstract class ClusterComponent implements AutoCloseable {
    * interrupted.
    */
   public final void awaitReady() {
-    long deadline = System.nanoTime() + startTimeout().toNanos();
+    long began = System.nanoTime();
+    long deadline = began + startTimeout().toNanos();
     while (!isReady()) {
       if (Thread.currentThread().isInterrupted()) {
         throw new LocalClusterException("Interrupted while starting " + name);
@@ -166,7 +168,12 @@ public abstract class ClusterComponent implements AutoCloseable {
         throw new LocalClusterException(
             name + " is not ready after " + startTimeout() + "; see " + log());
       }
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+      // Each check takes CPU time from the starting process, so a slow start is checked less often.
+      LockSupport.parkNanos(
+          Math.clamp(
+              (System.nanoTime() - began) / 10,
+              POLL_INTERVAL.toNanos(),
+              MAX_POLL_INTERVAL.toNanos()));
     }
   }
 

@@ -106,7 +106,11 @@ public final class KodamaProcess extends ClusterComponent {
     SystemPrograms.output(timeout, Map.of(), command.toArray(String[]::new));
   }
 
-  private static List<String> javaCommand(
+  /**
+   * Returns the command line up to the server's arguments, with the JVM flags that its class
+   * archive requires.
+   */
+  public static List<String> javaCommand(
       ServerProgram program, String serverCommand, List<String> flags) {
     List<String> overrides = new ArrayList<>(flags);
     overrides.addAll(words(System.getenv().getOrDefault("KODAMA_JAVA_OPTS", "")));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,6 +25,10 @@ public final class RabbitNode extends ClusterComponent {
 
   /** The servers' user name and password. The node listens on loopback only. */
   private static final String CREDENTIALS = "kodama";
+
+  /** The plugins of RabbitMQ 3 that neither the broker nor its Prometheus endpoint needs. */
+  private static final Pattern UNUSED_PLUGIN =
+      Pattern.compile("rabbitmq_(?!prelaunch|prometheus|management_agent|web_dispatch)\\w+-3\\..*");
 
   private static final Duration CONTROL_TIMEOUT = Duration.ofMinutes(1);
 
@@ -115,7 +120,25 @@ public final class RabbitNode extends ClusterComponent {
     Files.writeString(
         folder().resolve("enabled_plugins"),
         metricsPort.isPresent() ? "[rabbitmq_prometheus].\n" : "[].\n");
+    linkPlugins();
     return List.of(program("rabbitmq-server").toString());
+  }
+
+  /**
+   * Links the required plugins into a private directory. RabbitMQ 3 loads even disabled plugins to
+   * find their feature flags, which takes about a quarter of its startup time.
+   */
+  private void linkPlugins() throws IOException {
+    Path links = Files.createDirectories(folder().resolve("plugin-links"));
+    for (Path link : SystemPrograms.list(links)) {
+      Files.delete(link); // RabbitMQ may have been upgraded
+    }
+    for (Path plugin : SystemPrograms.list(home().resolve("plugins"))) {
+      String name = plugin.getFileName().toString();
+      if (!UNUSED_PLUGIN.matcher(name).matches()) {
+        Files.createSymbolicLink(links.resolve(name), plugin);
+      }
+    }
   }
 
   private String configuration() throws IOException {
@@ -166,6 +189,7 @@ public final class RabbitNode extends ClusterComponent {
     env.put("RABBITMQ_LOG_BASE", folder().resolve("log").toString());
     env.put("RABBITMQ_GENERATED_CONFIG_DIR", folder().resolve("generated").toString());
     env.put("RABBITMQ_ENABLED_PLUGINS_FILE", folder().resolve("enabled_plugins").toString());
+    env.put("RABBITMQ_PLUGINS_DIR", folder().resolve("plugin-links").toString());
     env.put("RABBITMQ_PID_FILE", folder().resolve("rabbit.pid").toString());
     String options = "-kernel inet_dist_use_interface {127,0,0,1} " + SCHEDULER_FLAGS;
     env.put("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", options);
