@@ -97,18 +97,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The load does not slow down on a busy machine, so the servers that tests start must queue it instead of rejecting it. -->
-          <environmentVariables>
-            <KODAMA_HTTP_MAX_REQUESTS>10000</KODAMA_HTTP_MAX_REQUESTS>
-            <KODAMA_DB_TIMEOUT>5m</KODAMA_DB_TIMEOUT>
-            <KODAMA_LIMITS_QUEUE_DELAY>5m</KODAMA_LIMITS_QUEUE_DELAY>
-          </environmentVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>

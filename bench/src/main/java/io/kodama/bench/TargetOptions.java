@@ -5,7 +5,9 @@ import io.kodama.local.MessageStoreType;
 import io.kodama.local.ServerProgram;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -58,6 +60,12 @@ final class TargetOptions {
       description = "Server JAR to start. Default: ${DEFAULT-VALUE}.")
   private Path jar = Path.of("server/target/kodama.jar");
 
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Set a setting of the started server. Can be repeated.")
+  private Map<String, String> settings = new TreeMap<>();
+
   /**
    * Returns the selected server, not yet started.
    *
@@ -74,6 +82,9 @@ final class TargetOptions {
         throw usageError(
             "--url requires --api-key. Create a key with: ./kodama apikey create bench");
       }
+      if (!settings.isEmpty()) {
+        throw usageError("--set requires --embedded or --cluster.");
+      }
       return ServerUnderTest.at(address, key);
     }
     ServerProgram program = ServerProgram.jar(jar);
@@ -81,7 +92,7 @@ final class TargetOptions {
       if (nginx || gateways != null || store != null) {
         throw usageError("--nginx, --gateways and --store require --cluster.");
       }
-      return ServerUnderTest.embedded(folder, program);
+      return ServerUnderTest.embedded(folder, program, settings);
     }
     Integer requestedGateways = gateways;
     return ServerUnderTest.cluster(
@@ -89,7 +100,8 @@ final class TargetOptions {
         program,
         requestedGateways == null ? DEFAULT_GATEWAYS : requestedGateways,
         Objects.requireNonNullElse(store, MessageStoreType.POSTGRES),
-        nginx);
+        nginx,
+        settings);
   }
 
   private ParameterException usageError(String message) {

@@ -8,6 +8,7 @@ import io.kodama.bench.report.BenchmarkResult;
 import io.kodama.bench.target.ServerUnderTest;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
+import io.kodama.testing.TestSettings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +44,7 @@ class BenchIT {
         KodamaProcess.embedded(
             folder.resolve("server"),
             ServerProgram.jar(BenchRunner.JAR),
-            ServerUnderTest.settings(KEY));
+            ServerUnderTest.settings(KEY, TestSettings.with(Map.of())));
     server.start();
   }
 

@@ -3,6 +3,7 @@ package io.kodama.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.bench.report.BenchmarkResult;
+import io.kodama.testing.TestSettings;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -11,7 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** Runs the load generator's command line, in this process or in a child process. */
@@ -21,7 +24,11 @@ final class BenchRunner {
   static final Path JAR = Path.of("../server/target/kodama.jar");
 
   /** Flags that start an embedded server from that jar. */
-  static final List<String> EMBEDDED = List.of("--embedded", "--server-jar", JAR.toString());
+  static final List<String> EMBEDDED =
+      Stream.concat(
+              Stream.of("--embedded", "--server-jar", JAR.toString()),
+              TestSettings.with(Map.of()).entrySet().stream().map(setting -> "--set=" + setting))
+          .toList();
 
   private BenchRunner() {}
 

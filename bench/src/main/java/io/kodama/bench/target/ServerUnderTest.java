@@ -87,9 +87,10 @@ public final class ServerUnderTest implements AutoCloseable {
   }
 
   /** Returns a single-process server with its data in the given directory. */
-  public static ServerUnderTest embedded(Path folder, ServerProgram program) {
+  public static ServerUnderTest embedded(
+      Path folder, ServerProgram program, Map<String, String> overrides) {
     String key = newKey();
-    KodamaProcess process = KodamaProcess.embedded(folder, program, settings(key));
+    KodamaProcess process = KodamaProcess.embedded(folder, program, settings(key, overrides));
     URI uri = URI.create(process.url().orElseThrow());
     return new ServerUnderTest(
         "embedded",
@@ -116,7 +117,8 @@ public final class ServerUnderTest implements AutoCloseable {
       ServerProgram program,
       int gateways,
       MessageStoreType history,
-      boolean throughNginx) {
+      boolean throughNginx,
+      Map<String, String> overrides) {
     String key = newKey();
     LocalCluster cluster =
         LocalCluster.temporary(
@@ -125,7 +127,7 @@ public final class ServerUnderTest implements AutoCloseable {
             1,
             gateways,
             history.defaultCassandraNodes(),
-            settings(key),
+            settings(key, overrides),
             ServiceWiring.DIRECT);
     URI api = URI.create(cluster.apiUrl());
     List<URI> direct = cluster.gatewayUrls().stream().map(URI::create).toList();
@@ -190,8 +192,9 @@ public final class ServerUnderTest implements AutoCloseable {
   }
 
   /** Returns the settings for a server that will be benchmarked. */
-  public static Map<String, String> settings(String key) {
+  public static Map<String, String> settings(String key, Map<String, String> overrides) {
     Map<String, String> settings = new java.util.TreeMap<>(LIMITS);
+    settings.putAll(overrides);
     settings.put("api-key", key);
     return settings;
   }
