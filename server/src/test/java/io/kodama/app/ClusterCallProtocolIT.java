@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract with the participants on two gateways. */
 @Tag("system")
-@Requires({Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
+@Requires({Program.RABBITMQ, Program.REDIS})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterCallProtocolIT extends CallProtocolContractTest {
 

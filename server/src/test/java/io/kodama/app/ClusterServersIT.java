@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a gateway, an API server and a worker that share only the cluster's backing services. */
 @Tag("system")
-@Requires({Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
+@Requires({Program.RABBITMQ, Program.REDIS})
 class ClusterServersIT {
 
   private static final String PASSWORD = "correct horse battery";

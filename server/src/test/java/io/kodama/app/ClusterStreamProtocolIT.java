@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract with two API processes. */
 @Tag("system")
-@Requires({Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
+@Requires({Program.RABBITMQ, Program.REDIS})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterStreamProtocolIT extends StreamProtocolContractTest {
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
+import io.kodama.testing.TestSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,7 +34,7 @@ class EmbeddedProcessIT {
 
   @Test
   void shouldPrintReadyMessageAndStopCleanly() {
-    try (KodamaProcess server = embedded(Map.of())) {
+    try (KodamaProcess server = embedded()) {
       server.start();
       assertThat(server.tail(100))
           .contains("Kodama is ready at http://localhost:" + server.port())
@@ -52,7 +53,7 @@ class EmbeddedProcessIT {
   @Test
   void shouldKeepAckedMessagesAfterKill() throws IOException {
     TestServers.initDataDirectory(Files.createDirectory(folder.resolve("data")));
-    try (KodamaProcess server = embedded(Map.of())) {
+    try (KodamaProcess server = embedded()) {
       server.start();
       KodamaApi aiko = api(server).as(api(server).register("aiko", PASSWORD, null).accessToken());
       String room = aiko.createChannel("general").roomId();
@@ -76,7 +77,7 @@ class EmbeddedProcessIT {
   @Test
   @Tag("long")
   void shouldRestartAfterAKillAndStopWithinThirtySecondsEach() {
-    try (KodamaProcess server = embedded(Map.of())) {
+    try (KodamaProcess server = embedded()) {
       server.start();
       KodamaApi aiko = api(server).as(api(server).register("aiko", PASSWORD, null).accessToken());
       String room = aiko.createChannel("general").roomId();
@@ -119,8 +120,8 @@ class EmbeddedProcessIT {
     }
   }
 
-  private KodamaProcess embedded(Map<String, String> settings) {
-    return KodamaProcess.embedded(folder, ServerProgram.underTest(), settings);
+  private KodamaProcess embedded() {
+    return KodamaProcess.embedded(folder, ServerProgram.underTest(), TestSettings.with(Map.of()));
   }
 
   private static KodamaApi api(KodamaProcess server) {

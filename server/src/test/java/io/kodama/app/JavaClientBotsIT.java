@@ -19,37 +19,31 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the Java client's streamed answers and ephemeral messages against a server. */
 @Tag("system")
+@ExtendWith(SharedServer.Resolver.class)
+@Order(SharedServer.ORDER)
 class JavaClientBotsIT {
 
-  private static Server server;
   private static String token;
   private static KodamaApi bot;
   private static String room;
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws Exception {
-    server = TestServers.start(folder);
-    KodamaApi api = TestServers.api(server);
-    token = api.register("admin", "a good password", null, "laptop").accessToken();
+  static void start(SharedServer shared) throws Exception {
+    KodamaApi api = shared.admin();
+    token = shared.adminToken();
     JsonNode created = createBot(api.base());
     bot = api.as(created.get("token").asText());
-    room = api.as(token).createGroup("Help", List.of(created.get("user_id").asText())).roomId();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
+    room = api.createGroup("Help", List.of(created.get("user_id").asText())).roomId();
   }
 
   private static JsonNode createBot(URI base) throws Exception {

@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import static io.kodama.app.SharedServer.RELAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -18,29 +19,26 @@ import io.kodama.client.http.JoinedCall;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.NewUser;
 import io.kodama.client.http.ProblemException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the Java client's calls and signalling against a server. */
 @Tag("system")
+@ExtendWith(SharedServer.Resolver.class)
+@Order(SharedServer.ORDER)
 class JavaClientCallsIT {
 
-  private static final String RELAY = "turn:127.0.0.1:3478";
-
-  private static Server server;
   private static KodamaApi admin;
 
   private final List<Device> devices = new ArrayList<>();
@@ -90,22 +88,13 @@ class JavaClientCallsIT {
   }
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws Exception {
-    Map<String, String> settings =
-        Map.of("calls.turn-urls", RELAY, "calls.turn-secret", "s".repeat(32));
-    server = Server.start(TestServers.config(TestServers.initDataDirectory(folder), settings));
-    KodamaApi api = TestServers.api(server);
-    admin = api.as(api.register("admin", "a good password", null).accessToken());
+  static void start(SharedServer shared) {
+    admin = shared.admin();
   }
 
   @AfterEach
   void disconnect() {
     devices.forEach(device -> device.client.close());
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

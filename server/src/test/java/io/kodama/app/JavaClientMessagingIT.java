@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import static io.kodama.app.SharedServer.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -22,24 +23,24 @@ import io.kodama.client.http.ScheduledApi;
 import io.kodama.client.http.ScheduledMessage;
 import io.kodama.client.http.Sidebar;
 import io.kodama.client.http.SignInCodeApi;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs the Java client's calls for polls, scheduled messages, rooms and devices against a server.
  */
 @Tag("system")
+@ExtendWith(SharedServer.Resolver.class)
+@Order(SharedServer.ORDER)
 class JavaClientMessagingIT {
-
-  private static final String PASSWORD = "a good password";
 
   private static Server server;
   private static KodamaApi admin;
@@ -56,15 +57,15 @@ class JavaClientMessagingIT {
   private final String room = admin.createGroup("Plans", List.of(userId)).roomId();
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws Exception {
-    server = TestServers.start(folder);
-    KodamaApi api = TestServers.api(server);
-    admin = api.as(api.register("ann", PASSWORD, null).accessToken());
+  static void start(SharedServer shared) {
+    server = shared.server();
+    admin = shared.admin();
   }
 
+  /** The server must not fetch the links of other classes. */
   @AfterAll
-  static void stop() {
-    server.close();
+  static void disableLinkPreviews() {
+    admin.admin().setLinkPreviews(false);
   }
 
   private KodamaClient.Builder builder() {

@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import static io.kodama.app.SharedServer.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -25,7 +26,6 @@ import io.kodama.client.http.ModerationApi;
 import io.kodama.client.http.NewInvite;
 import io.kodama.client.http.NewUser;
 import io.kodama.client.http.ReportState;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,17 +33,18 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the Java client's calls for guests, user groups, LDAP and moderation against a server. */
 @Tag("system")
+@ExtendWith(SharedServer.Resolver.class)
+@Order(SharedServer.ORDER)
 class JavaClientModerationIT {
 
-  private static final String PASSWORD = "a good password";
   private static final Instant END = Instant.parse("2999-06-30T15:00:00Z");
 
   private static Server server;
@@ -61,15 +62,9 @@ class JavaClientModerationIT {
   private final String room = admin.createGroup("Plans", List.of(userId)).roomId();
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws Exception {
-    server = TestServers.start(folder);
-    KodamaApi api = TestServers.api(server);
-    admin = api.as(api.register("ann", PASSWORD, null).accessToken());
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
+  static void start(SharedServer shared) {
+    server = shared.server();
+    admin = shared.admin();
   }
 
   @Test

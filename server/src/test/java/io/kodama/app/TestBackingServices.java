@@ -1,28 +1,29 @@
 package io.kodama.app;
 
-import io.kodama.local.ClusterComponent;
-import io.kodama.local.PostgresServer;
-import io.kodama.local.RabbitNode;
+import io.kodama.core.ingest.rabbit.TestBroker;
+import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.local.RedisServer;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.kodama.platform.config.DbConfig;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
-/** The RabbitMQ, Redis and PostgreSQL of a cluster whose servers run in the test's process. */
-public record TestBackingServices(RabbitNode rabbit, RedisServer redis, PostgresServer postgres)
-    implements AutoCloseable {
+/**
+ * The backing services of a cluster whose servers run in the test's process: a new database in the
+ * shared PostgreSQL, new ingest queues in the shared RabbitMQ, and a separate Redis that the test
+ * may kill.
+ */
+public record TestBackingServices(RedisServer redis, DbConfig database) implements AutoCloseable {
 
-  public static TestBackingServices start(Path folder) throws IOException {
+  /** Each partition is a quorum queue, which is slow to create. */
+  private static final int PARTITIONS = 2;
+
+  public static TestBackingServices start(Path folder) throws Exception {
+    TestBroker.shared().reset(PARTITIONS);
     TestBackingServices services =
         new TestBackingServices(
-            RabbitNode.temporary(Files.createDirectory(folder.resolve("rabbit"))),
-            RedisServer.temporary(Files.createDirectory(folder.resolve("redis"))),
-            PostgresServer.temporary(Files.createDirectory(folder.resolve("postgres"))));
-    services.all().forEach(ClusterComponent::launch);
-    services.all().forEach(ClusterComponent::awaitReady);
+            RedisServer.temporary(folder.resolve("redis")), TestPostgres.databaseWithSchema());
+    services.redis.start();
     return services;
   }
 
@@ -32,19 +33,17 @@ public record TestBackingServices(RabbitNode rabbit, RedisServer redis, Postgres
     settings.put("composition", "cluster");
     settings.put("roles", roles);
     settings.put("server.name", name);
-    settings.put("db.url", postgres.jdbcUrl());
-    settings.put("db.user", postgres.user());
+    settings.put("db.url", database.url());
+    settings.put("db.user", database.user());
+    settings.put("db.password", database.password());
     settings.put("redis.url", redis.uri());
-    settings.put("rabbit.urls", rabbit.uri());
+    settings.put("rabbit.urls", TestBroker.shared().uri());
+    settings.put("ingest.partitions", String.valueOf(PARTITIONS));
     return settings;
-  }
-
-  private List<ClusterComponent> all() {
-    return List.of(rabbit, redis, postgres);
   }
 
   @Override
   public void close() {
-    all().forEach(ClusterComponent::close);
+    redis.close();
   }
 }

@@ -3,15 +3,17 @@ package io.kodama.app;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.kodama.client.http.KodamaApi;
+import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.db.embedded.RunningPostgres;
 import io.kodama.platform.runtime.StartupException;
+import io.kodama.testing.TestSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,7 +34,9 @@ public final class TestServers {
       try {
         Path folder = Files.createTempDirectory("kodama-test-server");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder)));
-        Server.start(config(folder, Map.of())).close();
+        try (Server _ = Server.start(config(folder, Map.of()))) {
+          TestPostgres.lowerLoginCost(RunningPostgres.find(folder).orElseThrow());
+        }
         Files.delete(folder.resolve("keys.json"));
         return folder;
       } catch (IOException e) {
@@ -67,7 +71,7 @@ public final class TestServers {
   }
 
   public static Config config(Path dataFolder, Map<String, String> settings) {
-    Map<String, String> flags = new HashMap<>();
+    Map<String, String> flags = TestSettings.with(Map.of());
     flags.put("data.dir", dataFolder.toString());
     flags.put("http.host", "127.0.0.1");
     flags.put("http.port", "0");

@@ -8,6 +8,7 @@ import io.kodama.LocalhostCertificate;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
 import io.kodama.platform.runtime.StartupException;
+import io.kodama.testing.TestSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -97,7 +98,8 @@ class TlsIT {
   void shouldReloadCertificateOnSighup() throws Exception {
     TestServers.initDataDirectory(Files.createDirectory(folder.resolve("data")));
     try (KodamaProcess server =
-            KodamaProcess.embedded(folder, ServerProgram.underTest(), settings());
+            KodamaProcess.embedded(
+                folder, ServerProgram.underTest(), TestSettings.with(settings()));
         HttpClient after = trusting(renewed)) {
       HangUpSignal.runUnignored(server::launch);
       await().until(() -> server.tail(100).contains("is ready at https://"));
@@ -140,8 +142,7 @@ class TlsIT {
   private Map<String, String> settings() {
     return Map.of(
         "http.tls-certificate", folder.resolve("server.crt").toString(),
-        "http.tls-key", folder.resolve("server.key").toString(),
-        "gateway.hello-timeout", "1m"); // Longer than a renewal takes on a busy machine.
+        "http.tls-key", folder.resolve("server.key").toString());
   }
 
   private void install(LocalhostCertificate generated) throws Exception {

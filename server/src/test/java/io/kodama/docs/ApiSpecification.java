@@ -34,6 +34,10 @@ public final class ApiSpecification {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path FOLDER = Path.of("..", "docs");
 
+  // Parsing takes about a second, so all tests share the result and must not change its nodes.
+  private static final Map<String, ApiSpecification> LENIENT = new ConcurrentHashMap<>();
+  private static final Map<String, ApiSpecification> STRICT = new ConcurrentHashMap<>();
+
   private final JsonNode root;
   private final SchemaRegistry schemas;
   private final Map<JsonNode, Schema> compiled = new ConcurrentHashMap<>();
@@ -65,13 +69,18 @@ public final class ApiSpecification {
    */
   public static ApiSpecification lenient(String file) {
     String address = address(file);
-    return new ApiSpecification(absolute(read(file), address), address);
+    return LENIENT.computeIfAbsent(
+        file, _ -> new ApiSpecification(absolute(read(file), address), address));
   }
 
   /** Loads the specification and forbids undocumented fields. Use it for what the server sends. */
   public static ApiSpecification strict(String file) {
     String address = address(file);
-    return new ApiSpecification(forbidAdditionalProperties(absolute(read(file), address)), address);
+    return STRICT.computeIfAbsent(
+        file,
+        _ ->
+            new ApiSpecification(
+                forbidAdditionalProperties(lenient(file).root.deepCopy()), address));
   }
 
   /** Returns the node at a JSON pointer, following references. */

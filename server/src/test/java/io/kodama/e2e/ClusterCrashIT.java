@@ -3,6 +3,7 @@ package io.kodama.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.CurrentCluster;
 import io.kodama.client.frame.NewPoll;
 import io.kodama.client.frame.NewPost;
 import io.kodama.client.frame.Post;
@@ -25,8 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(DeploymentResolver.class)
 @Tag("system")
+@Tag("cluster")
+@Order(CurrentCluster.FAULTS)
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(DeploymentResolver.SHARED_CLUSTER)
 class ClusterCrashIT {
 
   private static final int MESSAGES_PER_PHASE = 100;
@@ -52,14 +54,12 @@ class ClusterCrashIT {
       node("gateway-1").kill();
       node("worker-1").kill();
       conversation.awaitMessages(MESSAGES_PER_PHASE);
-      node("gateway-1").start();
-      node("worker-1").start();
+      conversation.startNodes(node("gateway-1"), node("worker-1"));
       conversation.awaitMessages(MESSAGES_PER_PHASE);
       node("worker-2").kill();
       node("gateway-2").kill();
       conversation.awaitMessages(MESSAGES_PER_PHASE);
-      node("gateway-2").start();
-      node("worker-2").start();
+      conversation.startNodes(node("gateway-2"), node("worker-2"));
       conversation.stopAndVerify();
     }
   }
@@ -74,8 +74,9 @@ class ClusterCrashIT {
       conversation.awaitMessages(MESSAGES_PER_PHASE);
       conversation.stopAndVerify();
     } finally {
-      node("api-1").start();
+      node("api-1").launch();
       node("gateway-2").start();
+      node("api-1").awaitReady();
     }
   }
 
@@ -158,10 +159,10 @@ class ClusterCrashIT {
     try (TestConversation conversation = conversation()) {
       node("gateway-1").stop();
       conversation.awaitMessages(MESSAGES_PER_PHASE);
-      node("gateway-1").start();
+      conversation.startNodes(node("gateway-1"));
       node("gateway-2").stop();
       conversation.awaitMessages(MESSAGES_PER_PHASE);
-      node("gateway-2").start();
+      conversation.startNodes(node("gateway-2"));
       conversation.stopAndVerify();
     }
   }

@@ -1,5 +1,6 @@
 package io.kodama.e2e;
 
+import io.kodama.CurrentCluster;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import org.junit.jupiter.api.Order;
@@ -7,8 +8,9 @@ import org.junit.jupiter.api.Tag;
 
 /** Tests the guarantees on a cluster, with the connections spread across gateways. */
 @Tag("system")
+@Tag("cluster")
+@Order(CurrentCluster.INTACT)
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(DeploymentResolver.SHARED_CLUSTER)
 class ClusterGuaranteesIT extends GuaranteesContractTest {
 
   ClusterGuaranteesIT(Deployment.Cluster deployment) {

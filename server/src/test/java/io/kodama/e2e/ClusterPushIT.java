@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.kodama.CurrentCluster;
 import io.kodama.core.call.CallClient;
 import io.kodama.e2e.TestUsers.TestUser;
 import io.kodama.local.ClusterComponent;
@@ -20,7 +21,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +36,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests push notifications in a cluster, also when the sending process dies. */
+@ExtendWith(DeploymentResolver.class)
 @Tag("system")
+@Tag("cluster")
+@Order(CurrentCluster.FIRST_FAULTS)
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(DeploymentResolver.OWN_CLUSTER)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterPushIT {
@@ -60,23 +62,17 @@ class ClusterPushIT {
   private Deployment.Cluster cluster;
 
   @BeforeAll
-  void start(@TempDir Path folder) throws IOException {
-    service = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  void start(Deployment.Cluster shared) throws IOException {
+    service =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), Deployment.PUSH_PORT), 0);
     service.createContext("/", this::recordNotification);
     service.start();
-    cluster =
-        Deployment.cluster(
-            folder,
-            1,
-            Map.of(
-                "push.webhook-url", "http://127.0.0.1:" + service.getAddress().getPort() + "/",
-                "push.webhook-secret", "sixteen characters and more",
-                "push.pause", "1s"));
+    cluster = shared;
   }
 
   @AfterAll
   void stop() {
-    cluster.close();
     service.stop(0);
   }
 

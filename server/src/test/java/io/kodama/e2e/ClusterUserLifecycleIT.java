@@ -3,6 +3,7 @@ package io.kodama.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.CurrentCluster;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.PostSearch;
 import io.kodama.client.http.Room;
@@ -19,8 +20,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the user lifecycle on a cluster with several gateways. */
 @Tag("system")
+@Tag("cluster")
+@Order(CurrentCluster.INTACT)
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(DeploymentResolver.SHARED_CLUSTER)
 class ClusterUserLifecycleIT extends UserLifecycleContractTest {
 
   private final Deployment.Cluster deployment;

@@ -1,9 +1,11 @@
 package io.kodama.e2e;
 
+import io.kodama.local.ClusterComponent;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.LocalCluster;
 import io.kodama.local.MonitoringStack;
 import io.kodama.local.ServerProgram;
+import io.kodama.testing.TestSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,12 +19,16 @@ interface Deployment extends AutoCloseable {
 
   /** Generous rate limits, so that they do not interfere with the tests. */
   Map<String, String> SETTINGS =
-      Map.of(
-          "api-key", API_KEY,
-          "limits.messages-per-second", "100000",
-          "limits.messages-burst", "100000",
-          "presence.grace", "500ms",
-          "ingest.partitions", "8");
+      TestSettings.with(
+          Map.of(
+              "api-key", API_KEY,
+              "limits.messages-per-second", "100000",
+              "limits.messages-burst", "100000",
+              "presence.grace", "500ms",
+              "ingest.partitions", "8"));
+
+  /** The port at which the shared cluster calls the push webhook. */
+  int PUSH_PORT = ClusterComponent.freePort();
 
   /** Returns the base URL of the HTTP API. */
   URI api();
@@ -41,17 +47,13 @@ interface Deployment extends AutoCloseable {
   }
 
   /** Starts two gateways, two workers, two API servers, their backing services and Prometheus. */
-  static Cluster cluster(Path folder, int rabbitNodes) {
+  static Cluster cluster(Path folder) {
     MonitoringStack.allocatePorts(folder);
-    return cluster(folder, rabbitNodes, Map.of());
-  }
-
-  /** Starts a cluster without Prometheus, with additional settings. */
-  static Cluster cluster(Path folder, int rabbitNodes, Map<String, String> extraSettings) {
     Map<String, String> settings = new HashMap<>(SETTINGS);
-    settings.putAll(extraSettings);
-    return started(
-        LocalCluster.temporary(folder, ServerProgram.underTest(), rabbitNodes, settings));
+    settings.put("push.webhook-url", "http://127.0.0.1:" + PUSH_PORT + "/");
+    settings.put("push.webhook-secret", "sixteen characters and more");
+    settings.put("push.pause", "1s");
+    return started(LocalCluster.temporary(folder, ServerProgram.underTest(), 1, settings));
   }
 
   /** Starts a cluster in which every component is redundant. */
@@ -101,6 +103,8 @@ interface Deployment extends AutoCloseable {
 
     @Override
     public void close() {
+      // The data is not used again, so the nodes need not drain.
+      parts.components().reversed().forEach(ClusterComponent::kill);
       parts.close();
     }
   }

@@ -1,13 +1,11 @@
 package io.kodama.e2e;
 
+import io.kodama.CurrentCluster;
+import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -20,14 +18,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 final class DeploymentResolver implements ParameterResolver {
 
-  /** The {@link Order} of classes that start their own cluster: after all lighter tests. */
-  static final int OWN_CLUSTER = Order.DEFAULT + 1;
-
-  /**
-   * The {@link Order} of classes that share a cluster: last, because it runs until the JVM exits.
-   */
-  static final int SHARED_CLUSTER = Order.DEFAULT + 2;
-
   private static final Namespace NAMESPACE = Namespace.create(DeploymentResolver.class);
 
   @Override
@@ -39,20 +29,20 @@ final class DeploymentResolver implements ParameterResolver {
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
     Class<?> type = parameter.getParameter().getType();
+    if (type == Deployment.Cluster.class) {
+      return CurrentCluster.get(Deployment.Cluster.class, Deployment::cluster, Deployment::close);
+    }
     return context
         .getRoot()
         .getStore(NAMESPACE)
-        .computeIfAbsent(type, DeploymentResolver::start, RunningDeployment.class)
+        .computeIfAbsent(type, _ -> startEmbedded(), RunningDeployment.class)
         .deployment();
   }
 
-  private static RunningDeployment start(Class<?> type) {
+  private static RunningDeployment startEmbedded() {
     try {
       Path folder = Files.createTempDirectory("kodama-e2e-");
-      Deployment deployment =
-          type == Deployment.Cluster.class
-              ? Deployment.cluster(folder, 1)
-              : Deployment.embedded(folder);
+      Deployment deployment = Deployment.embedded(folder);
       Thread atExit = Thread.ofPlatform().unstarted(deployment::close);
       Runtime.getRuntime().addShutdownHook(atExit);
       return new RunningDeployment(deployment, folder, atExit);
@@ -71,13 +61,7 @@ final class DeploymentResolver implements ParameterResolver {
     public void close() throws IOException {
       deployment.close();
       Runtime.getRuntime().removeShutdownHook(atExit);
-      List<Path> files;
-      try (Stream<Path> all = Files.walk(folder)) {
-        files = all.sorted(Comparator.reverseOrder()).toList();
-      }
-      for (Path file : files) {
-        Files.deleteIfExists(file);
-      }
+      FileTree.delete(folder);
     }
   }
 }

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,8 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
  * lost, and acked messages are stored exactly once and in one order.
  */
 @Tag("system")
+@Tag("cluster")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(DeploymentResolver.OWN_CLUSTER)
 class HighAvailabilityIT {
 
   private static final int MESSAGES_PER_PHASE = 100;
@@ -78,7 +77,7 @@ class HighAvailabilityIT {
     try (TestConversation conversation = conversation()) {
       lost.kill();
       conversation.awaitMessages(MESSAGES_PER_PHASE);
-      lost.start();
+      conversation.startNodes(lost);
       conversation.awaitMessages(MESSAGES_PER_PHASE);
       conversation.stopAndVerify();
     }
@@ -92,7 +91,7 @@ class HighAvailabilityIT {
       lost.kill();
       postgres.promote();
       conversation.awaitMessages(MESSAGES_PER_PHASE);
-      lost.start();
+      conversation.startNodes(lost);
       conversation.awaitMessages(MESSAGES_PER_PHASE);
       conversation.stopAndVerify();
     }

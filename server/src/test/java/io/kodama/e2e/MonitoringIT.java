@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.CurrentCluster;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,8 +30,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Checks with a real Prometheus that the metrics used by alerts and dashboards exist. */
 @ExtendWith(DeploymentResolver.class)
 @Tag("system")
+@Tag("cluster")
+@Order(CurrentCluster.INTACT)
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.PROMETHEUS, Program.RABBITMQ, Program.REDIS})
-@Order(DeploymentResolver.SHARED_CLUSTER)
 class MonitoringIT {
 
   private static final Path DEPLOY = Path.of("..", "deploy");
@@ -59,6 +62,12 @@ class MonitoringIT {
 
   MonitoringIT(Deployment.Cluster cluster) {
     this.cluster = cluster;
+  }
+
+  /** No other class needs it, and scraping costs CPU time in every node. */
+  @AfterAll
+  static void stopPrometheus(Deployment.Cluster cluster) {
+    cluster.parts().component("prometheus").kill();
   }
 
   @Test

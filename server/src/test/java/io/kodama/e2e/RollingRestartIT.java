@@ -2,6 +2,7 @@ package io.kodama.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.CurrentCluster;
 import io.kodama.client.Ack;
 import io.kodama.client.KodamaClient;
 import io.kodama.client.KodamaListener;
@@ -34,12 +35,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(DeploymentResolver.class)
 @Tag("system")
+@Tag("cluster")
+@Order(CurrentCluster.FAULTS)
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
-@Order(DeploymentResolver.SHARED_CLUSTER)
 class RollingRestartIT {
 
   private static final int PAIRS = 10;
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** At the full rate, messages would take most of the CPU time from a starting process. */
+  private static final long STARTUP_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
    * Under half a second on an idle machine. Here four servers start on the cores that the whole
@@ -52,6 +57,7 @@ class RollingRestartIT {
   private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
   private final Queue<Long> latencyNanos = new ConcurrentLinkedQueue<>();
   private final Map<String, Long> sentAt = new ConcurrentHashMap<>();
+  private volatile long pauseNanos = PAUSE_NANOS;
 
   RollingRestartIT(Deployment.Cluster cluster) {
     this.cluster = cluster;
@@ -81,17 +87,17 @@ class RollingRestartIT {
 
   @Test
   void shouldCauseNoClientErrorsDuringRollingRestart() throws Exception {
-    chatDuringRollingRestart();
+    chatDuringRollingRestart(STARTUP_PAUSE_NANOS);
   }
 
   @Test
   @Tag("long")
   void shouldKeepLatencyLowWhileGatewaysAndWorkersAreRestarted() throws Exception {
-    assertThat(chatDuringRollingRestart()).isLessThan(MAX_P99_LATENCY);
+    assertThat(chatDuringRollingRestart(PAUSE_NANOS)).isLessThan(MAX_P99_LATENCY);
   }
 
   /** Asserts that no client receives an error, and returns the p99 delivery latency. */
-  private Duration chatDuringRollingRestart() throws Exception {
+  private Duration chatDuringRollingRestart(long startupPauseNanos) throws Exception {
     TestUsers team = TestUsers.of(cluster, 2 * PAIRS);
     List<KodamaClient> clients = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
@@ -113,7 +119,10 @@ class RollingRestartIT {
       ClusterComponent part = cluster.parts().component(server);
       part.stop();
       assertThat(part.exitStatus()).as(server).hasValue(0);
+      pauseNanos = startupPauseNanos;
       part.start();
+      pauseNanos = PAUSE_NANOS;
+      threads.forEach(LockSupport::unpark);
     }
     running.set(false);
     for (Thread thread : threads) {
@@ -145,7 +154,7 @@ class RollingRestartIT {
       synchronized (acks) {
         acks.add(ack);
       }
-      LockSupport.parkNanos(PAUSE_NANOS);
+      LockSupport.parkNanos(pauseNanos);
     }
   }
 }

@@ -10,6 +10,7 @@ import io.kodama.client.KodamaListener;
 import io.kodama.client.TokenSupplier;
 import io.kodama.client.frame.Message;
 import io.kodama.e2e.TestUsers.TestUser;
+import io.kodama.local.ClusterComponent;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ final class TestConversation implements AutoCloseable {
   private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
+  /** At the full rate, messages would take most of the CPU time from a starting process. */
+  private static final long STARTUP_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   /** Shorter than the default, because the test waits for it. */
   private static final Backoff RECONNECT_BACKOFF =
       new Backoff(Duration.ofMillis(100), Duration.ofMillis(500));
@@ -42,6 +46,7 @@ final class TestConversation implements AutoCloseable {
   private final String room;
   private final List<Participant> participants = new ArrayList<>();
   private final AtomicBoolean running = new AtomicBoolean(true);
+  private volatile long pauseNanos = PAUSE_NANOS;
 
   /** Includes every user of the team, spreading their initial connections across the gateways. */
   TestConversation(TestUsers team, List<URI> gateways) {
@@ -83,7 +88,7 @@ final class TestConversation implements AutoCloseable {
         if (client.pending() < MAX_PENDING) {
           acks.add(client.send(room, "n" + i++).toCompletableFuture());
         }
-        LockSupport.parkNanos(PAUSE_NANOS);
+        LockSupport.parkNanos(pauseNanos);
       }
     }
 
@@ -116,6 +121,15 @@ final class TestConversation implements AutoCloseable {
     }
   }
 
+  /** Starts stopped nodes together. Users send at a lower rate until all nodes are ready. */
+  void startNodes(ClusterComponent... nodes) {
+    pauseNanos = STARTUP_PAUSE_NANOS;
+    List.of(nodes).forEach(ClusterComponent::launch);
+    List.of(nodes).forEach(ClusterComponent::awaitReady);
+    pauseNanos = PAUSE_NANOS;
+    participants.forEach(participant -> LockSupport.unpark(participant.thread));
+  }
+
   /** Stops sending, waits for the last acks and messages, and verifies the guarantees. */
   void stopAndVerify() throws InterruptedException {
     running.set(false);
@@ -129,6 +143,9 @@ final class TestConversation implements AutoCloseable {
       sent += participant.acks.size();
     }
     int total = sent;
+    await("every user has received every message")
+        .atMost(RECOVERY_TIMEOUT)
+        .until(() -> participants.stream().allMatch(user -> user.received.size() >= total));
     await("everything acked is in the history")
         .atMost(RECOVERY_TIMEOUT)
         .until(() -> team.history(team.user(0), room).size() >= total);
@@ -141,9 +158,6 @@ final class TestConversation implements AutoCloseable {
           .filteredOn(message -> message.userId().equals(participant.person.userId()))
           .extracting(Message::content)
           .isEqualTo(LongStream.range(0, participant.acks.size()).mapToObj(i -> "n" + i).toList());
-      await("everybody hears everything")
-          .atMost(RECOVERY_TIMEOUT)
-          .until(() -> participant.received.size() >= total);
       assertThat(participant.received).isEqualTo(history);
     }
   }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests point-in-time recovery after an operator error and the loss of all servers. */
 @Tag("system")
+@Tag("cluster")
 @Requires(Program.POSTGRESQL)
 class PostgresBackupIT {
 

@@ -117,7 +117,7 @@ class ApiKeyCommandIT {
     all.add("--data=" + folder);
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    CommandLine line = Main.commandLine();
+    CommandLine line = Main.commandLine(Main.commandsFor("apikey"));
     line.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
     int status = line.execute(all.toArray(String[]::new));
     return new Result(status, out.toString(), err.toString());

@@ -58,7 +58,7 @@ class ExportCommandIT {
     List<String> all = new ArrayList<>(Arrays.asList(arguments));
     all.addAll(List.of("--data", data.toString()));
     int status =
-        Main.commandLine()
+        Main.commandLine(Main.commandsFor(arguments))
             .setOut(new PrintWriter(new StringWriter()))
             .setErr(new PrintWriter(err))
             .execute(all.toArray(String[]::new));

@@ -34,7 +34,7 @@ class GroupCommandIT {
     all.addFirst("group");
     all.add("--data=" + folder);
     int status =
-        Main.commandLine()
+        Main.commandLine(Main.commandsFor("group"))
             .setOut(new PrintWriter(output))
             .setErr(new PrintWriter(output))
             .execute(all.toArray(String[]::new));

@@ -79,7 +79,7 @@ class ImportCommandIT {
     all.addAll(Arrays.asList(arguments));
     all.addAll(List.of("--data", folder.toString()));
     int status =
-        Main.commandLine()
+        Main.commandLine(Main.commandsFor("import"))
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err))
             .execute(all.toArray(String[]::new));
@@ -342,7 +342,7 @@ class ImportCommandIT {
     Path file = Files.writeString(folder.resolve("letter.txt"), "Dear all,\nthis is a letter.\n");
 
     int status =
-        Main.commandLine()
+        Main.commandLine(Main.commandsFor("import"))
             .setErr(new PrintWriter(err))
             .execute("import", file.toString(), "--data", folder.toString());
 

@@ -26,7 +26,10 @@ class ModerationCommandsIT {
 
   private String kodama(int status, String... words) {
     StringWriter out = new StringWriter();
-    CommandLine line = Main.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
+    CommandLine line =
+        Main.commandLine(Main.commandsFor(words))
+            .setOut(new PrintWriter(out))
+            .setErr(new PrintWriter(out));
     int actual =
         line.execute(
             Stream.concat(Stream.of(words), Stream.of("--data=" + folder)).toArray(String[]::new));

@@ -8,7 +8,9 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.Session;
 import io.kodama.core.store.postgres.TargetDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.local.KodamaProcess;
 import io.kodama.local.PostgresServer;
+import io.kodama.local.ServerProgram;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.TestRoles;
 import io.kodama.testing.Program;
@@ -35,7 +37,7 @@ class MoveCommandIT {
 
   private String move(Path data, Path to, String... flags) {
     StringWriter output = new StringWriter();
-    CommandLine line = Main.commandLine();
+    CommandLine line = Main.commandLine(Main.commandsFor("move"));
     line.setOut(new PrintWriter(output)).setErr(new PrintWriter(output));
     line.execute(
         Stream.concat(Stream.of("move", "--to=" + to, "--data=" + data), Stream.of(flags))
@@ -126,15 +128,8 @@ class MoveCommandIT {
   private static String moveAsOwnerFromEnvironment(Path data, Path to, Path password)
       throws Exception {
     ProcessBuilder command =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Main.class.getName(),
-            "move",
-            "--to=" + to,
-            "--data=" + data);
+        new ProcessBuilder(KodamaProcess.javaCommand(ServerProgram.underTest(), "move", List.of()));
+    command.command().addAll(List.of("move", "--to=" + to, "--data=" + data));
     command.environment().put("KODAMA_DB_USER", TestRoles.OWNER);
     command.environment().put("KODAMA_DB_PASSWORD_FILE", password.toString());
     Process process = command.redirectErrorStream(true).start();

@@ -35,7 +35,7 @@ class UserCommandIT {
   private Result kodama(String... words) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    CommandLine line = Main.commandLine();
+    CommandLine line = Main.commandLine(Main.commandsFor(words));
     line.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
     List<String> all = new ArrayList<>(List.of(words));
     all.add("--data=" + folder);

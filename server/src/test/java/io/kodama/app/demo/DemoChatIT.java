@@ -21,108 +21,115 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DemoChatIT {
+
+  @AutoClose private static Server seeded;
+  private static List<User> users;
 
   @TempDir private Path folder;
 
+  @BeforeAll
+  static void seed(@TempDir Path data) throws Exception {
+    seeded = TestServers.start(data);
+    users = add(seeded);
+  }
+
   @Test
   void shouldAddDemoDataIdempotently() throws Exception {
-    try (Server server = TestServers.start(folder)) {
-      List<User> users = add(server);
-      List<Room> first = roomsOf(server, "aiko");
+    List<Room> first = roomsOf(seeded, "aiko");
 
-      assertThat(add(server)).isEqualTo(users);
+    assertThat(add(seeded)).isEqualTo(users);
 
-      assertThat(roomsOf(server, "aiko")).isEqualTo(first).hasSize(5);
-      assertThat(users)
-          .extracting(User::username, User::admin)
-          .first()
-          .satisfies(aiko -> assertThat(aiko.toList()).containsExactly("aiko", true));
-      assertThat(users).filteredOn(User::admin).hasSize(1);
-      assertThat(first).allSatisfy(room -> assertThat(room.lastSeq()).isGreaterThanOrEqualTo(5));
-      assertThat(first).anySatisfy(room -> assertThat(room.unread()).isBetween(1L, 3L));
-    }
+    assertThat(roomsOf(seeded, "aiko")).isEqualTo(first).hasSize(5);
+    assertThat(users)
+        .extracting(User::username, User::admin)
+        .first()
+        .satisfies(aiko -> assertThat(aiko.toList()).containsExactly("aiko", true));
+    assertThat(users).filteredOn(User::admin).hasSize(1);
+    assertThat(first).allSatisfy(room -> assertThat(room.lastSeq()).isGreaterThanOrEqualTo(5));
+    assertThat(first).anySatisfy(room -> assertThat(room.unread()).isBetween(1L, 3L));
   }
 
   @Test
   void shouldShowThreadsReactionsFilesPinsAndBot(@TempDir Path downloads) throws Exception {
-    try (Server server = TestServers.start(folder)) {
-      add(server);
-      KodamaApi aiko = signIn(server, "aiko");
-      String general = roomId(aiko, "general");
+    KodamaApi aiko = signIn(seeded, "aiko");
+    String general = roomId(aiko, "general");
 
-      assertThat(aiko.roomSettings().topic(general)).startsWith("Team news");
-      assertThat(posts(aiko, general)).filteredOn(post -> post.poll() != null).hasSize(1);
+    assertThat(aiko.roomSettings().topic(general)).startsWith("Team news");
+    assertThat(posts(aiko, general)).filteredOn(post -> post.poll() != null).hasSize(1);
 
-      Post root = withFile(aiko, general, "misty-ridges.png");
-      assertThat(
-              aiko.posts().read(general, PostRange.newest().inThread(root.message().seq())).posts())
-          .filteredOn(post -> post.threadSeq() != null)
-          .hasSize(5);
-      assertThat(root.reactions()).extracting(Reaction::count).containsExactly(3, 2);
-      Attachment image = root.files().getFirst();
-      assertThat(image.contentType()).isEqualTo("image/png");
-      assertThat(image.preview()).isNotEmpty();
-      Path png = downloads.resolve("image.png");
-      aiko.files().fetch(image.fileId(), png);
-      assertThat(ImageIO.read(png.toFile()).getWidth()).isEqualTo(image.width());
+    Post root = withFile(aiko, general, "misty-ridges.png");
+    assertThat(
+            aiko.posts().read(general, PostRange.newest().inThread(root.message().seq())).posts())
+        .filteredOn(post -> post.threadSeq() != null)
+        .hasSize(5);
+    assertThat(root.reactions()).extracting(Reaction::count).containsExactly(3, 2);
+    Attachment image = root.files().getFirst();
+    assertThat(image.contentType()).isEqualTo("image/png");
+    assertThat(image.preview()).isNotEmpty();
+    Path png = downloads.resolve("image.png");
+    aiko.files().fetch(image.fileId(), png);
+    assertThat(ImageIO.read(png.toFile()).getWidth()).isEqualTo(image.width());
 
-      assertThat(aiko.posts().pins(general)).hasSize(1);
-      Path csv = downloads.resolve("checklist.csv");
-      aiko.files().fetch(aiko.posts().pins(general).getFirst().files().getFirst().fileId(), csv);
-      assertThat(csv).content().startsWith("task,owner,status");
+    assertThat(aiko.posts().pins(general)).hasSize(1);
+    Path csv = downloads.resolve("checklist.csv");
+    aiko.files().fetch(aiko.posts().pins(general).getFirst().files().getFirst().fileId(), csv);
+    assertThat(csv).content().startsWith("task,owner,status");
 
-      assertThat(posts(aiko, roomId(aiko, "engineering")))
-          .anyMatch(post -> post.message().content().contains("```sql\n"));
+    assertThat(posts(aiko, roomId(aiko, "engineering")))
+        .anyMatch(post -> post.message().content().contains("```sql\n"));
 
-      String builds = roomId(aiko, "builds");
-      String bot = aiko.findUsers(DemoScript.BUILD_BOT, null).getFirst().userId();
-      Post oldest = aiko.posts().get(builds, 1);
-      assertThat(oldest.message().userId()).isEqualTo(bot);
-      assertThat(oldest.message().timestamp())
-          .isBefore(root.message().timestamp().minus(Duration.ofDays(28)));
-      assertThat(aiko.room(builds).lastSeq()).isGreaterThan(200);
+    String builds = roomId(aiko, "builds");
+    String bot = aiko.findUsers(DemoScript.BUILD_BOT, null).getFirst().userId();
+    Post oldest = aiko.posts().get(builds, 1);
+    assertThat(oldest.message().userId()).isEqualTo(bot);
+    assertThat(oldest.message().timestamp())
+        .isBefore(root.message().timestamp().minus(Duration.ofDays(28)));
+    assertThat(aiko.room(builds).lastSeq()).isGreaterThan(200);
 
-      for (String query : List.of("battery", "等高線", "has:image", "failed from:demo-builds")) {
-        await()
-            .pollInterval(Duration.ofSeconds(1))
-            .untilAsserted(
-                () ->
-                    assertThat(aiko.posts().search(PostSearch.of(query)).messages())
-                        .as(query)
-                        .isNotEmpty());
-      }
+    for (String query : List.of("battery", "等高線", "has:image", "failed from:demo-builds")) {
+      await()
+          .pollInterval(Duration.ofSeconds(1))
+          .untilAsserted(
+              () ->
+                  assertThat(aiko.posts().search(PostSearch.of(query)).messages())
+                      .as(query)
+                      .isNotEmpty());
     }
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // changes the shared demo
   void shouldKeepChangesOfUsersWhenSeedingAgain() throws Exception {
-    try (Server server = TestServers.start(folder)) {
-      add(server);
-      KodamaApi aiko = signIn(server, "aiko");
-      String general = roomId(aiko, "general");
-      long pinned = withFile(aiko, general, "launch-checklist.csv").message().seq();
-      aiko.posts().unpin(general, pinned);
-      aiko.posts().unreact(general, pinned, "🚀");
-      aiko.posts().edit(general, 1, "Hello", null);
-      aiko.posts().delete(general, withFile(aiko, general, "misty-ridges.png").message().seq());
-      aiko.archiveRoom(roomId(aiko, "engineering"), true);
-      signIn(server, "ben").leave(general);
-      List<Room> rooms = aiko.rooms(null, null).rooms();
-      List<Post> posts = posts(aiko, general);
-      var storedFiles = aiko.files().stored();
+    KodamaApi aiko = signIn(seeded, "aiko");
+    String general = roomId(aiko, "general");
+    long pinned = withFile(aiko, general, "launch-checklist.csv").message().seq();
+    aiko.posts().unpin(general, pinned);
+    aiko.posts().unreact(general, pinned, "🚀");
+    aiko.posts().edit(general, 1, "Hello", null);
+    aiko.posts().delete(general, withFile(aiko, general, "misty-ridges.png").message().seq());
+    aiko.archiveRoom(roomId(aiko, "engineering"), true);
+    signIn(seeded, "ben").leave(general);
+    List<Room> rooms = aiko.rooms(null, null).rooms();
+    List<Post> posts = posts(aiko, general);
+    var storedFiles = aiko.files().stored();
 
-      add(server);
+    add(seeded);
 
-      assertThat(aiko.rooms(null, null).rooms()).isEqualTo(rooms);
-      assertThat(posts(aiko, general)).isEqualTo(posts);
-      assertThat(aiko.files().stored()).isEqualTo(storedFiles);
-    }
+    assertThat(aiko.rooms(null, null).rooms()).isEqualTo(rooms);
+    assertThat(posts(aiko, general)).isEqualTo(posts);
+    assertThat(aiko.files().stored()).isEqualTo(storedFiles);
   }
 
   @Test

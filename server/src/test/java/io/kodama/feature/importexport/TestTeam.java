@@ -90,7 +90,8 @@ final class TestTeam implements AutoCloseable {
     folder = Files.createTempDirectory(parent, "team");
     config = TestServers.config(folder, Map.of());
     stores =
-        DatabaseStartup.open(TestPostgres.emptyDatabase(), Duration.ofSeconds(30), TestTeam::id);
+        DatabaseStartup.open(
+            TestPostgres.databaseWithSchema(), Duration.ofSeconds(30), TestTeam::id);
     blobStore =
         new SharedBlobStore(
             BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files(),

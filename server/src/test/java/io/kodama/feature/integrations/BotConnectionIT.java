@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.app.Server;
-import io.kodama.app.TestServers;
+import io.kodama.app.SharedServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,24 +14,24 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests a bot's WebSocket connection to a real server. */
 @Tag("system")
+@ExtendWith(SharedServer.Resolver.class)
+@Order(SharedServer.ORDER)
 class BotConnectionIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  @TempDir private Path folder;
 
   private final HttpClient http = HttpClient.newHttpClient();
 
@@ -85,40 +85,37 @@ class BotConnectionIT {
   }
 
   @Test
-  void shouldReceiveAndSendUntilTokenIsRevoked() throws Exception {
-    TestServers.initDataDirectory(folder);
-    try (Server server = Server.start(TestServers.config(folder, Map.of()))) {
-      String api = server.url() + "/api/v1";
-      Map<String, String> ann = Map.of("username", "ann", "password", "correct horse battery");
-      String token = post(api + "/auth/register", "", ann).get("access_token").textValue();
-      JsonNode bot =
-          post(api + "/admin/bots", token, Map.of("username", "deploy", "display_name", "Deploy"));
-      String user = bot.get("user_id").textValue();
-      String room =
-          post(
-                  api + "/rooms",
-                  token,
-                  Map.of("room_type", "group", "name", "Ship", "member_ids", List.of(user)))
-              .get("room_id")
-              .textValue();
+  void shouldReceiveAndSendUntilTokenIsRevoked(SharedServer shared) {
+    Server server = shared.server();
+    String api = server.url() + "/api/v1";
+    String token = shared.adminToken();
+    JsonNode bot =
+        post(api + "/admin/bots", token, Map.of("username", "deploy", "display_name", "Deploy"));
+    String user = bot.get("user_id").textValue();
+    String room =
+        post(
+                api + "/rooms",
+                token,
+                Map.of("room_type", "group", "name", "Ship", "member_ids", List.of(user)))
+            .get("room_id")
+            .textValue();
 
-      RecordingListener listener = new RecordingListener();
-      WebSocket socket = connect(server, bot.get("token").textValue(), listener);
-      await().until(() -> listener.hasHeard("\"welcome\""));
-      socket.sendText(
-          """
+    RecordingListener listener = new RecordingListener();
+    WebSocket socket = connect(server, bot.get("token").textValue(), listener);
+    await().until(() -> listener.hasHeard("\"welcome\""));
+    socket.sendText(
+        """
           {"type":"send","room_id":"%s","client_id":"0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f","content":"ready"}"""
-              .formatted(room),
-          true);
-      await().until(() -> listener.hasHeard("\"ready\""));
+            .formatted(room),
+        true);
+    await().until(() -> listener.hasHeard("\"ready\""));
 
-      post(api + "/admin/bots/" + user + "/token", token, Map.of());
-      await().until(() -> listener.closed.get() == 4401);
+    post(api + "/admin/bots/" + user + "/token", token, Map.of());
+    await().until(() -> listener.closed.get() == 4401);
 
-      RecordingListener late = new RecordingListener();
-      connect(server, bot.get("token").textValue(), late);
-      await().until(() -> late.closed.get() == 4401);
-      assertThat(late.received).isEmpty();
-    }
+    RecordingListener late = new RecordingListener();
+    connect(server, bot.get("token").textValue(), late);
+    await().until(() -> late.closed.get() == 4401);
+    assertThat(late.received).isEmpty();
   }
 }

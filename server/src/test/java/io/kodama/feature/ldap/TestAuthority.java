@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -22,14 +23,24 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 final class TestAuthority {
   private static final X500Name NAME = new X500Name("CN=Test CA");
 
+  /** Generated once, because it takes seconds. GnuTLS cannot read the JDK's EC private keys. */
+  private static final KeyPair SERVER = generate("RSA", 2048);
+
   private TestAuthority() {}
+
+  private static KeyPair generate(String algorithm, int bits) {
+    try {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+      generator.initialize(bits);
+      return generator.generateKeyPair();
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
 
   /** Writes a new {@code ca.pem}, and {@code cert.pem} and {@code key.pem} for a host name. */
   static void issue(Path folder, String host) throws Exception {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-    generator.initialize(2048);
-    KeyPair authority = generator.generateKeyPair();
-    KeyPair server = generator.generateKeyPair();
+    KeyPair authority = generate("EC", 256);
     Files.writeString(
         folder.resolve("ca.pem"),
         sign(
@@ -42,7 +53,7 @@ final class TestAuthority {
         sign(
             authority,
             new X500Name("CN=" + host),
-            server,
+            SERVER,
             Extension.create(
                 Extension.subjectAlternativeName,
                 false,
@@ -50,7 +61,7 @@ final class TestAuthority {
     Path key =
         Files.writeString(
             folder.resolve("key.pem"),
-            LocalhostCertificate.toPem("PRIVATE KEY", server.getPrivate().getEncoded()));
+            LocalhostCertificate.toPem("PRIVATE KEY", SERVER.getPrivate().getEncoded()));
     Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
   }
 
@@ -67,7 +78,7 @@ final class TestAuthority {
                 subject,
                 keys.getPublic())
             .addExtension(extension)
-            .build(new JcaContentSignerBuilder("SHA256withRSA").build(issuer.getPrivate()))
+            .build(new JcaContentSignerBuilder("SHA256withECDSA").build(issuer.getPrivate()))
             .getEncoded());
   }
 }

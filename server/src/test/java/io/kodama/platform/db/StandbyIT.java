@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.kodama.CurrentCluster;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
@@ -24,12 +25,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Checks that reads are unaffected when a standby lags, fails or returns. */
 @Tag("system")
+@Tag("cluster")
+@Order(CurrentCluster.STANDBYS)
 @Requires(Program.POSTGRESQL)
 class StandbyIT {
 
@@ -49,7 +53,7 @@ class StandbyIT {
     ann = store.user();
     room = store.group(List.of(ann));
     sent = IntStream.range(0, 10).mapToObj(i -> store.send(room, ann, "m" + i)).toList();
-    awaitReplay();
+    TestStandbys.awaitReplay();
     awaitStandbyReads();
   }
 
@@ -67,15 +71,6 @@ class StandbyIT {
   private MessagePage page(long after, int limit) {
     return store.messages.readPage(
         room, new PageRange.After(after), limit, new RoomHead(sent.size(), 0));
-  }
-
-  /** Waits until every standby has replayed what the primary has written so far. */
-  private static void awaitReplay() {
-    String position =
-        TestStandbys.servers().primary().sql("SELECT pg_current_wal_flush_lsn()", TIMEOUT).strip();
-    String query = "SELECT pg_last_wal_replay_lsn() >= '" + position + "'";
-    STANDBYS.forEach(
-        standby -> await().until(() -> standby.sql(query, TIMEOUT).strip().equals("t")));
   }
 
   private void awaitStandbyReads() {

@@ -1,58 +1,47 @@
 package io.kodama.platform.db;
 
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.CurrentCluster;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.local.ClusterComponent;
 import io.kodama.local.PostgresGroup;
 import io.kodama.platform.config.DbConfig;
-import io.kodama.platform.runtime.FileTree;
 import io.kodama.platform.telemetry.Metrics;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.flywaydb.core.Flyway;
 
-/**
- * A PostgreSQL with standbys, shared by all tests in the JVM, and stopped and removed when it
- * exits. Each caller gets a new database.
- */
+/** A PostgreSQL with standbys that test classes share. Each caller gets a new database. */
 public final class TestStandbys {
 
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final AtomicInteger DATABASES = new AtomicInteger();
 
   private TestStandbys() {}
 
-  private static final class Shared {
-    static final PostgresGroup SERVERS = start();
+  static PostgresGroup servers() {
+    return CurrentCluster.get(PostgresGroup.class, TestStandbys::start, TestStandbys::kill);
+  }
 
-    private static PostgresGroup start() {
-      try {
-        Path folder = Files.createTempDirectory("kodama-test-standbys");
-        PostgresGroup servers = PostgresGroup.temporary(folder);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(servers, folder)));
-        servers.start();
-        return servers;
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-
-    private static void stop(PostgresGroup servers, Path folder) {
-      servers
-          .members()
-          .forEach(
-              ClusterComponent::kill); // No clean shutdown is needed, because the data is deleted.
-      try {
-        FileTree.delete(folder);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+  /** Migrates {@code template1}, so that every new database has the schema. */
+  private static PostgresGroup start(Path folder) {
+    PostgresGroup servers = PostgresGroup.temporary(folder);
+    try {
+      servers.start();
+      DbConfig template = config(servers, servers.jdbcUrl(), "template1");
+      Flyway.configure().dataSource(template.url(), template.user(), "").load().migrate();
+      return servers;
+    } catch (RuntimeException e) {
+      kill(servers);
+      throw e;
     }
   }
 
-  static PostgresGroup servers() {
-    return Shared.SERVERS;
+  /** No clean shutdown is needed, because the data is deleted. */
+  private static void kill(PostgresGroup servers) {
+    servers.members().forEach(ClusterComponent::kill);
   }
 
   /**
@@ -62,19 +51,25 @@ public final class TestStandbys {
   public static ChatDatabase database(Metrics metrics) {
     PostgresGroup servers = servers();
     String name = "test_" + DATABASES.incrementAndGet();
-    servers.primary().sql("CREATE DATABASE " + name, Duration.ofSeconds(60));
-    ChatDatabase database = new ChatDatabase(config(servers.jdbcUrl(), name));
-    database.migrate();
-    database.useStandby(config(servers.standbyUrl(), name), metrics);
+    servers.primary().sql("CREATE DATABASE " + name, TIMEOUT);
+    awaitReplay();
+    ChatDatabase database = new ChatDatabase(config(servers, servers.jdbcUrl(), name));
+    database.useStandby(config(servers, servers.standbyUrl(), name), metrics);
     return database;
   }
 
-  private static DbConfig config(String url, String database) {
+  /** Waits until every standby has replayed what the primary has written so far. */
+  static void awaitReplay() {
+    String position = servers().primary().sql("SELECT pg_current_wal_flush_lsn()", TIMEOUT).strip();
+    String query = "SELECT pg_last_wal_replay_lsn() >= '" + position + "'";
+    servers()
+        .members()
+        .subList(1, 3)
+        .forEach(standby -> await().until(() -> standby.sql(query, TIMEOUT).strip().equals("t")));
+  }
+
+  private static DbConfig config(PostgresGroup servers, String url, String database) {
     return new DbConfig(
-        url.replace("/postgres?", "/" + database + "?"),
-        servers().primary().user(),
-        "",
-        8,
-        Duration.ofSeconds(60));
+        url.replace("/postgres?", "/" + database + "?"), servers.primary().user(), "", 8, TIMEOUT);
   }
 }

@@ -2,6 +2,8 @@ package io.kodama.platform.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.app.TestServers;
+import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
@@ -76,11 +78,9 @@ class AcmeIT {
                 "-c",
                 SCRIPT,
                 "acme",
-                folder.toString(),
-                Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-    command.addAll(
-        List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-    command.addAll(ServerProgram.underTest().javaArguments());
+                folder.toString()));
+    command.addAll(KodamaProcess.javaCommand(ServerProgram.underTest(), "run", List.of()));
+    TestServers.initDataDirectory(Files.createDirectory(folder.resolve("data")));
     Path log = folder.resolve("log");
     Process all =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();

@@ -19,11 +19,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests the store while nodes are killed, paused and restarted. */
+/**
+ * Tests the store while nodes are killed, paused and restarted. The order saves restarts of the
+ * shared node.
+ */
+@Order(Integer.MAX_VALUE)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(300)
 @Tag("system")
 @Requires(Program.JAVA17)
@@ -31,6 +39,7 @@ class CassandraNodeFailureIT {
 
   private static final RoomId ROOM = new RoomId(1);
 
+  /** The nodes to kill after the test. */
   private List<CassandraNode> nodes = List.of();
 
   @AfterEach
@@ -44,10 +53,12 @@ class CassandraNodeFailureIT {
   }
 
   @Test
+  @Order(1)
   void shouldReportOutageAndRecoverWithoutLoss() {
+    CassandraNode node = TestCassandra.sharedNode();
     try (RemoteMessageStoreProvider.ConnectedStore store =
-        startAndConnect(1, Duration.ofSeconds(4))) {
-      CassandraNode node = nodes.getFirst();
+        TestCassandra.connect(
+            TestCassandra.config(List.of(node), "outage", Duration.ofSeconds(4)))) {
       Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
       Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
       put(store, 1, first);
@@ -66,16 +77,19 @@ class CassandraNodeFailureIT {
       await().until(store::isReady);
       put(store, 2, second);
       assertThat(read(store)).containsExactly(first, second);
+    } finally {
+      node.resume();
     }
   }
 
   @Test
+  @Order(2)
   void shouldReconnectToNodeAtNewAddress() {
-    nodes = TestCassandra.start(1);
+    nodes = List.of(TestCassandra.sharedNode());
     CassandraNode node = nodes.getFirst();
     AtomicReference<String> address = new AtomicReference<>("127.0.0.1");
     CassandraService service = new CassandraService(_ -> InetAddress.getAllByName(address.get()));
-    CassandraConfig config = TestCassandra.config(nodes, "kodama", Duration.ofSeconds(60));
+    CassandraConfig config = TestCassandra.config(nodes, "address", Duration.ofSeconds(60));
     try (RemoteMessageStoreProvider.ConnectedStore store = TestCassandra.connect(service, config)) {
       Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
       Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);

@@ -60,7 +60,7 @@ class HistoryMigrationIT {
 
   private final CassandraConfig cassandra = TestCassandra.shared("moves");
   private final RoomId room = new RoomId(ROOMS.getAndIncrement());
-  private final DbConfig database = TestPostgres.emptyDatabase();
+  private final DbConfig database = TestPostgres.databaseWithSchema();
   private final AtomicLong ids = new AtomicLong(1_000);
 
   @TempDir private Path folder;

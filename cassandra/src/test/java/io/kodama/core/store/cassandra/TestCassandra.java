@@ -54,7 +54,21 @@ final class TestCassandra {
     }
   }
 
+  static {
+    // By default, the driver waits a second after each schema change for further ones.
+    System.setProperty("datastax-java-driver.advanced.metadata.schema.debouncer.window", "20ms");
+  }
+
   private TestCassandra() {}
+
+  /** Returns the shared node, and restarts it if a test has killed it. */
+  static CassandraNode sharedNode() {
+    if (!Shared.NODE.isRunning()) {
+      Shared.NODE.setAddress("127.0.0.1");
+      Shared.NODE.start();
+    }
+    return Shared.NODE;
+  }
 
   /** Starts nodes that are stopped at JVM exit at the latest. */
   static List<CassandraNode> start(int count) {
@@ -66,6 +80,10 @@ final class TestCassandra {
       Path folder = Files.createTempDirectory("kodama-cassandra");
       List<CassandraNode> nodes = CassandraNode.temporary(folder, count);
       nodes.forEach(node -> node.configure(settings));
+      nodes.forEach(
+          node ->
+              node.setJvmFlags(
+                  "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
       Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(nodes, folder)));
       nodes.forEach(CassandraNode::launch);
       nodes.forEach(CassandraNode::awaitReady);
@@ -85,7 +103,7 @@ final class TestCassandra {
   }
 
   static CassandraConfig shared(String keyspace) {
-    return config(List.of(Shared.NODE), keyspace, Duration.ofMinutes(1));
+    return config(List.of(sharedNode()), keyspace, Duration.ofMinutes(1));
   }
 
   /**
@@ -94,7 +112,7 @@ final class TestCassandra {
    */
   static CassandraConfig encrypted(String keyspace, String authority) {
     return new CassandraConfig(
-        List.of("localhost:" + Shared.NODE.port()),
+        List.of("localhost:" + sharedNode().port()),
         Optional.empty(),
         keyspace,
         "kodama",

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a three-node RabbitMQ cluster, which must tolerate the loss of any node. */
 @Tag("system")
+@Tag("cluster")
 @Requires(Program.RABBITMQ)
 class RabbitClusterIT {
 

@@ -88,7 +88,7 @@ public final class TestBroker {
   }
 
   /** Deletes the ingest queues, the dead-letter queue and the exchange. */
-  void reset(int partitions) throws Exception {
+  public void reset(int partitions) throws Exception {
     call(
         channel -> {
           for (int partition = 0; partition < partitions; partition++) {

@@ -4,6 +4,7 @@ import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
 import io.kodama.platform.db.embedded.PostgresDirectory;
+import io.kodama.platform.db.embedded.RunningPostgres;
 import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,27 +35,21 @@ public final class TestPostgres {
   private TestPostgres() {}
 
   private static final class Shared {
-    static final EmbeddedPostgres SERVER = start();
+    static final RunningPostgres SERVER = start();
 
-    private static EmbeddedPostgres start() {
+    private static RunningPostgres start() {
       try {
         Path folder = Files.createTempDirectory("kodama-test-postgres");
         PostgresDirectory data = PostgresDirectory.open(folder);
         EmbeddedPostgres server = EmbeddedPostgres.start(data, data.commandPrefix(), SETTINGS);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, folder)));
-        lowerLoginCost(server);
-        return server;
+        RunningPostgres address =
+            new RunningPostgres(server.jdbcUrl(), server.user(), server.password());
+        lowerLoginCost(address);
+        return address;
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
-    }
-
-    /** By default, the driver computes 4,096 HMACs for every connection. */
-    private static void lowerLoginCost(EmbeddedPostgres server) {
-      execute(
-          server,
-          "SET scram_iterations = 1; ALTER ROLE CURRENT_USER PASSWORD '%s'"
-              .formatted(server.password()));
     }
 
     private static void stop(EmbeddedPostgres server, Path folder) {
@@ -94,13 +89,21 @@ public final class TestPostgres {
   }
 
   private static DbConfig create(String name, String template) {
-    EmbeddedPostgres server = Shared.SERVER;
+    RunningPostgres server = Shared.SERVER;
     execute(server, "CREATE DATABASE " + name + " STRATEGY file_copy TEMPLATE " + template);
     String url = server.jdbcUrl().replaceFirst("/postgres$", "/" + name);
     return new DbConfig(url, server.user(), server.password(), 16, Duration.ofSeconds(60));
   }
 
-  private static void execute(EmbeddedPostgres server, String sql) {
+  /** Makes logins cheap. By default, the driver computes 4,096 HMACs for every connection. */
+  public static void lowerLoginCost(RunningPostgres server) {
+    execute(
+        server,
+        "SET scram_iterations = 1; ALTER ROLE CURRENT_USER PASSWORD '%s'"
+            .formatted(server.password()));
+  }
+
+  private static void execute(RunningPostgres server, String sql) {
     try (Connection connection =
             DriverManager.getConnection(server.jdbcUrl(), server.user(), server.password());
         Statement statement = connection.createStatement()) {
@@ -141,8 +144,8 @@ public final class TestPostgres {
     return database;
   }
 
-  /** Creates a migrated database for tests that open it more than once. */
-  static DbConfig databaseWithSchema() {
+  /** Creates a migrated database for tests that open it themselves. */
+  public static DbConfig databaseWithSchema() {
     return create(nextName(), Template.NAME);
   }
 }

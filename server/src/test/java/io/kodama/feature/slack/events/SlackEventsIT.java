@@ -5,31 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.slack.api.app_backend.SlackSignature.Generator;
-import io.kodama.app.Server;
-import io.kodama.app.TestServers;
+import io.kodama.app.SharedServer;
 import io.kodama.app.api.ApiUser;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.platform.outbound.TestWebhookReceiver;
 import io.kodama.platform.outbound.TestWebhookReceiver.Request;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests which events a bot receives, and their delivery over HTTP. */
 @Tag("system")
+@ExtendWith(SharedServer.Resolver.class)
+@Order(SharedServer.ORDER)
 class SlackEventsIT {
 
   private static final String PATH = "/events";
 
-  @AutoClose private static Server server;
   private static TestTeam team;
 
   @AutoClose private final TestWebhookReceiver receiver = new TestWebhookReceiver();
@@ -39,13 +39,8 @@ class SlackEventsIT {
       new ReceivedEvents(() -> receiver.requests(PATH).stream().map(Request::body).toList());
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws Exception {
-    server =
-        Server.start(
-            TestServers.config(
-                TestServers.initDataDirectory(folder),
-                Map.of("outbound.allowed-networks", "127.0.0.1")));
-    team = TestTeam.register(server);
+  static void start(SharedServer shared) {
+    team = TestTeam.of(shared.server(), shared.adminToken());
   }
 
   /** Retries must not reach a later receiver on the same port. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests Socket Mode in a cluster. Users call one node, and bots connect to another. */
 @Tag("system")
-@Requires({Program.POSTGRESQL, Program.REDIS, Program.RABBITMQ})
+@Requires({Program.REDIS, Program.RABBITMQ})
 class SocketModeIT {
 
   @TempDir private static Path folder;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.Server;
+import io.kodama.app.TestServers;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
@@ -20,20 +21,19 @@ import java.util.stream.Stream;
 record TestTeam(ApiUser admin) {
 
   static TestTeam register(Server server) {
+    return of(
+        server, TestServers.api(server).register("ann", ApiFixture.PASSWORD, null).accessToken());
+  }
+
+  static TestTeam of(Server server, String adminToken) {
     ValidatingApiClient client = clientOf(server);
-    JsonNode session =
-        ok(
-            client.call(
-                null,
-                "POST",
-                "/auth/register",
-                Map.of("username", "ann", "password", ApiFixture.PASSWORD)));
+    JsonNode user = ok(client.call(adminToken, "GET", "/users/me"));
     return new TestTeam(
         new ApiUser(
             client,
-            new UserId(session.at("/user/user_id").asLong()),
-            "ann",
-            session.get("access_token").asText()));
+            new UserId(user.get("user_id").asLong()),
+            user.get("username").asText(),
+            adminToken));
   }
 
   static ValidatingApiClient clientOf(Server server) {
