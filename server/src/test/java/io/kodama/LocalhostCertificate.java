@@ -1,18 +1,31 @@
 package io.kodama;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
-import java.util.ArrayList;
+import java.security.SecureRandom;
+import java.security.cert.Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
+import java.util.Date;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * A self-signed certificate for {@code localhost}, with the alias {@code server}.
@@ -23,41 +36,63 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
 
   public static final String PASSWORD = "changeit";
 
+  static {
+    for (String use :
+        new String[] {"certPbe", "keyPbe", "mac"}) { // the password protects nothing here
+      System.setProperty("keystore.pkcs12." + use + "IterationCount", "1");
+    }
+  }
+
   /** Creates a certificate in the given file, with an EC key and a validity of 90 days. */
   public static LocalhostCertificate create(Path store)
-      throws IOException, InterruptedException, GeneralSecurityException {
-    return create(store, "EC", "+0d", 90);
+      throws IOException, GeneralSecurityException {
+    return create(store, "EC", 90);
   }
 
   /**
-   * Creates a certificate.
+   * Creates a certificate that is valid from now.
    *
-   * @param algorithm the key algorithm, as keytool names it
-   * @param begin the start of its validity relative to now, such as {@code -10d}
+   * @param algorithm {@code EC} or {@code RSA}
    */
-  public static LocalhostCertificate create(Path store, String algorithm, String begin, int days)
-      throws IOException, InterruptedException, GeneralSecurityException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
-    for (String use : List.of("certPbe", "keyPbe", "mac")) { // the password protects nothing here
-      command.add("-J-Dkeystore.pkcs12." + use + "IterationCount=1");
-    }
-    command.addAll(List.of("-genkeypair", "-alias", "server", "-keyalg", algorithm));
-    command.addAll(List.of("-startdate", begin, "-validity", String.valueOf(days)));
-    command.addAll(List.of("-dname", "CN=test", "-ext", "san=dns:localhost"));
-    command.addAll(List.of("-storetype", "PKCS12", "-keystore", store.toString()));
-    command.addAll(List.of("-storepass", PASSWORD));
-    Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (keytool.waitFor() != 0) {
-      throw new IOException(output);
-    }
+  public static LocalhostCertificate create(Path store, String algorithm, int days)
+      throws IOException, GeneralSecurityException {
+    boolean isRsa = algorithm.equals("RSA");
+    KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+    generator.initialize(isRsa ? 2048 : 256);
+    KeyPair pair = generator.generateKeyPair();
+    Certificate[] chain = {selfSign(pair, isRsa ? "SHA256withRSA" : "SHA256withECDSA", days)};
     KeyStore keys = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(store)) {
-      keys.load(in, PASSWORD.toCharArray());
+    keys.load(null, null);
+    keys.setKeyEntry("server", pair.getPrivate(), PASSWORD.toCharArray(), chain);
+    try (OutputStream out = Files.newOutputStream(store)) {
+      keys.store(out, PASSWORD.toCharArray());
     }
     return new LocalhostCertificate(store, keys);
+  }
+
+  private static Certificate selfSign(KeyPair pair, String signature, int days)
+      throws IOException, GeneralSecurityException {
+    X500Name name = new X500Name("CN=test");
+    Instant now = Instant.now();
+    var builder =
+        new JcaX509v3CertificateBuilder(
+                name,
+                new BigInteger(63, new SecureRandom()),
+                Date.from(now),
+                Date.from(now.plus(Duration.ofDays(days))),
+                name,
+                pair.getPublic())
+            .addExtension(
+                Extension.subjectAlternativeName,
+                false,
+                new GeneralNames(new GeneralName(GeneralName.dNSName, "localhost")));
+    try {
+      return new JcaX509CertificateConverter()
+          .getCertificate(
+              builder.build(new JcaContentSignerBuilder(signature).build(pair.getPrivate())));
+    } catch (OperatorCreationException e) {
+      throw new GeneralSecurityException(e);
+    }
   }
 
   /** Returns a client context that trusts only this certificate. */

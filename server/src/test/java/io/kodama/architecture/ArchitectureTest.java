@@ -2,7 +2,6 @@ package io.kodama.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.counting;
@@ -15,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,6 +106,8 @@ class ArchitectureTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter().importPath(Path.of("target", "classes"));
 
+  private static final Map<String, String> MODULES_BY_PACKAGE = new HashMap<>();
+
   @Test
   void shouldPutEveryClassInALayer() {
     assertThat(CLASSES.stream().map(ArchitectureTest::layer).collect(toSet()))
@@ -163,8 +166,7 @@ class ArchitectureTest {
               .map(type -> module(CLASSES.get(type)))
               .collect(toSet());
       Set<String> used =
-          dependencies()
-              .filter(dependency -> module(dependency.getOriginClass()).equals(module(entry)))
+          dependenciesOf(CLASSES.stream().filter(type -> module(type).equals(module(entry))))
               .filter(dependency -> !dependency.getDescription().contains("has annotation member"))
               .map(dependency -> module(target(dependency)))
               .filter(module -> module.startsWith("feature.") && !module.equals(module(entry)))
@@ -218,15 +220,24 @@ class ArchitectureTest {
 
   @Test
   void shouldUseEachLibraryOnlyInItsPackages() {
+    Map<String, List<Dependency>> byTargetPackage =
+        CLASSES.stream()
+            .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+            .collect(groupingBy(dependency -> target(dependency).getPackageName()));
+
     LIBRARIES.forEach(
-        (library, users) ->
-            noClasses()
-                .that()
-                .resideOutsideOfPackages(
-                    users.stream().map(user -> BASE + user).toArray(String[]::new))
-                .should()
-                .dependOnClassesThat(resideInAnyPackage(library))
-                .check(CLASSES));
+        (library, users) -> {
+          var allowed =
+              resideInAnyPackage(users.stream().map(user -> BASE + user).toArray(String[]::new));
+          assertThat(
+                  byTargetPackage.keySet().stream()
+                      .filter(PackageMatcher.of(library)::matches)
+                      .flatMap(name -> byTargetPackage.get(name).stream())
+                      .filter(dependency -> !allowed.test(dependency.getOriginClass()))
+                      .map(Dependency::getDescription))
+              .as("uses of %s outside %s", library, users)
+              .isEmpty();
+        });
   }
 
   @Test
@@ -274,16 +285,16 @@ class ArchitectureTest {
 
   private static void assertNoDependency(BiPredicate<JavaClass, JavaClass> forbidden) {
     assertThat(
-            dependencies()
+            dependenciesOf(CLASSES.stream())
                 .filter(
                     dependency -> forbidden.test(dependency.getOriginClass(), target(dependency)))
                 .map(Dependency::getDescription))
         .isEmpty();
   }
 
-  /** Returns the dependencies between the server's classes. */
-  private static Stream<Dependency> dependencies() {
-    return CLASSES.stream()
+  /** Returns the dependencies of the given classes on the server's classes. */
+  private static Stream<Dependency> dependenciesOf(Stream<JavaClass> origins) {
+    return origins
         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
         .filter(dependency -> target(dependency).getPackageName().startsWith(BASE));
   }
@@ -302,11 +313,13 @@ class ArchitectureTest {
   }
 
   private static String layer(JavaClass type) {
-    return module(type).replaceFirst("\\..*", "");
+    return module(type).split("\\.", 2)[0];
   }
 
   /** Returns the layer and the package directly below it, such as "feature.search". */
   private static String module(JavaClass type) {
-    return type.getPackageName().substring(BASE.length()).replaceFirst("^(\\w+\\.\\w+)\\..*", "$1");
+    return MODULES_BY_PACKAGE.computeIfAbsent(
+        type.getPackageName(),
+        name -> name.substring(BASE.length()).replaceFirst("^(\\w+\\.\\w+)\\..*", "$1"));
   }
 }

@@ -1,16 +1,15 @@
 package io.kodama.platform.telemetry;
 
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaField;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.kodama.feature.notifications.PushStage;
 import io.kodama.model.PushKind;
 import java.lang.reflect.Field;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A scrape of a registry that has every metric of the server. */
 final class AllMetrics {
@@ -54,12 +53,13 @@ final class AllMetrics {
   /** Returns the {@link Meter} constants of all server classes. */
   private static List<Meter> declaredMeters() throws IllegalAccessException {
     List<Meter> meters = new ArrayList<>();
-    for (JavaClass type : new ClassFileImporter().importPath(Path.of("target", "classes"))) {
-      for (JavaField field : type.getFields()) {
-        if (field.getRawType().isAssignableTo(Meter.class)) {
-          Field constant = field.reflect();
-          constant.setAccessible(true);
-          meters.add((Meter) constant.get(null));
+    URI classes = Path.of("target", "classes").toUri();
+    for (Class<?> type :
+        ReflectionSupport.findAllClassesInClasspathRoot(classes, _ -> true, _ -> true)) {
+      for (Field field : type.getDeclaredFields()) {
+        if (Meter.class.isAssignableFrom(field.getType())) {
+          field.setAccessible(true);
+          meters.add((Meter) field.get(null));
         }
       }
     }

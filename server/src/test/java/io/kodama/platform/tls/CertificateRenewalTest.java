@@ -38,7 +38,7 @@ class CertificateRenewalTest {
   @BeforeAll
   static void createKeys() throws Exception {
     first = LocalhostCertificate.create(keys.resolve("first.p12"));
-    second = LocalhostCertificate.create(keys.resolve("second.p12"), "RSA", "+0d", 90);
+    second = LocalhostCertificate.create(keys.resolve("second.p12"), "RSA", 90);
   }
 
   @BeforeEach

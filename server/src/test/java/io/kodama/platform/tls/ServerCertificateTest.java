@@ -32,7 +32,7 @@ class ServerCertificateTest {
 
   @BeforeAll
   static void createKeys() throws Exception {
-    rsa = LocalhostCertificate.create(keys.resolve("rsa.p12"), "RSA", "+0d", 90);
+    rsa = LocalhostCertificate.create(keys.resolve("rsa.p12"), "RSA", 90);
     elliptic = LocalhostCertificate.create(keys.resolve("ec.p12"));
   }
 
@@ -125,7 +125,7 @@ class ServerCertificateTest {
   @CsvSource({"8, 2", "44, 11", "64, 16", "365, 30"})
   void shouldWarnOnlyWhenRenewalIsOverdue(int lifetimeDays, int noticeDays) throws Exception {
     LocalhostCertificate generated =
-        LocalhostCertificate.create(folder.resolve("short.p12"), "EC", "+0d", lifetimeDays);
+        LocalhostCertificate.create(folder.resolve("short.p12"), "EC", lifetimeDays);
     write(generated.certificatePem(), generated.keyPem());
     ServerCertificate certificate = ServerCertificate.read(files);
     Instant overdue = certificate.expiresAt().minus(Duration.ofDays(noticeDays));
