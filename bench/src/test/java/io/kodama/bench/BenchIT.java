@@ -77,6 +77,7 @@ class BenchIT {
   }
 
   @Test
+  @Tag("long")
   void shouldReportCapacityWithoutLosingMessages() throws Exception {
     BenchmarkResult result =
         BenchRunner.measure(
@@ -101,6 +102,7 @@ class BenchIT {
   }
 
   @Test
+  @Tag("long")
   void shouldDrainBurst() throws Exception {
     BenchmarkResult result = run("burst", "--users", "20", "--messages", "2000");
 
@@ -122,6 +124,7 @@ class BenchIT {
   }
 
   @Test
+  @Tag("long")
   void shouldDeliverToConnectionsOfSeveralGeneratorProcesses() throws Exception {
     BenchmarkResult result =
         run("connections", "--users", "350", "--processes", "2", "--seconds", "1");
@@ -133,6 +136,7 @@ class BenchIT {
   }
 
   @Test
+  @Tag("long")
   void shouldFanOutToAllRoomMembers() throws Exception {
     BenchmarkResult result = run("fanout", "--users", "200", "--messages", "50");
 
@@ -142,6 +146,7 @@ class BenchIT {
   }
 
   @Test
+  @Tag("long")
   void shouldCountLiveEventsForEveryServer() throws Exception {
     BenchmarkResult result = run("events", "--users", "20", "--seconds", "1", "--warm-up", "0");
 
@@ -152,6 +157,7 @@ class BenchIT {
   }
 
   @Test
+  @Tag("long")
   void shouldRunSoakScenario() throws Exception {
     BenchmarkResult result = run("soak", "--users", "30", "--seconds", "2");
 

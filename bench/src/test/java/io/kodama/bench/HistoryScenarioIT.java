@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the history scenario, which bulk-loads the server's database. */
-@Tag("system")
+@Tag("long")
 class HistoryScenarioIT {
 
   @TempDir static Path folder;

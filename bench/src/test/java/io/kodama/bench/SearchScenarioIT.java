@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the search scenario on bulk-loaded history. */
-@Tag("system")
+@Tag("long")
 class SearchScenarioIT {
 
   @TempDir static Path folder;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a short run of the slack scenario. */
-@Tag("system")
+@Tag("long")
 class SlackScenarioIT {
 
   @Test

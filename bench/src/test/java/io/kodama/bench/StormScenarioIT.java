@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the storm scenario, which kills the server. */
-@Tag("system")
+@Tag("long")
 class StormScenarioIT {
 
   @TempDir static Path folder;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the votes scenario in a small room. */
-@Tag("system")
+@Tag("long")
 class VotesScenarioIT {
 
   @TempDir static Path folder;
