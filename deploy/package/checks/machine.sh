@@ -8,13 +8,28 @@ supervisor= # the machine stops when this process exits
 init=       # the host PID of the machine's systemd
 cgroups=()
 
-create_machine() {
+bootstrap() { # bootstrap ARCHIVE
   # The optional packages are only downloaded: Kodama must work without them.
   # shellcheck disable=SC2016  # $1 is the hook's argument
   mmdebstrap --quiet --variant=minbase --aptopt='Acquire::Check-Valid-Until "false"' --aptopt='Acquire::Retries "3"' \
     --dpkgopt=force-unsafe-io --include=procps,systemd,systemd-container,dbus,sudo --skip=cleanup/apt \
     --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq install --download-only libheif-examples coturn nftables' \
-    bookworm "$root" >"$work/log" 2>&1 || fail "mmdebstrap could not create a Debian system: $(tail -n 20 "$work/log")"
+    --format=tar bookworm "$1" >"$work/log" 2>&1 || fail "mmdebstrap could not create a Debian system: $(tail -n 20 "$work/log")"
+}
+
+# The system is cached until the function above changes, or for a week, so that the check follows Debian's updates.
+create_machine() {
+  local cache=${XDG_CACHE_HOME:-$HOME/.cache}/kodama archive
+  archive=$cache/debian-$(dpkg --print-architecture)-$(declare -f bootstrap | sha256sum | cut -c 1-8).tar
+  mkdir -p "$cache"
+  find "$cache" -maxdepth 1 -name 'debian-*.tar*' -mtime +6 -delete
+  if [ ! -f "$archive" ]; then
+    bootstrap "$archive.$$"
+    mv "$archive.$$" "$archive"
+  fi
+  mkdir "$root"
+  tar --extract --numeric-owner --xattrs --xattrs-include='*' --file "$archive" --directory "$root" ||
+    fail "the cached Debian system could not be unpacked. Delete $archive and try again."
   echo chat >"$root/etc/hostname"
   echo '127.0.0.1 localhost chat' >"$root/etc/hosts"
 }
@@ -99,6 +114,6 @@ await() { # await WHAT COMMAND…: retries until it succeeds; the timeout only e
   local deadline=$((SECONDS + 300))
   until "${@:2}"; do
     [ "$SECONDS" -lt "$deadline" ] || fail "waited five minutes for $1"
-    sleep 0.3
+    sleep 1
   done
 }
