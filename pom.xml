@@ -54,6 +54,8 @@
       -XepOpt:NullAway:OnlyNullMarked=true -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF
       ${errorprone.unused}
     </errorprone>
+    <!-- The default test tier replaces this compiler argument, to stay within its budget. -->
+    <errorprone.tests>${errorprone} -Xep:NullAway:OFF</errorprone.tests>
     <!-- Disables the most expensive checks for libraries that Kodama does not use: Guava, Truth, Joda-Time, Protocol Buffers, RxJava,
          Flogger, Mockito, Android, AutoValue, JUnit 3 and 4, and Error Prone's own API and annotations. -->
     <errorprone.unused>
@@ -76,10 +78,14 @@
     <short.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</short.jvm>
     <!-- Set by scripts/test where the kernel offers transparent huge pages. -->
     <huge.pages/>
+    <password.cost/>
+    <!-- Set by the profile coverage. -->
+    <coverage.agent/>
     <!-- The default test tier. The profiles system-tier and long-tier select the others. -->
     <tests.included/>
     <tests.excluded>system | long</tests.excluded>
-    <server.forks>2</server.forks>
+    <!-- *Test: no I/O. *ContractTest, *IT: real services that the tests start. -->
+    <tests.classes>**/*Test.java,**/*IT.java</tests.classes>
     <!-- For cassandra, bench and verify. The default tier leaves them out, so the system tier also runs their untagged tests. -->
     <tool.tests.included/>
     <!-- The server's tests can be skipped separately, so that a second Maven process can run the other modules in parallel. -->
@@ -247,20 +253,18 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- All kinds of tests run in one execution per module, so that the final totals are complete. *Test: no I/O.
-                 *ContractTest, *IT: real services that the tests start. -->
             <includes>
-              <include>**/*Test.java</include>
-              <include>**/*IT.java</include>
+              <include>${tests.classes}</include>
             </includes>
             <groups>${tests.included}</groups>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <forkCount>1</forkCount>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <argLine>-Xms512m -Xmx1g ${huge.pages} ${short.jvm} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
+            <!-- With the default sizes, loading and compiling classes causes full collections. -->
+            <argLine>@{coverage.agent} -Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${short.jvm} ${password.cost} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <!-- JVM options for the servers that tests start. -->
             <environmentVariables>
-              <KODAMA_JAVA_OPTS>${short.jvm}</KODAMA_JAVA_OPTS>
+              <KODAMA_JAVA_OPTS>${short.jvm} ${password.cost}</KODAMA_JAVA_OPTS>
             </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -297,7 +301,6 @@
               <googleJavaFormat>
                 <version>1.36.1</version>
               </googleJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
         </plugin>
@@ -306,35 +309,48 @@
   </build>
 
   <profiles>
-    <!-- Test tiers: see CONTRIBUTING.md. A class can have tests in several tiers, so each tier has its own report files. -->
+    <!-- Test tiers: see CONTRIBUTING.md. -->
     <profile>
       <id>system-tier</id>
       <properties>
-        <surefire.reportNameSuffix>system</surefire.reportNameSuffix>
         <tests.included>system</tests.included>
+        <!-- Argon2 would take a third of the CPU time of a test server. The other tiers and the package check use the real cost. -->
+        <password.cost>-Dkodama.test.password-memory-kib=64</password.cost>
         <tests.excluded>long</tests.excluded>
-        <server.forks>1</server.forks>
       </properties>
     </profile>
     <profile>
       <id>long-tier</id>
       <properties>
-        <surefire.reportNameSuffix>long</surefire.reportNameSuffix>
         <tests.included>long</tests.included>
         <tool.tests.included>long</tool.tests.included>
         <tests.excluded/>
-        <server.forks>1</server.forks>
       </properties>
     </profile>
-    <!-- Runs the quality gates in a separate build directory, so that tests can run in parallel: mvn -Plint test-compile. -->
+    <!-- ./kodama test with the option coverage. Measures the test JVMs, not the processes that they start. -->
     <profile>
-      <id>lint</id>
-      <properties>
-        <maven.resources.skip>true</maven.resources.skip>
-        <mdep.skip>true</mdep.skip>
-      </properties>
+      <id>coverage</id>
       <build>
-        <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <configuration>
+              <propertyName>coverage.agent</propertyName>
+              <includes>
+                <include>io/kodama/**</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- Runs tests on the output of an earlier build and leaves it unchanged: mvn -P'prebuilt,!gates' compile surefire:test.
@@ -431,7 +447,7 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                    <arg>${errorprone.tests}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -471,7 +471,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>${server.forks}</forkCount>
           <skipTests>${skipServerTests}</skipTests>
           <systemPropertyVariables>
             <kodama.test.jar>${project.build.directory}/kodama.jar</kodama.test.jar>

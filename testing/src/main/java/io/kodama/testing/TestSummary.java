@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -24,49 +23,65 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** Summarizes the JUnit XML reports of Surefire and Vitest. Depends on the JDK only. */
+/**
+ * Summarizes the steps of a test run and the JUnit XML reports of Surefire and Vitest. Depends on
+ * the JDK only.
+ */
 public final class TestSummary {
 
   private static final int SLOWEST = 20;
 
-  /** CI keeps only the console output, so the first failures are printed with their cause. */
+  /** CI keeps only the console output, so the first failures are printed with their trace. */
   private static final int DETAILED_FAILURES = 5;
 
-  private static final int MAX_DETAIL_LINES = 60;
-  private static final int MAX_LINE_LENGTH = 240;
-  private static final Pattern FOREIGN_FRAME = Pattern.compile("\\tat (?!io\\.kodama\\.)");
-
   private final Map<String, Double> secondsBySuite = new HashMap<>();
-  private final List<String> failures = new ArrayList<>();
+  private final Map<String, Double> setupSecondsBySuite = new HashMap<>();
+  private final List<Step> steps = new ArrayList<>();
+  private final List<Failure> failedSteps = new ArrayList<>();
+  private final List<Failure> failures = new ArrayList<>();
   private final List<String> skips = new ArrayList<>();
   private int passed;
 
-  /** Prints the summary of the given report files, and exits with 1 unless the run succeeded. */
-  public static void main(String[] reports) throws IOException {
+  /** Takes the log directory and the report files. Exits with 1 unless the run succeeded. */
+  public static void main(String[] arguments) throws IOException {
     TestSummary summary = new TestSummary();
-    for (Path report : Arrays.stream(reports).map(Path::of).filter(Files::exists).toList()) {
+    summary.addSteps(Path.of(arguments[0]));
+    for (Path report :
+        Arrays.stream(arguments).skip(1).map(Path::of).filter(Files::exists).toList()) {
       summary.add(report);
     }
     summary.print(System.out);
     System.exit(summary.succeeded(Boolean.getBoolean("noSkips")) ? 0 : 1);
   }
 
+  void addSteps(Path logs) throws IOException {
+    for (Step step : Step.readAll(logs)) {
+      steps.add(step);
+      if (step.status() != 0) {
+        failedSteps.add(new Failure(step.name(), "step", step.cause()));
+      }
+    }
+  }
+
   void add(Path report) throws IOException {
     for (Element suite : elements(suites(report)).toList()) {
-      String seconds = suite.getAttribute("time").replace(",", "");
-      secondsBySuite.merge(
-          suite.getAttribute("name"),
-          seconds.isEmpty() ? 0 : Double.parseDouble(seconds),
-          Double::sum);
-      elements(suite.getElementsByTagName("testcase")).forEach(this::addCase);
+      List<Element> tests = elements(suite.getElementsByTagName("testcase")).toList();
+      double setup = seconds(suite) - tests.stream().mapToDouble(TestSummary::seconds).sum();
+      secondsBySuite.merge(suite.getAttribute("name"), seconds(suite), Double::sum);
+      setupSecondsBySuite.merge(suite.getAttribute("name"), Math.max(0, setup), Double::sum);
+      tests.forEach(this::addCase);
     }
+  }
+
+  private static double seconds(Element element) {
+    String seconds = element.getAttribute("time").replace(",", "");
+    return seconds.isEmpty() ? 0 : Double.parseDouble(seconds);
   }
 
   private void addCase(Element test) {
     String suite = test.getAttribute("classname");
     if (has(test, "failure") || has(test, "error")) {
-      String detail = failures.size() < DETAILED_FAILURES ? failureDetail(test) : "";
-      failures.add(suite + " " + test.getAttribute("name") + detail);
+      failures.add(new Failure(suite, test.getAttribute("name"), trace(test)));
     } else if (has(test, "skipped")) {
       Element skipped = (Element) test.getElementsByTagName("skipped").item(0);
       String reason = skipped.getAttribute("message");
@@ -76,18 +91,18 @@ public final class TestSummary {
     }
   }
 
-  private static String failureDetail(Element test) {
+  private static String trace(Element test) {
     return elements(test.getElementsByTagName(has(test, "failure") ? "failure" : "error"))
-        .flatMap(failure -> failure.getTextContent().lines())
-        .filter(line -> !line.isBlank() && !FOREIGN_FRAME.matcher(line).lookingAt())
-        .limit(MAX_DETAIL_LINES)
-        .map(line -> "\n      " + line.substring(0, Math.min(line.length(), MAX_LINE_LENGTH)))
-        .collect(joining());
+        .map(Element::getTextContent)
+        .collect(joining("\n"));
   }
 
   /** Returns whether at least one test passed and none failed or, if asked, was skipped. */
   boolean succeeded(boolean noSkips) {
-    return passed > 0 && failures.isEmpty() && (!noSkips || skips.isEmpty());
+    return passed > 0
+        && failures.isEmpty()
+        && failedSteps.isEmpty()
+        && (!noSkips || skips.isEmpty());
   }
 
   void print(PrintStream out) {
@@ -96,16 +111,29 @@ public final class TestSummary {
         .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
         .limit(SLOWEST)
         .forEach(
-            suite -> out.printf(Locale.ROOT, "%7.1f s  %s%n", suite.getValue(), suite.getKey()));
+            suite ->
+                out.printf(
+                    Locale.ROOT,
+                    "%7.1f s  %s (setup %.1f s)%n",
+                    suite.getValue(),
+                    suite.getKey(),
+                    setupSecondsBySuite.get(suite.getKey())));
+    out.println("\nSteps:");
+    steps.forEach(step -> out.println(step.formatTimes()));
+    failures.stream()
+        .limit(DETAILED_FAILURES)
+        .forEach(failure -> out.println("\n  " + failure.detail()));
     if (!skips.isEmpty()) {
       out.println("\nSkipped:");
       skips.stream()
           .collect(groupingBy(skip -> skip, TreeMap::new, counting()))
           .forEach((suite, count) -> out.printf(Locale.ROOT, "%7d in %s%n", count, suite));
     }
-    if (!failures.isEmpty()) {
+    List<String> failed =
+        Failure.list(Stream.concat(failedSteps.stream(), failures.stream()).toList());
+    if (!failed.isEmpty()) {
       out.println("\nFailed:");
-      failures.forEach(failure -> out.println("  " + failure));
+      failed.forEach(line -> out.println("  " + line));
     }
     out.printf(
         Locale.ROOT, "%n%d passed, %d failed, %d skipped%n", passed, failures.size(), skips.size());

@@ -63,16 +63,18 @@ public final class Watchdog {
     List<ProcessHandle> processes =
         run.descendants().filter(process -> !process.equals(ProcessHandle.current())).toList();
     try {
-      out.printf("FAILED   no test has logged for %d minutes%n", IDLE_TIMEOUT.toMinutes());
-      for (File log : logFiles()) {
-        List<String> lines = read(log.toPath()).lines().toList();
-        out.println("\nEnd of " + log + ":");
-        lines.stream().skip(Math.max(0, lines.size() - LOG_LINES)).forEach(out::println);
-      }
       for (ProcessHandle process : processes) {
         out.printf("%n%d %.200s%n", process.pid(), process.info().commandLine().orElse(""));
         if (process.info().command().orElse("").endsWith("/java")) {
           printMainThread(process, out);
+        }
+      }
+      out.printf("%nFAILED   no test has logged for %d minutes%n", IDLE_TIMEOUT.toMinutes());
+      for (File log : logFiles()) {
+        if (!Files.exists(logs.resolve(log.getName().replace(".log", ".step/passed")))) {
+          List<String> lines = read(log.toPath()).lines().toList();
+          out.println("\nEnd of " + log + ":");
+          lines.stream().skip(Math.max(0, lines.size() - LOG_LINES)).forEach(out::println);
         }
       }
     } finally {

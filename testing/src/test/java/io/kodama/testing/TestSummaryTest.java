@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TestSummaryTest {
 
@@ -24,8 +26,8 @@ class TestSummaryTest {
     add(
         """
         <testsuite name="RoomsIT" time="1,200.5">
-          <testcase classname="RoomsIT" name="passes"/>
-          <testcase classname="RoomsIT" name="throws"><error/></testcase>
+          <testcase classname="RoomsIT" name="passes" time="1,000"/>
+          <testcase classname="RoomsIT" name="throws"><error>disk full</error></testcase>
           <testcase classname="RoomsIT" name="a"><skipped message="not installed: redis"/></testcase>
           <testcase classname="RoomsIT" name="b"><skipped message="not installed: redis"/></testcase>
         </testsuite>
@@ -33,17 +35,17 @@ class TestSummaryTest {
     add(
         """
         <testsuites><testsuite name="chat.test.ts" time="2">
-          <testcase classname="chat.test.ts" name="fails"><failure/></testcase>
+          <testcase classname="chat.test.ts" name="fails"><failure>timeout</failure></testcase>
         </testsuite></testsuites>
         """);
 
     assertThat(printed())
         .containsSubsequence(
-            " 1200.5 s  RoomsIT",
-            "    2.0 s  chat.test.ts",
+            " 1200.5 s  RoomsIT (setup 200.5 s)",
+            "    2.0 s  chat.test.ts (setup 2.0 s)",
             "      2 in RoomsIT (not installed: redis)",
-            "  RoomsIT throws",
-            "  chat.test.ts fails",
+            "  RoomsIT throws: disk full",
+            "  chat.test.ts fails: timeout",
             "1 passed, 2 failed, 2 skipped");
     assertThat(summary.succeeded(false)).isFalse();
   }
@@ -63,7 +65,58 @@ class TestSummaryTest {
             "  RoomsIT throws",
             "      IOException: disk full",
             "      \tat io.kodama.RoomsIT.throws(RoomsIT.java:2)",
-            "      Caused by: ENOSPC");
+            "      Caused by: ENOSPC")
+        .contains("  RoomsIT throws: IOException: disk full Caused by: ENOSPC");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 15, 16, 100})
+  void shouldNameEveryFailedSuiteAndItsCauseInTheLastLines(int suites) throws IOException {
+    for (int i = 0; i < suites; i++) {
+      String test =
+          "<testcase classname='Suite%d' name='a'><error>cause\n%d.%s</error></testcase>"
+              .formatted(i, i, "\n\tat io.kodama.Frame".repeat(50));
+      add("<testsuite>" + test + test + "</testsuite>");
+    }
+
+    String end = String.join("\n", printed().reversed().subList(0, 35));
+
+    for (int i = 0; i < suites; i++) {
+      assertThat(end).containsPattern("Suite%d a( and 1 more)?: cause %d\\.".formatted(i, i));
+    }
+  }
+
+  @Test
+  void shouldPrintTheExcessOverACpuBudgetWithoutFailing() throws IOException {
+    add("<testsuite><testcase/></testsuite>");
+    addSteps("slow 0 9 10 5 12\nquick 0 2 1 1 12\nunbounded 0 9 10 5 0\n");
+
+    assertThat(printed())
+        .containsSequence(
+            "      9 s     15 s CPU  slow (3 s over its CPU budget)",
+            "      2 s      2 s CPU  quick",
+            "      9 s     15 s CPU  unbounded");
+    assertThat(summary.succeeded(true)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[WARNING] src/Room.java:[1,2] [UnusedMethod] Method 'a' is never used.",
+        "[ERROR] Failed to execute goal spotless:check",
+        "In scripts/test line 3:",
+        ".github/workflows/ci.yml:3:1: unexpected key",
+        "src/room.ts(1,2): error TS2322: wrong type",
+        "app/src/room.ts:1:2 lint/style/useConst",
+        "The package check failed: the service has restarted"
+      })
+  void shouldFindTheCauseOfAFailedStepInItsLog(String error) throws IOException {
+    add("<testsuite><testcase/></testsuite>");
+    Files.writeString(folder.resolve("check.log"), "progress\n" + error + "\nmore".repeat(50));
+    addSteps("check 1 0 0 0 0\n");
+
+    assertThat(printed()).contains("  check step: " + error + " more more");
+    assertThat(summary.succeeded(false)).isFalse();
   }
 
   @Test
@@ -75,8 +128,8 @@ class TestSummaryTest {
     assertThat(printed())
         .filteredOn(line -> line.contains(" s  Suite"))
         .hasSize(20)
-        .startsWith("   25.0 s  Suite25")
-        .endsWith("    6.0 s  Suite6");
+        .startsWith("   25.0 s  Suite25 (setup 25.0 s)")
+        .endsWith("    6.0 s  Suite6 (setup 6.0 s)");
   }
 
   @Test
@@ -95,6 +148,11 @@ class TestSummaryTest {
   @Test
   void shouldRejectATruncatedReport() {
     assertThatIOException().isThrownBy(() -> add("<testsuite>")).withMessageContaining("TEST.xml");
+  }
+
+  private void addSteps(String lines) throws IOException {
+    Files.writeString(folder.resolve("steps.txt"), lines);
+    summary.addSteps(folder);
   }
 
   private void add(String xml) throws IOException {

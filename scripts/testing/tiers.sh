@@ -1,0 +1,62 @@
+# shellcheck shell=bash disable=SC2154  # the options belong to scripts/test
+# The steps of each tier, in queue order: builds and linters, the default tier, then the system tier's longest suites first.
+# The columns are the step's name, the steps it needs, its lock, and its budget in CPU seconds on a 2.0 GHz Xeon.
+
+# The modules of the default tier. The system tier adds Cassandra, the load generator and the history checker.
+core=server,deploy/check
+
+queue_builds_and_linters() {
+  enqueue web-build - - 70 ./kodama build web
+  if has_tier default; then
+    ! has actionlint || enqueue workflow-lint - - 5 lint_workflows
+    ! has shellcheck || enqueue shell-lint - - 20 lint_shell
+  fi
+  if has_tier system; then
+    enqueue java-format - - 100 "${maven[@]}" spotless:check
+    enqueue java-build web-build - 450 build_and_lint_java 'classes test-classes' -T 2
+  else
+    enqueue java-format - - 90 "${maven[@]}" -pl "$core" -am spotless:check
+    enqueue java-build web-build - 250 build_and_lint_java classes -pl "$core" -am -Derrorprone.tests=-proc:none
+  fi
+  enqueue class-archive java-build - 30 archive_classes
+  if has_tier default && has node; then enqueue web-lint web-build - 40 npm run --prefix web check; fi
+}
+
+queue_default_tier() {
+  local journeys
+  journeys=$(cd web && grep -rlw --include='*.test.ts' journey e2e/test)
+  suite server-integration class-archive - 350 server_tests '-Dtests.classes=**/*IT.java'
+  suite server-unit class-archive - 150 server_tests '-Dtests.classes=**/*Test.java'
+  suite web-unit web-build - 100 web_tests '--project=!browser' '--tagsFilter=!long'
+  # shellcheck disable=SC2086  # no path contains a space
+  suite browser-journeys class-archive - 80 browser_tests $journeys --tagsFilter=journey
+  suite other-java java-build - 70 java_tests -pl "$core" -am -DskipServerTests
+}
+
+queue_system_tier() {
+  local tags=('--tagsFilter=!journey' '--tagsFilter=!long')
+  suite browser-system class-archive - 900 browser_tests "${tags[@]}" --maxWorkers=2 '--exclude=**/cluster.test.ts'
+  suite server-system class-archive - 700 server_tests -Psystem-tier '-Dtests.included=system & !cluster'
+  suite server-cluster class-archive cluster 500 server_tests -Psystem-tier '-Dtests.included=system & cluster'
+  queue_package_check
+  suite other-system class-archive cluster 500 java_tests -Psystem-tier -DskipServerTests -DskipVerifyTests
+  suite browser-cluster class-archive cluster 100 browser_tests e2e/test/cluster.test.ts "${tags[@]}"
+  # The run has a fixed length. On a busy machine, it would have time for fewer faults.
+  suite fault-injection class-archive alone 200 java_tests -Psystem-tier -pl verify -am -DskipTests -DskipVerifyTests=false
+}
+
+queue_package_check() {
+  ! $package || enqueue package-check class-archive - 400 ./kodama package --check target/packages
+}
+
+queue_long_tier() { # the speed budgets need an idle machine
+  suite long-java class-archive alone 0 java_tests -Plong-tier
+  ! has chromium || suite long-web class-archive alone 0 web_tests --tagsFilter=long
+}
+
+queue_tiers() {
+  queue_builds_and_linters
+  ! has_tier default || queue_default_tier
+  if has_tier system; then queue_system_tier; else queue_package_check; fi
+  ! has_tier long || queue_long_tier
+}

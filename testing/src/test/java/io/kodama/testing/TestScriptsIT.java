@@ -1,0 +1,91 @@
+package io.kodama.testing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the queue and the test selection in {@code scripts/testing}. */
+class TestScriptsIT {
+
+  @TempDir private Path folder;
+
+  @Test
+  void shouldRunTwoStepsAtOnceButNotTwoWithTheSameLock() throws Exception {
+    // The first and third steps wait for each other, so the free slot must skip the second.
+    List<String> output =
+        run(
+            """
+            mkfifo pipe
+            enqueue first - cluster 0 cat pipe
+            enqueue second - cluster 0 has_passed first
+            enqueue third - - 0 sh -c 'echo >pipe'
+            enqueue last - alone 0 eval 'has_passed second && has_passed third'
+            run_queue && echo passed
+            """);
+
+    assertThat(output).containsSubsequence("started  third", "started  second", "passed");
+  }
+
+  @Test
+  void shouldSkipOnlyTheStepsThatNeedAFailedStep() throws Exception {
+    List<String> output =
+        run(
+            """
+            enqueue build - - 0 exit 3
+            enqueue tests build - 0 true
+            enqueue lint - alone 0 true
+            run_queue || echo failed
+            """);
+
+    assertThat(output).contains("not run  tests: needs build", "failed");
+    assertThat(Step.readAll(folder))
+        .extracting(Step::name, Step::status)
+        .containsExactly(tuple("build", 3), tuple("lint", 0));
+  }
+
+  @Test
+  void shouldFailIfOneRepetitionFails() throws Exception {
+    assertThat(run("repeat=3; suite flaky - - 0 test != flaky-2; run_queue || echo failed"))
+        .endsWith("failed");
+    assertThat(Step.readAll(folder)).extracting(Step::status).containsExactly(0, 1, 0);
+  }
+
+  @Test
+  void shouldSelectTheJavaAndBrowserTestsOfAFeature() throws Exception {
+    List<String> output =
+        run(
+            """
+            mkdir -p server/src/test/java/linkpreviews web/e2e/test
+            touch server/src/test/java/{linkpreviews/FetchIT,LinkPreviewTest,RoomsIT}.java
+            touch web/e2e/test/{link-preview,rooms}.test.ts
+            echo 'describe("link previews", () => {' >web/e2e/test/embeds.test.ts
+            has_tier() { true; }
+            matching_files linkpreviews
+            """);
+
+    assertThat(output)
+        .containsExactlyInAnyOrder(
+            "server/src/test/java/linkpreviews/FetchIT.java",
+            "server/src/test/java/LinkPreviewTest.java",
+            "web/e2e/test/link-preview.test.ts",
+            "web/e2e/test/embeds.test.ts");
+  }
+
+  private List<String> run(String script) throws Exception {
+    String setup = "set -euo pipefail; logs=.; for file in \"$0\"/*.sh; do . \"$file\"; done\n";
+    Process bash =
+        new ProcessBuilder(
+                "bash", "-c", setup + script, Path.of("../scripts/testing").toRealPath().toString())
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(bash.getInputStream().readAllBytes(), UTF_8);
+    assertThat(bash.waitFor()).as(output).isZero();
+    return output.lines().toList();
+  }
+}
