@@ -10,6 +10,10 @@ password() { # password FILE: prints the password, generating it if needed
 }
 
 give() { # give PASSWORD FILE: copies a password for another service
+  # The service still expects the old password, so a lost or truncated original is restored from the copy.
+  if [ -s "$2" ]; then
+    case $(cat "$2") in "$(cat "$1" 2>/dev/null)"?*) cat "$2" >"$1" ;; esac
+  fi
   password "$1" >"$2"
 }
 
@@ -26,10 +30,11 @@ printf '{"redis://monitor@redis-1:6379": "%s", "redis://monitor@redis-2:6379": "
 give redis/password servers/redis-password
 
 password rabbitmq/cookie >/dev/null
-printf 'default_user = kodama\ndefault_pass = %s\n' "$(password rabbitmq/password)" >rabbitmq/user.conf
 give rabbitmq/password servers/rabbitmq-password
+printf 'default_user = kodama\ndefault_pass = %s\n' "$(password rabbitmq/password)" >rabbitmq/user.conf
 
 printf kodama >servers/s3-access-key
+give s3/secret-key servers/s3-secret-key
 cat >s3/s3proxy.conf <<CONF
 s3proxy.endpoint=http://0.0.0.0:8080
 s3proxy.authorization=aws-v2-or-v4
@@ -38,7 +43,6 @@ s3proxy.credential=$(password s3/secret-key)
 jclouds.provider=filesystem-nio2
 jclouds.filesystem.basedir=/data
 CONF
-give s3/secret-key servers/s3-secret-key
 
 give relay/secret servers/turn-secret
 

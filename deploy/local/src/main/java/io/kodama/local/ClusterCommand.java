@@ -119,8 +119,14 @@ final class ClusterCommand {
         before.isPresent() && !requested
             ? before.get()
             : ClusterPlan.fromBase(base, sizes, serverSettings);
+    ClusterDirectory directory = new ClusterDirectory(data.toAbsolutePath());
+    if (before.isEmpty() && portBase == null) {
+      directory.requireUnused();
+    }
+    directory.requireDatabase(highlyAvailable);
     if (before.isPresent() && !before.get().equals(plan)) {
-      prepareReconfiguration(before.get());
+      requireStopped(before.get());
+      directory.reconfigure(before.get(), plan, out()::println);
     }
     plan.write(data);
     if (monitoring) {
@@ -156,18 +162,11 @@ final class ClusterCommand {
             requested, Math.max(nodesBefore, store == null ? 0 : store.defaultCassandraNodes()));
   }
 
-  private void prepareReconfiguration(ClusterPlan before) {
+  private void requireStopped(ClusterPlan before) {
     if (cluster(before).components().stream().anyMatch(ClusterComponent::isRunning)) {
       throw new LocalClusterException(
           "A cluster with a different configuration is running. Stop it first: ./kodama cluster"
               + " down");
-    }
-    // Delete the state of the services that store each other's ports.
-    SystemPrograms.deleteRecursively(data.toAbsolutePath().resolve("epmd"));
-    for (int i = 1; i <= 3; i++) {
-      for (String kind : List.of("rabbit-", "redis-", "sentinel-")) {
-        SystemPrograms.deleteRecursively(data.toAbsolutePath().resolve(kind + i));
-      }
     }
   }
 

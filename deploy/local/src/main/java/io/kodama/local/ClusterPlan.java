@@ -179,7 +179,10 @@ record ClusterPlan(
       return Optional.of(JSON.readValue(file.toFile(), ClusterPlan.class));
     } catch (IOException e) {
       throw new LocalClusterException(
-          "Failed to read the cluster plan " + file + ". Delete " + folder + " to start over.", e);
+          "Failed to read the cluster plan "
+              + file
+              + ". Delete that file, and run 'cluster up' with --port-base and the other options of this cluster.",
+          e);
     }
   }
 

@@ -63,14 +63,38 @@ public final class PostgresGroup implements AutoCloseable {
   /** Returns the current primary, whether or not it is running. */
   public PostgresServer primary() {
     try {
-      String name =
-          Files.exists(primaryFile)
-              ? Files.readString(primaryFile).strip()
-              : members.getFirst().name();
-      return member(name);
+      String name = Files.exists(primaryFile) ? Files.readString(primaryFile).strip() : "";
+      return members.stream()
+          .filter(member -> member.name().equals(name))
+          .findFirst()
+          .orElseGet(this::initialPrimary);
     } catch (IOException e) {
       throw new LocalClusterException(
           "Failed to read the name of the PostgreSQL primary from " + primaryFile, e);
+    }
+  }
+
+  /** Returns the first member, unless another was promoted and the record of that is lost. */
+  private PostgresServer initialPrimary() {
+    List<String> candidates =
+        members.stream()
+            .filter(member -> member.hasData() && !member.isStandby())
+            .map(ClusterComponent::name)
+            .toList();
+    if (!candidates.stream().allMatch(members.getFirst().name()::equals)) {
+      throw new LocalClusterException(
+          "%s is missing or damaged. Write the name of the latest primary to it: %s."
+              .formatted(primaryFile, String.join(" or ", candidates)));
+    }
+    return members.getFirst();
+  }
+
+  /** Rejects an empty primary while another member has the data. */
+  void requireNoData(PostgresServer primary) {
+    if (members.stream().anyMatch(PostgresServer::hasData)) {
+      throw new LocalClusterException(
+          "The primary's database %s is missing. Copy it back, or start the standbys and promote one."
+              .formatted(primary.dataDirectory()));
     }
   }
 

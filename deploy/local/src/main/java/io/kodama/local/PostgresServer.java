@@ -85,6 +85,9 @@ public final class PostgresServer extends ClusterComponent {
     if (primary != this) {
       becomeStandbyOf(primary, data);
     } else if (!Files.exists(data)) {
+      if (group != null) {
+        group.requireNoData(this);
+      }
       initialise(data);
     }
     List<String> command = new ArrayList<>(SystemPrograms.unprivilegedPrefix());
@@ -108,15 +111,14 @@ public final class PostgresServer extends ClusterComponent {
   }
 
   /**
-   * Makes this server a standby. The data of a former primary is discarded, because it may have
+   * Makes this server a standby. The data of a former primary is moved aside, because it may have
    * diverged from its successor.
    */
   private void becomeStandbyOf(PostgresServer primary, Path data) throws IOException {
-    if (Files.exists(data.resolve("standby.signal"))) {
+    if (isStandby()) {
       return;
     }
     primary.start();
-    SystemPrograms.deleteRecursively(data);
     Path staging = stagingDirectory();
     List<String> copy = new ArrayList<>(SystemPrograms.unprivilegedPrefix());
     copy.addAll(
@@ -130,7 +132,18 @@ public final class PostgresServer extends ClusterComponent {
             "--wal-method=stream"));
     SystemPrograms.output(BASE_BACKUP_TIMEOUT, environment(), copy.toArray(String[]::new));
     Files.createFile(staging.resolve("standby.signal"));
+    if (hasData()) {
+      ClusterDirectory.moveAside(data);
+    }
     Files.move(staging, data);
+  }
+
+  boolean hasData() {
+    return Files.exists(dataDirectory());
+  }
+
+  boolean isStandby() {
+    return Files.exists(dataDirectory().resolve("standby.signal"));
   }
 
   /** Returns a staging directory, so that the data directory exists only once it is complete. */
