@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes the blobs of unreferenced files, and files that were not attached to a message in time.
  * Several instances can run concurrently, because deletion is idempotent.
+ *
+ * <p>It deletes only what the database lists as deleted or abandoned, never a blob that the
+ * database does not know.
  */
 final class FileCleaner implements AutoCloseable {
 
@@ -27,13 +30,20 @@ final class FileCleaner implements AutoCloseable {
    */
   private static final Duration UNATTACHED_TTL = Attachment.MAX_UNATTACHED_AGE.multipliedBy(2);
 
+  /** A deletion that is later than this was not merely delayed by a restart. */
+  private static final Duration OVERDUE_AFTER = Duration.ofMinutes(10);
+
+  /** The time for an administrator to notice that the wrong backup was restored. */
+  private static final Duration GRACE_PERIOD = Duration.ofDays(7);
+
   private static final int BATCH_SIZE = 500;
 
   private final BlobStore blobStore;
   private final FileStore store;
   private final InstantSource clock;
   private final Duration ttl;
-  private final PeriodicTask task = new PeriodicTask("file-remover", INTERVAL, this::runOnce);
+  private final PeriodicTask task = new PeriodicTask("file-remover", INTERVAL, this::poll);
+  private volatile boolean hasPostponed;
 
   /**
    * @param ttl how long unreferenced blobs are kept for backups
@@ -47,6 +57,26 @@ final class FileCleaner implements AutoCloseable {
 
   void start() {
     task.startDelayed();
+  }
+
+  /**
+   * Runs one scheduled pass. Overdue work at startup can mean that the database was restored, and
+   * that an upload that looks abandoned was attached after the backup. Such work is postponed.
+   */
+  void poll() {
+    if (!hasPostponed) {
+      int count =
+          store.postponeOverdue(
+              clock.instant().minus(UNATTACHED_TTL), ttl.plus(OVERDUE_AFTER), GRACE_PERIOD);
+      hasPostponed = true;
+      if (count > 0) {
+        LOG.info(
+            "Keeping {} deleted or abandoned uploads for {} more days, in case the database was restored from a backup",
+            count,
+            GRACE_PERIOD.toDays());
+      }
+    }
+    runOnce();
   }
 
   /** Deletes everything that is currently due. */

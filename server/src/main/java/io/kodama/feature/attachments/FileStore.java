@@ -37,6 +37,7 @@ public record FileStore(ChatDatabase database) {
   private static final Sql COUNT = Sql.of("count_files");
   private static final Sql DELETE_UNATTACHED_FILES = Sql.of("delete_unattached_files");
   private static final Sql LIST_DELETED_FILES = Sql.of("list_deleted_files");
+  private static final Sql POSTPONE_OVERDUE_FILES = Sql.of("postpone_overdue_files");
   private static final Sql MARK_FILES_PURGED = Sql.of("mark_files_purged");
 
   /**
@@ -204,6 +205,21 @@ public record FileStore(ChatDatabase database) {
         .set("millis", since.toMillis())
         .set("limit", limit)
         .all(row -> new FileId(row.getLong(1)));
+  }
+
+  /**
+   * Deletes the files that {@link #deleteUnattached} would, and keeps their content and that of the
+   * files from {@link #listDeleted} for an additional delay.
+   *
+   * @return the number of files
+   */
+  int postponeOverdue(Instant unattachedBefore, Duration deletedSince, Duration delay) {
+    return database
+        .query(POSTPONE_OVERDUE_FILES)
+        .set("before", unattachedBefore)
+        .set("millis", deletedSince.toMillis())
+        .set("delay_millis", delay.toMillis())
+        .update();
   }
 
   /** Records that the content of these files has been deleted. */

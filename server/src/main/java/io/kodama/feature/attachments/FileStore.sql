@@ -84,3 +84,15 @@ DELETE FROM removed_files WHERE file_id = ANY (:file_ids)
 -- name: delete_unattached_files
 -- Files that were uploaded before :before and never attached.
 DELETE FROM files WHERE file_id IN (SELECT file_id FROM files WHERE seq IS NULL AND created_at < :before LIMIT :limit)
+
+-- name: postpone_overdue_files
+-- Selects files like delete_unattached_files and list_deleted_files. The trigger on files keeps the rows inserted here.
+WITH unattached AS (DELETE FROM files WHERE seq IS NULL AND created_at < :before RETURNING file_id)
+INSERT INTO removed_files (file_id, removed_at)
+SELECT file_id, now() + :delay_millis * interval '1 ms' FROM (
+  SELECT file_id FROM unattached
+  UNION
+  SELECT file_id FROM removed_files r
+  WHERE removed_at <= now() - :millis * interval '1 ms' AND NOT EXISTS (SELECT FROM file_copies c WHERE c.blob_id = r.file_id)
+) overdue ORDER BY file_id
+ON CONFLICT (file_id) DO UPDATE SET removed_at = excluded.removed_at

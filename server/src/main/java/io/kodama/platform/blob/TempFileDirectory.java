@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,10 @@ public final class TempFileDirectory {
    * No file is left unwritten for this long, because an upload is aborted after 30 idle seconds.
    */
   private static final Duration ABANDONED_AFTER = Duration.ofDays(2);
+
+  /** Matches uploads and nightly backups in transit. The folder may also contain other files. */
+  private static final Pattern TEMP_NAME =
+      Pattern.compile("\\d{10,20}|\\.+kodama-.*\\.tar\\.gz(\\.unfinished)?");
 
   private final Path folder;
   private final DiskSyncQueue syncQueue;
@@ -41,7 +46,8 @@ public final class TempFileDirectory {
     Instant cutoff = Instant.now().minus(ABANDONED_AFTER);
     try (DirectoryStream<Path> old = Files.newDirectoryStream(folder)) {
       for (Path tempFile : old) {
-        if (Files.getLastModifiedTime(tempFile).toInstant().isBefore(cutoff)) {
+        if (TEMP_NAME.matcher(tempFile.getFileName().toString()).matches()
+            && Files.getLastModifiedTime(tempFile).toInstant().isBefore(cutoff)) {
           Files.deleteIfExists(tempFile);
           LOG.info("Removed the temporary file of an abandoned upload");
         }
