@@ -38,6 +38,7 @@ import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.NRTCachingDirectory;
+import org.apache.lucene.util.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +94,14 @@ final class LuceneIndex implements SearchIndex {
     config.setRAMBufferSizeMB(BUFFER_MB);
     config.setMaxFullFlushMergeWaitMillis(0);
     config.setCommitOnClose(false);
-    return new LuceneIndex(folder, directory, new IndexWriter(directory, config));
+    IndexWriter writer = null;
+    try {
+      writer = new IndexWriter(directory, config);
+      return new LuceneIndex(folder, directory, writer);
+    } catch (IOException e) {
+      IOUtils.closeWhileHandlingException(writer, directory);
+      throw e;
+    }
   }
 
   @Override

@@ -2,14 +2,20 @@ package io.kodama.feature.search.index.lucene;
 
 import io.kodama.feature.search.index.IndexDirectory;
 import io.kodama.feature.search.index.SearchIndex;
+import java.io.EOFException;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.apache.lucene.index.CorruptIndexException;
+import org.apache.lucene.index.IndexFormatTooOldException;
+import org.slf4j.LoggerFactory;
 
 /** Stores each index in a subdirectory that is named after its format and generation. */
 public final class LuceneIndexDirectory implements IndexDirectory {
@@ -61,7 +67,19 @@ public final class LuceneIndexDirectory implements IndexDirectory {
 
   @Override
   public SearchIndex open(long generation) throws IOException {
-    return LuceneIndex.open(folder(generation));
+    Path folder = Files.createDirectories(folder(generation));
+    try {
+      return LuceneIndex.open(folder);
+    } catch (CorruptIndexException
+        | IndexFormatTooOldException
+        | EOFException
+        | FileNotFoundException
+        | NoSuchFileException e) {
+      LoggerFactory.getLogger(LuceneIndexDirectory.class)
+          .warn("Rebuilding the damaged search index in {}: {}", folder, e.getMessage());
+      delete(generation);
+      return LuceneIndex.open(folder);
+    }
   }
 
   @Override
