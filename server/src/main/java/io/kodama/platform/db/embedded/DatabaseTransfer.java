@@ -19,6 +19,8 @@ import java.util.function.LongConsumer;
 public final class DatabaseTransfer {
 
   private static final String INSTALLATION_ID_KEY = "installation.id";
+  private static final String COPIED_STATE_KEY = "move.copied-state";
+  private static final Sql GET_STATE = Sql.of("get_state");
   private static final Sql GET_NEWEST_MESSAGE_ID = Sql.of("get_newest_message_id");
   private static final Sql HAS_USERS = Sql.of("has_users");
   private static final Sql OWNS_TABLES = Sql.of("owns_tables");
@@ -46,7 +48,14 @@ public final class DatabaseTransfer {
     boolean isCopy =
         from.getOrSetInstallationValue(INSTALLATION_ID_KEY, own)
             .equals(to.getOrSetInstallationValue(INSTALLATION_ID_KEY, own + "-other"));
-    return isCopy && newestMessageId(to) <= newestMessageId(from);
+    // Message IDs alone miss the target's writes if the source was also used after the copy.
+    boolean isUnchanged =
+        to.findInstallationValue(COPIED_STATE_KEY).map(targetState()::equals).orElse(true);
+    return isCopy && isUnchanged && newestMessageId(to) <= newestMessageId(from);
+  }
+
+  private String targetState() {
+    return to.query(GET_STATE).single(row -> row.getString(1));
   }
 
   private static long newestMessageId(Database database) {
@@ -66,6 +75,7 @@ public final class DatabaseTransfer {
     } catch (SQLException e) {
       throw new IOException(e.getMessage(), e);
     }
+    to.getOrSetInstallationValue(COPIED_STATE_KEY, targetState());
   }
 
   private static Connection connect(DbConfig config) throws SQLException {

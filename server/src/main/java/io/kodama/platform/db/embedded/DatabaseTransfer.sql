@@ -1,6 +1,10 @@
 -- name: get_newest_message_id
 SELECT coalesce(max(message_id), 0) FROM messages
 
+-- name: get_state
+-- Changes with every new user, room and message, wherever messages are stored.
+SELECT concat_ws(' ', (SELECT max(user_id) FROM users), max(room_id), sum(last_seq)) FROM rooms
+
 -- name: has_users
 SELECT EXISTS (SELECT FROM users)
 
