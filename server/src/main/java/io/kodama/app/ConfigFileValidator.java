@@ -45,7 +45,7 @@ public final class ConfigFileValidator {
     }
     Path keys = config.auth().keyFile();
     if (Files.exists(keys)) { // a missing key file is created
-      validate("auth.key-file", keys, () -> SigningKeys.loadOrCreate(keys));
+      validate("auth.key-file", keys, () -> readSigningKeys(keys));
     }
     config
         .get(CassandraSettings.GROUP)
@@ -65,6 +65,19 @@ public final class ConfigFileValidator {
     List<String> problems = new ConfigFileValidator(config, clock).problems();
     if (!problems.isEmpty()) {
       throw new StartupException(String.join("\n", problems));
+    }
+  }
+
+  private static void readSigningKeys(Path file) throws IOException {
+    try {
+      SigningKeys.loadOrCreate(file);
+    } catch (FileSystemException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new IOException(
+          e.getMessage()
+              + ". Delete the file to generate new keys at the next start, or restore it from a backup to keep access tokens valid.",
+          e);
     }
   }
 

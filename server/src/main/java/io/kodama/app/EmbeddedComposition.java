@@ -145,7 +145,9 @@ final class EmbeddedComposition implements ServerPorts {
                       unusable.getClass().getSimpleName(),
                       unusable.getMessage(),
                       System.getProperty("user.name"));
-          default -> "Failed to start PostgreSQL: " + cause.getMessage();
+          default ->
+              "Failed to start PostgreSQL: %s. If one of its files is damaged, see docs/admin/data-directory.md."
+                  .formatted(cause.getMessage());
         };
     StartupException failure = new StartupException(message, cause);
     return cause instanceof DataDirectoryInUseException

@@ -63,7 +63,7 @@ public final class Installation implements AutoCloseable {
    */
   public static Installation open(Config config) throws StartupException {
     if (config.composition() == Composition.EMBEDDED) {
-      requireInstallation(config.dataDir().toAbsolutePath().normalize());
+      requireInstallation(config);
     }
     Lifecycle lifecycle = new Lifecycle();
     AtomicBoolean isServerRunning = new AtomicBoolean();
@@ -94,14 +94,16 @@ public final class Installation implements AutoCloseable {
     }
   }
 
-  private static void requireInstallation(Path dataFolder) throws StartupException {
-    if (isInstallation(dataFolder)) {
-      return;
-    }
+  private static void requireInstallation(Config config) throws StartupException {
+    Path dataFolder = config.dataDir().toAbsolutePath().normalize();
     if (Files.isDirectory(dataFolder) && !Files.isExecutable(dataFolder)) {
       throw new StartupException(
           "The user %s does not have permission to open %s. Run the command with sudo."
               .formatted(System.getProperty("user.name"), dataFolder));
+    }
+    // The lock without a database belongs to a first start, which may still be in progress.
+    if (DataDirectoryCheck.run(config) || Files.exists(dataFolder.resolve("postgres/lock"))) {
+      return;
     }
     Path demo = dataFolder.resolve(DemoSettings.FOLDER);
     throw new StartupException(

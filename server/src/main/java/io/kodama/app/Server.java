@@ -44,6 +44,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -99,6 +100,7 @@ public final class Server implements AutoCloseable {
     lifecycle.onStop("metrics", metrics::close);
     try {
       HttpFrontend.requirePortAvailable(config.http());
+      checkDataDirectory();
       startAcme();
       ConfigFileValidator.requireValid(config, CLOCK);
       certificate = startCertificateRenewal();
@@ -231,6 +233,16 @@ public final class Server implements AutoCloseable {
     return config.roles().contains(role);
   }
 
+  private void checkDataDirectory() throws StartupException {
+    boolean hasDatabase =
+        config.composition() == Composition.EMBEDDED && DataDirectoryCheck.run(config);
+    if (hasDatabase && Files.notExists(config.auth().keyFile())) {
+      LOG.info(
+          "Generating new signing keys, because {} is missing. Existing access tokens become invalid",
+          config.auth().keyFile());
+    }
+  }
+
   private ServerPorts openPorts() throws StartupException {
     return switch (config.composition()) {
       case EMBEDDED -> EmbeddedComposition.open(config, metrics, readiness);
@@ -265,7 +277,8 @@ public final class Server implements AutoCloseable {
             config.roles().stream().map(role -> role.name().toLowerCase(Locale.ROOT)).toList(),
             Version.text(),
             CLOCK.instant());
-    Optional<NightlyBackups> nightly = NightlyBackups.of(config, metrics);
+    Optional<NightlyBackups> nightly =
+        NightlyBackups.of(config, ports.stores().database(), metrics);
     nightly.ifPresent(
         backups -> {
           lifecycle.onStop("the nightly backups", backups::close);

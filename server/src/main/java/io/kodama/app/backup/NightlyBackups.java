@@ -1,6 +1,8 @@
 package io.kodama.app.backup;
 
 import io.kodama.app.backup.BackupStorage.StoredBackup;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.feature.attachments.FileStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.FileTree;
 import io.kodama.platform.runtime.PeriodicTask;
@@ -19,14 +21,15 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Backs up an embedded server daily. Each backup is verified by a test restore before it is stored
- * and expired ones are deleted. A server that was down at the scheduled time catches up after it
- * starts.
+ * and expired ones in the {@link BackupCatalog} are deleted. A server that was down at the
+ * scheduled time catches up after it starts.
  */
 public final class NightlyBackups implements AutoCloseable {
 
@@ -44,6 +47,8 @@ public final class NightlyBackups implements AutoCloseable {
   private final Config config;
   private final LocalTime scheduledTime;
   private final BackupStorage storage;
+  private final BackupCatalog catalog;
+  private final FileStore uploads;
   private final InstantSource clock;
   private final ZoneId zone;
   private final PeriodicTask pollTask =
@@ -51,10 +56,17 @@ public final class NightlyBackups implements AutoCloseable {
   private volatile boolean isClosed;
   private Instant notBefore = Instant.MIN;
 
-  NightlyBackups(Config config, BackupStorage storage, InstantSource clock, ZoneId zone) {
+  NightlyBackups(
+      Config config,
+      ChatDatabase database,
+      BackupStorage storage,
+      InstantSource clock,
+      ZoneId zone) {
     this.config = config;
     this.scheduledTime = config.get(BackupSettings.GROUP).at().orElseThrow();
     this.storage = storage;
+    this.catalog = new BackupCatalog(database);
+    this.uploads = new FileStore(database);
     this.clock = clock;
     this.zone = zone;
   }
@@ -62,7 +74,7 @@ public final class NightlyBackups implements AutoCloseable {
   /**
    * Returns empty if nightly backups are not configured. The caller starts and closes the result.
    */
-  public static Optional<NightlyBackups> of(Config config, Metrics metrics) {
+  public static Optional<NightlyBackups> of(Config config, ChatDatabase database, Metrics metrics) {
     BackupConfig backupConfig = config.get(BackupSettings.GROUP);
     if (backupConfig.at().isEmpty()) {
       return Optional.empty();
@@ -73,7 +85,8 @@ public final class NightlyBackups implements AutoCloseable {
             .<BackupStorage>map(store -> new S3BackupStorage(store, metrics))
             .orElseGet(() -> new FolderBackupStorage(backupConfig.dir()));
     return Optional.of(
-        new NightlyBackups(config, storage, InstantSource.system(), ZoneId.systemDefault()));
+        new NightlyBackups(
+            config, database, storage, InstantSource.system(), ZoneId.systemDefault()));
   }
 
   /** Warns immediately if backups cannot be written. The first one starts after a minute. */
@@ -89,12 +102,13 @@ public final class NightlyBackups implements AutoCloseable {
 
   /** Returns the creation times of the stored backups. Blocks. */
   public List<Instant> times() throws IOException {
-    return listOwnBackups().stream().map(StoredBackup::createdAt).toList();
+    return listOldestFirst().stream().map(StoredBackup::createdAt).toList();
   }
 
-  private List<StoredBackup> listOwnBackups() throws IOException {
+  private List<StoredBackup> listOldestFirst() throws IOException {
     return storage.list().stream()
         .filter(backup -> NAME_PATTERN.matcher(backup.name()).matches())
+        .sorted(Comparator.comparing(StoredBackup::createdAt))
         .toList();
   }
 
@@ -116,6 +130,7 @@ public final class NightlyBackups implements AutoCloseable {
     try {
       Optional<Instant> newest = times().stream().max(Comparator.naturalOrder());
       if (newest.isEmpty() || newest.get().isBefore(lastScheduledTime())) {
+        catalog.adoptOnce(listOldestFirst());
         backUp();
         deleteExpired();
       }
@@ -154,7 +169,9 @@ public final class NightlyBackups implements AutoCloseable {
       long bytes = BackupWriter.write(config, tempFile);
       requireFreeSpace(config.dataDir(), database);
       long messages = RestoreCheck.run(tempFile, checkDirectory);
+      long missingUploads = MissingUploads.count(config, uploads);
       storage.store(tempFile, name);
+      catalog.add(name, missingUploads);
       LOG.info(
           "Wrote the backup {} ({} MB before compression, {} messages), verified by a test restore",
           name,
@@ -176,11 +193,19 @@ public final class NightlyBackups implements AutoCloseable {
 
   private void deleteExpired() throws IOException {
     Instant cutoff = clock.instant().minus(config.get(BackupSettings.GROUP).keep());
-    List<StoredBackup> oldestFirst =
-        listOwnBackups().stream().sorted(Comparator.comparing(StoredBackup::createdAt)).toList();
+    List<StoredBackup> oldestFirst = listOldestFirst();
+    Set<String> superseded = catalog.names();
     for (StoredBackup backup : oldestFirst.subList(0, Math.max(0, oldestFirst.size() - 1))) {
-      if (backup.createdAt().isBefore(cutoff)) {
+      if (!backup.createdAt().isBefore(cutoff)) {
+        break;
+      }
+      if (superseded.contains(backup.name())) {
         storage.delete(backup.name());
+        catalog.remove(backup.name());
+      } else {
+        LOG.warn(
+            "Keeping the expired backup {}, because it may have data that this server lacks. Delete it when you no longer need it",
+            backup.name());
       }
     }
   }

@@ -7,7 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,12 +45,13 @@ public final class PreUpgradeBackup {
             "This release migrates the database, and the previous release cannot read it afterward. There is not enough space for a pre-upgrade copy in %s (%,d MB free, %,d needed). Free up space, or make a backup and set backup.before-upgrade to false."
                 .formatted(folder, free / 1_000_000, needed / 1_000_000));
       }
-      List<Path> earlier = listFiles(folder);
+      List<Path> earlier =
+          FileTree.list(folder, "{kodama-schema-*.tar.gz,.kodama-schema-*.unfinished}");
       Path file = folder.resolve("kodama-schema-" + schema + ".tar.gz");
       LOG.info("Copying the database to {} before migrating it: {} MB", file, needed / 1_000_000);
       BackupWriter.write(config, file, BackupWriter.Contents.DATABASE);
       for (Path old : earlier) {
-        if (!old.equals(file)) {
+        if (!old.equals(file) && schemaOf(old) <= schemaOf(file)) {
           Files.deleteIfExists(old);
         }
       }
@@ -61,9 +63,9 @@ public final class PreUpgradeBackup {
     }
   }
 
-  private static List<Path> listFiles(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.toList();
-    }
+  /** A copy with a newer schema is from before a restore, and has data that this one lacks. */
+  private static int schemaOf(Path copy) {
+    Matcher number = Pattern.compile("\\d{1,9}").matcher(copy.getFileName().toString());
+    return number.find() ? Integer.parseInt(number.group()) : Integer.MAX_VALUE;
   }
 }

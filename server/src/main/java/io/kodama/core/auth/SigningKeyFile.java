@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -35,7 +36,11 @@ final class SigningKeyFile {
         Files.createTempFile(
             folder, ".keys", ".new", PosixFilePermissions.asFileAttribute(OWNER_ONLY));
     try {
-      Files.writeString(tempFile, new JWKSet(keys).toString(false));
+      Files.writeString(
+          tempFile,
+          new JWKSet(keys).toString(false),
+          StandardOpenOption.WRITE,
+          StandardOpenOption.SYNC);
       if (Files.exists(file)) {
         FileOwner.of(file).chown(tempFile);
         Files.setPosixFilePermissions(tempFile, Files.getPosixFilePermissions(file));

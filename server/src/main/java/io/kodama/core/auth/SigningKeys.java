@@ -10,6 +10,7 @@ import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.OctetSequenceKey;
 import com.nimbusds.jose.jwk.gen.OctetSequenceKeyGenerator;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ public record SigningKeys(List<JWK> keys) {
   static SigningKeys load(Path file) throws IOException {
     try {
       return of(JWKSet.parse(Files.readString(file)), file);
-    } catch (ParseException e) {
+    } catch (ParseException | CharacterCodingException e) {
       throw new IOException(file + " is not a JWK set", e);
     }
   }

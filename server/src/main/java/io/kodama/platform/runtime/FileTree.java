@@ -2,11 +2,13 @@ package io.kodama.platform.runtime;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,6 +30,18 @@ public final class FileTree {
     for (Path path : contents) {
       Files.delete(path);
     }
+  }
+
+  /** Returns the sorted entries that match a glob, or none if the path is not a directory. */
+  public static List<Path> list(Path folder, String glob) throws IOException {
+    List<Path> found = new ArrayList<>();
+    if (Files.isDirectory(folder)) {
+      try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, glob)) {
+        entries.forEach(found::add);
+      }
+    }
+    found.sort(null);
+    return found;
   }
 
   /** Copies a folder to a new one, with file modes and symbolic links. */

@@ -5,10 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
+import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.feature.attachments.FileStore;
+import io.kodama.model.Attachment;
+import io.kodama.model.Draft;
+import io.kodama.model.FileId;
+import io.kodama.model.Placement;
+import io.kodama.model.UserId;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.BackgroundJob;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -18,8 +26,10 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +49,14 @@ class NightlyBackupsIT {
   @TempDir private Path folder;
 
   private Instant now = MONDAY;
+
+  /** Holds the catalog and the list of uploads, so that each test starts with empty ones. */
+  private final StoreFixture store = new StoreFixture();
+
+  @AfterEach
+  void closeStore() {
+    store.close();
+  }
 
   @BeforeAll
   static void startServer() throws Exception {
@@ -80,7 +98,7 @@ class NightlyBackupsIT {
 
   /** Creates the backup job with the test clock, which determines the age of the files. */
   private NightlyBackups backups(Config config, BackupStorage destination) {
-    return new NightlyBackups(config, destination, () -> now, TOKYO);
+    return new NightlyBackups(config, store.database, destination, () -> now, TOKYO);
   }
 
   private List<String> backupFiles() throws IOException {
@@ -136,6 +154,84 @@ class NightlyBackupsIT {
             RestoreCheck.run(
                 folder.resolve("backups/kodama-2026-05-07T04-00.tar.gz"), folder.resolve("again")))
         .isZero();
+  }
+
+  private String storeOldBackup(int day) throws IOException {
+    String name = "kodama-2026-01-%02dT04-00.tar.gz".formatted(day);
+    Path file = Files.createFile(Files.createDirectories(folder.resolve("backups")).resolve(name));
+    Files.setLastModifiedTime(file, FileTime.from(MONDAY.minus(Duration.ofDays(100L - day))));
+    return name;
+  }
+
+  @Test
+  void shouldKeepExpiredBackupsWithDataThatTheServerLacks() throws IOException {
+    BackupCatalog catalog = new BackupCatalog(store.database);
+    catalog.add(storeOldBackup(1), 0);
+    String lastWithAllUploads = storeOldBackup(2);
+    catalog.add(lastWithAllUploads, 0);
+    String unknownToTheDatabase = storeOldBackup(3);
+    UserId ann = store.user();
+    Attachment lost =
+        new Attachment(new FileId(1), "plan.txt", "text/plain", 4, null, null, List.of());
+    store.files().registerPending(lost.fileId());
+    store
+        .files()
+        .add(
+            new FileStore.NewFile(
+                lost, store.group(List.of(ann)), ann, ByteBuffer.allocate(32), now));
+
+    try (NightlyBackups backups =
+        backups(
+            TestServers.config(data, Map.of("backup.at", "3:30")),
+            new FolderBackupStorage(folder.resolve("backups")))) {
+      runIfDue(backups);
+    }
+
+    assertThat(backupFiles())
+        .containsExactly(
+            lastWithAllUploads, unknownToTheDatabase, "kodama-2026-05-04T04-00.tar.gz");
+  }
+
+  @Test
+  void shouldAdoptOnlyBackupsFromTheTimeInWhichTheDatabaseWasUsed() {
+    UserId ann = store.user();
+    store.messages.append(
+        List.of(
+            new Draft(
+                store.group(List.of(ann)),
+                ann,
+                UUID.randomUUID(),
+                "text",
+                "x",
+                MONDAY,
+                null,
+                Placement.PLAIN,
+                List.of())));
+    BackupCatalog catalog = new BackupCatalog(store.database);
+
+    catalog.adoptOnce(
+        List.of(
+            new BackupStorage.StoredBackup("before the first user", Instant.EPOCH),
+            new BackupStorage.StoredBackup("in use", MONDAY.minusSeconds(1)),
+            new BackupStorage.StoredBackup("after the last message", MONDAY.plusSeconds(1)),
+            new BackupStorage.StoredBackup("newest", MONDAY.plusSeconds(2))));
+
+    assertThat(catalog.names()).containsExactly("in use");
+  }
+
+  @Test
+  void shouldReplaceOnlyOlderPreUpgradeBackups() throws Exception {
+    Path copies = Files.createDirectory(data.resolve("before-upgrade"));
+    for (String name :
+        List.of("kodama-schema-9.tar.gz", "kodama-schema-74.tar.gz", "mine.tar.gz")) {
+      Files.createFile(copies.resolve(name));
+    }
+
+    PreUpgradeBackup.write(TestServers.config(data, Map.of()), "50");
+
+    assertThat(copies.toFile().list())
+        .containsExactlyInAnyOrder(
+            "kodama-schema-50.tar.gz", "kodama-schema-74.tar.gz", "mine.tar.gz");
   }
 
   @Test

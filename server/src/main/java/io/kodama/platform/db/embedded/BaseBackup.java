@@ -92,10 +92,9 @@ public final class BaseBackup {
     } catch (SQLException e) {
       throw new IOException("the base backup of the database failed: " + e.getMessage(), e);
     }
-    for (String name : List.of("password", "initialised")) {
-      byte[] content = Files.readAllBytes(postgres.resolve(name));
-      target.add(name, content.length, new ByteArrayInputStream(content));
-    }
+    byte[] password = running.password().getBytes(StandardCharsets.UTF_8);
+    target.add("password", password.length, new ByteArrayInputStream(password));
+    target.add("initialised", 0, InputStream.nullInputStream());
     try (InputStream binaries = PostgresBinaries.openArchive()) {
       target.add(PostgresBinaries.ARCHIVE, binaries.available(), binaries);
     }

@@ -29,7 +29,8 @@ final class DataDirectoryCopyDetector {
    */
   boolean warnIfUnsafeCopy() throws IOException {
     boolean wasStopped = !Files.exists(data.resolve("postmaster.pid"));
-    if (wasStopped || !Files.exists(file) || Files.readString(file).strip().equals(inodeNumber())) {
+    String original = DatabaseFiles.read(file);
+    if (wasStopped || original.isEmpty() || original.equals(inodeNumber())) {
       return false;
     }
     LOG.warn(
@@ -42,7 +43,7 @@ final class DataDirectoryCopyDetector {
 
   /** Records the current directory as the original. */
   void markAsOriginal() throws IOException {
-    if (!Files.exists(file) || !Files.readString(file).strip().equals(inodeNumber())) {
+    if (!DatabaseFiles.read(file).equals(inodeNumber())) {
       Files.writeString(file, inodeNumber() + "\n");
     }
   }

@@ -2,12 +2,10 @@ package io.kodama.platform.db.embedded;
 
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.Backoff;
-import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -63,13 +61,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
     this.settings = Stream.concat(FEWER_PROCESSES.stream(), overrides.stream()).toList();
     this.lockFile = lockFile;
     password = folder.password();
-    DataDirectoryCopyDetector copyDetector = new DataDirectoryCopyDetector(folder);
-    copyDetector.warnIfUnsafeCopy();
-    OrphanedPostgres.terminate(folder.data());
-    new PostgresMajorUpgrade(folder, bin, commandPrefix).run();
-    initialise();
-    copyDetector.markAsOriginal();
-    PostgresBinaries.deleteOthers(folder.path(), bin);
     int candidatePort = freePort();
     PostgresProcess started = null;
     for (int attempt = 1; started == null; attempt++) {
@@ -85,7 +76,13 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
     port = candidatePort;
     process = started;
-    folder.restoreLogOwnership();
+    try {
+      folder.restoreLogOwnership();
+      DatabasePassword.verify(RunningPostgres.onPort(port, password), folder.passwordFile());
+    } catch (IOException | RuntimeException e) {
+      started.stop();
+      throw e;
+    }
   }
 
   /**
@@ -110,9 +107,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
       throws IOException {
     FileChannel lockFile = folder.lock();
     try {
-      Path bin = PostgresBinaries.unpack(folder.path());
-      folder.password();
-      folder.repair(bin);
+      folder.restoreLogOwnership();
+      Path bin = new DatabaseSetup(folder, commandPrefix).run();
       EmbeddedPostgres postgres =
           new EmbeddedPostgres(folder, bin, commandPrefix, overrides, lockFile);
       Thread.ofVirtual().name("postgres-supervisor").start(postgres::supervise);
@@ -194,15 +190,6 @@ public final class EmbeddedPostgres implements AutoCloseable {
       job.failed(e);
       return false;
     }
-  }
-
-  private void initialise() throws IOException {
-    if (Files.exists(folder.initializedMarker())) {
-      return;
-    }
-    FileTree.delete(folder.data());
-    Initdb.run(bin, commandPrefix, folder.data(), folder.passwordFile());
-    Files.createFile(folder.initializedMarker());
   }
 
   static int freePort() throws IOException {

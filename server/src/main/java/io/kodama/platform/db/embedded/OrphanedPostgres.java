@@ -85,10 +85,14 @@ public final class OrphanedPostgres {
    * then, and without the PID file the next postmaster would not know about them.
    */
   private static void awaitChildren(Path data) throws IOException {
-    if (!awaitCondition(
-        TIMEOUT, () -> SystemProcess.all("postgres").noneMatch(p -> runsIn(p, data)))) {
+    if (!awaitCondition(TIMEOUT, () -> !isRunningIn(data))) {
       throw new IOException("processes of a previous PostgreSQL are still running in " + data);
     }
+  }
+
+  /** Returns whether any PostgreSQL process uses the directory. */
+  static boolean isRunningIn(Path data) {
+    return Files.exists(data) && SystemProcess.all("postgres").anyMatch(p -> runsIn(p, data));
   }
 
   private static boolean runsIn(SystemProcess process, Path data) {

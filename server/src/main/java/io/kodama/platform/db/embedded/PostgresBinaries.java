@@ -6,6 +6,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -33,6 +34,9 @@ final class PostgresBinaries {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresBinaries.class);
   private static final String DIRECTORY_PREFIX = "programs-";
   private static final Pattern VERSION = Pattern.compile("\\) (\\d+)");
+
+  /** Records an installation's total size, which reveals a missing or truncated file. */
+  private static final String SIZE_FILE = "size";
 
   private PostgresBinaries() {}
 
@@ -67,7 +71,8 @@ final class PostgresBinaries {
   private static Path install(InputStream archive, Path folder, @Nullable Path cache)
       throws IOException {
     Path installation = folder.resolve(DIRECTORY_PREFIX + archive.available());
-    if (!Files.isDirectory(installation)) {
+    String recordedSize = DatabaseFiles.read(installation.resolve(SIZE_FILE));
+    if (recordedSize.isEmpty() || !recordedSize.equals(totalSize(installation))) {
       Path temporary = folder.resolve(DIRECTORY_PREFIX + "unpacking");
       FileTree.delete(temporary);
       if (cache == null) {
@@ -75,9 +80,23 @@ final class PostgresBinaries {
       } else {
         FileTree.copy(extractToCache(archive, cache), temporary);
       }
+      Files.writeString(temporary.resolve(SIZE_FILE), totalSize(temporary));
+      FileTree.delete(installation);
       Files.move(temporary, installation, StandardCopyOption.ATOMIC_MOVE);
     }
     return installation.resolve("bin");
+  }
+
+  /** Counts a symbolic link as its target, because a copy may have replaced it with that. */
+  private static String totalSize(Path installation) throws IOException {
+    try (Stream<Path> files =
+        Files.find(
+            installation,
+            Integer.MAX_VALUE,
+            (file, attributes) -> !attributes.isDirectory() && !file.endsWith(SIZE_FILE),
+            FileVisitOption.FOLLOW_LINKS)) {
+      return String.valueOf(files.mapToLong(file -> file.toFile().length()).sum());
+    }
   }
 
   /**
@@ -132,11 +151,7 @@ final class PostgresBinaries {
   }
 
   private static List<Path> listInstallations(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(file -> file.getFileName().toString().startsWith(DIRECTORY_PREFIX))
-          .toList();
-    }
+    return FileTree.list(folder, DIRECTORY_PREFIX + "*");
   }
 
   /**

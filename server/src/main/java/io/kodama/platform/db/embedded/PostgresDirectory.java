@@ -7,12 +7,9 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The directory of an embedded PostgreSQL. Creates it, locks it for one server, and repairs what
- * copying tends to lose: permissions, owners and empty directories. Not thread-safe.
+ * copying tends to lose: permissions and owners. Not thread-safe.
  */
 public final class PostgresDirectory {
 
@@ -32,30 +29,12 @@ public final class PostgresDirectory {
   private static final Set<PosixFilePermission> FORBIDDEN_PERMISSIONS =
       PosixFilePermissions.fromString("----w-rwx");
 
-  private static final Set<PosixFilePermission> DIRECTORY_PERMISSIONS =
+  static final Set<PosixFilePermission> DIRECTORY_PERMISSIONS =
       PosixFilePermissions.fromString("rwx------");
-  private static final Set<PosixFilePermission> FILE_PERMISSIONS =
+  static final Set<PosixFilePermission> FILE_PERMISSIONS =
       PosixFilePermissions.fromString("rw-------");
   private static final Set<PosixFilePermission> EXECUTABLE_PERMISSIONS =
       PosixFilePermissions.fromString("rwxr-xr-x");
-
-  /** Required directories that may be empty. Archives and object stores drop such directories. */
-  private static final List<String> REQUIRED_DIRECTORIES =
-      List.of(
-          "pg_commit_ts",
-          "pg_dynshmem",
-          "pg_logical/mappings",
-          "pg_logical/snapshots",
-          "pg_notify",
-          "pg_replslot",
-          "pg_serial",
-          "pg_snapshots",
-          "pg_stat",
-          "pg_stat_tmp",
-          "pg_tblspc",
-          "pg_twophase",
-          "pg_wal/archive_status",
-          "pg_wal/summaries");
 
   private final Path path;
   private final FileOwner owner;
@@ -95,7 +74,7 @@ public final class PostgresDirectory {
     return path.resolve("data");
   }
 
-  /** Returns the marker file that exists once {@link #data} is complete. */
+  /** Returns the marker file without which releases up to 0.3.0 delete {@link #data}. */
   Path initializedMarker() {
     return path.resolve("initialised");
   }
@@ -115,8 +94,13 @@ public final class PostgresDirectory {
    * @throws DataDirectoryInUseException if it is already locked
    */
   FileChannel lock() throws IOException {
+    Path file = path.resolve("lock");
+    if (Files.notExists(file) && OrphanedPostgres.isRunningIn(data())) {
+      // A server holds the lock on a deleted file. Its database must not be stopped as an orphan.
+      throw new DataDirectoryInUseException(path.resolve("..").normalize());
+    }
     FileChannel channel =
-        FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
       FileLock lock = channel.tryLock();
       if (lock != null) {
@@ -129,22 +113,9 @@ public final class PostgresDirectory {
     throw new DataDirectoryInUseException(path.resolve("..").normalize());
   }
 
-  /**
-   * Returns the password, generating it on first use. It is written atomically, because a partial
-   * password would make the database inaccessible.
-   */
+  /** Returns the password, or an empty string if it is lost. */
   String password() throws IOException {
-    Path file = passwordFile();
-    if (!Files.exists(file)) {
-      byte[] random = new byte[24];
-      new SecureRandom().nextBytes(random);
-      Path temporary = path.resolve("password-new");
-      Files.deleteIfExists(temporary);
-      Files.createFile(temporary, PosixFilePermissions.asFileAttribute(FILE_PERMISSIONS));
-      Files.writeString(temporary, Base64.getUrlEncoder().withoutPadding().encodeToString(random));
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-    return Files.readString(file).strip();
+    return DatabaseFiles.read(passwordFile());
   }
 
   /**
@@ -155,15 +126,12 @@ public final class PostgresDirectory {
    */
   void repair(Path bin) throws IOException {
     restoreOwnership();
-    Set<PosixFilePermission> passwordPermissions = Files.getPosixFilePermissions(passwordFile());
-    if (!FILE_PERMISSIONS.containsAll(passwordPermissions)) {
+    if (Files.exists(passwordFile())
+        && !FILE_PERMISSIONS.containsAll(Files.getPosixFilePermissions(passwordFile()))) {
       Files.setPosixFilePermissions(passwordFile(), FILE_PERMISSIONS);
     }
     for (String program : List.of("initdb", "postgres")) {
       makeExecutable(bin.resolve(program));
-    }
-    if (Files.exists(initializedMarker())) {
-      repairDataDirectory();
     }
   }
 
@@ -188,7 +156,7 @@ public final class PostgresDirectory {
     }
   }
 
-  private void repairDataDirectory() throws IOException {
+  void repairDataPermissions() throws IOException {
     Set<PosixFilePermission> current = Files.getPosixFilePermissions(data());
     if (current.stream().anyMatch(FORBIDDEN_PERMISSIONS::contains)
         || !current.containsAll(DIRECTORY_PERMISSIONS)) {
@@ -197,14 +165,6 @@ public final class PostgresDirectory {
           data());
       Files.setPosixFilePermissions(data(), DIRECTORY_PERMISSIONS);
     }
-    for (String name : REQUIRED_DIRECTORIES) {
-      Path folder = data().resolve(name);
-      if (!Files.exists(folder)) {
-        Files.createDirectories(
-            folder, PosixFilePermissions.asFileAttribute(DIRECTORY_PERMISSIONS));
-      }
-    }
-    restoreOwnership();
   }
 
   private static void makeExecutable(Path program) throws IOException {

@@ -5,6 +5,7 @@ import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Upgrades the data directory when a release ships a new major version of PostgreSQL, which cannot
  * read the old files. Both versions run side by side during the upgrade, each on its own directory.
  * The old directory is only read and is then kept, for example as {@code old-17}. After an
- * interruption, the next start resumes from the last completed step.
+ * interruption, the next start repeats or completes the upgrade.
  */
 final class PostgresMajorUpgrade {
 
@@ -37,6 +38,8 @@ final class PostgresMajorUpgrade {
   /** The new data and its indexes may need as much disk space as the old data, which is kept. */
   private static final double DISK_SPACE_FACTOR = 1.1;
 
+  private static final String COMPLETION_MARKER = "next/whole";
+
   private final PostgresDirectory folder;
   private final Path bin;
   private final List<String> commandPrefix;
@@ -49,19 +52,26 @@ final class PostgresMajorUpgrade {
     this.staging = folder.path().resolve("next");
   }
 
-  /** Upgrades the data if necessary. The directory must not be in use. */
-  void run() throws IOException {
+  /** Returns whether an interrupted upgrade left a complete new database in the directory. */
+  static boolean hasCompleteCopy(Path postgres) {
+    return Files.exists(postgres.resolve(COMPLETION_MARKER))
+        && Files.exists(postgres.resolve("next/data"));
+  }
+
+  /**
+   * Upgrades the data if necessary. The directory must not be in use.
+   *
+   * @param old the major version of the existing data
+   */
+  void run(String old) throws IOException {
     OrphanedPostgres.terminate(staging.resolve("data"));
-    if (Files.exists(completionMarker())) {
-      switchToNewData();
-    }
-    FileTree.delete(staging);
-    Optional<String> version = versionOf(folder.data());
-    if (version.isEmpty() || !Files.exists(folder.initializedMarker())) {
-      return;
-    }
-    String old = version.get();
+    FileTree.delete(staging); // even a complete copy is stale if the original was used since
     String bundled = PostgresBinaries.majorVersion(bin);
+    if (bundled.isEmpty()) {
+      throw new UnusableDataDirectoryException(
+          "Cannot run the PostgreSQL binaries. Delete %s, and the next start installs them again."
+              .formatted(bin.getParent()));
+    }
     if (!old.equals(bundled)) {
       if (Integer.parseInt(old) > Integer.parseInt(bundled)) {
         throw new UnusableDataDirectoryException(
@@ -70,10 +80,6 @@ final class PostgresMajorUpgrade {
       }
       upgrade(old, bundled);
     }
-  }
-
-  private Path completionMarker() {
-    return staging.resolve("whole");
   }
 
   /**
@@ -88,11 +94,6 @@ final class PostgresMajorUpgrade {
     return old;
   }
 
-  private static Optional<String> versionOf(Path data) throws IOException {
-    Path file = data.resolve("PG_VERSION");
-    return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
-  }
-
   private void upgrade(String old, String bundled) throws IOException {
     Path oldBin =
         PostgresBinaries.find(folder.path(), old)
@@ -102,11 +103,13 @@ final class PostgresMajorUpgrade {
                         "The data in %s is from PostgreSQL %s, whose binaries are missing from that directory. Start the Kodama release that wrote the data once, or restore a backup."
                             .formatted(folder.path(), old)));
     requireDiskSpace();
+    new DatabasePassword(folder).resetIfLost(oldBin, commandPrefix);
     Files.createDirectories(staging);
     folder.restoreOwnership();
     Initdb.run(bin, commandPrefix, staging.resolve("data"), folder.passwordFile());
     PostgresProcess from = start(folder.path(), oldBin);
     try {
+      DatabasePassword.verify(address(folder.path()), folder.passwordFile());
       PostgresProcess to = start(staging, bin);
       try {
         copy(address(folder.path()), address(staging), old, bundled);
@@ -121,7 +124,13 @@ final class PostgresMajorUpgrade {
     } finally {
       from.stop();
     }
-    Files.createFile(completionMarker());
+    Files.createFile(folder.path().resolve(COMPLETION_MARKER));
+    Path kept = Files.createDirectories(oldDataDirectory(old));
+    Files.move(folder.data(), kept.resolve("data"));
+    LOG.info(
+        "The PostgreSQL upgrade is complete. The old data remains in {}; delete it after you"
+            + " have checked the server",
+        kept);
     switchToNewData();
   }
 
@@ -207,21 +216,9 @@ final class PostgresMajorUpgrade {
     }
   }
 
-  /** Switches to the new data directory. An earlier start may have completed any of these steps. */
-  private void switchToNewData() throws IOException {
-    Path upgraded = staging.resolve("data");
-    if (Files.exists(upgraded)) {
-      Optional<String> version = versionOf(folder.data());
-      if (version.isPresent()) {
-        Path old = Files.createDirectories(oldDataDirectory(version.get()));
-        Files.move(folder.data(), old.resolve("data"));
-        LOG.info(
-            "The PostgreSQL upgrade is complete. The old data remains in {}; delete it after you"
-                + " have checked the server",
-            old);
-      }
-      Files.move(upgraded, folder.data());
-    }
+  /** Moves the complete copy into place, after the old data has been moved away. */
+  void switchToNewData() throws IOException {
+    Files.move(staging.resolve("data"), folder.data(), StandardCopyOption.ATOMIC_MOVE);
     FileTree.delete(staging);
     folder.restoreOwnership();
   }

@@ -1,7 +1,6 @@
 package io.kodama.platform.db.embedded;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,21 @@ public record RunningPostgres(String jdbcUrl, String user, String password) {
       return Optional.empty();
     }
     int port = Integer.parseInt(PostgresProcess.port(lines));
-    return Optional.of(onPort(port, Files.readString(folder.resolve("password")).strip()));
+    Path file = folder.resolve("password");
+    String password = DatabaseFiles.read(file);
+    if (password.isEmpty()) {
+      throw new UnusableDataDirectoryException(
+          file + " is missing or empty. Restart the server, which then sets a new password.");
+    }
+    RunningPostgres running = onPort(port, password);
+    try {
+      DatabasePassword.verify(running, file);
+      return Optional.of(running);
+    } catch (UnusableDataDirectoryException e) {
+      throw e;
+    } catch (IOException e) {
+      return Optional.empty(); // the PID file is stale, or the database is stopping
+    }
   }
 
   static RunningPostgres onPort(int port, String password) {

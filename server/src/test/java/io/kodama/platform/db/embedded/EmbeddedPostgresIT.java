@@ -170,6 +170,40 @@ class EmbeddedPostgresIT {
   }
 
   @Test
+  void shouldRejectSecondServerAfterLockFileWasDeleted() throws Exception {
+    ProcessHandle running = server();
+    Files.delete(folder.resolve("postgres/lock"));
+
+    assertThatThrownBy(() -> EmbeddedPostgres.start(folder))
+        .isInstanceOf(DataDirectoryInUseException.class);
+    assertThat(running.isAlive()).isTrue();
+  }
+
+  @Test
+  void shouldNamePasswordFileThatIsDamagedWhileRunning() throws IOException {
+    for (String rest : List.of("trunc", "")) {
+      Path file = Files.writeString(folder.resolve("postgres/password"), rest);
+
+      assertThatThrownBy(() -> RunningPostgres.find(folder)).hasMessageContaining(file.toString());
+    }
+  }
+
+  @Test
+  void shouldKeepUpgradedCopyThatWasNotMovedIntoPlace() throws Exception {
+    run("CREATE TABLE upgraded AS SELECT 42 AS answer");
+    postgres.close();
+    Path next = Files.createDirectory(folder.resolve("postgres/next"));
+    Files.move(folder.resolve("postgres/data"), next.resolve("data"));
+
+    assertThatThrownBy(() -> EmbeddedPostgres.start(folder))
+        .hasMessageContaining("missing or empty");
+
+    Files.createFile(next.resolve("whole"));
+    postgres = EmbeddedPostgres.start(folder);
+    assertThat(query("SELECT answer FROM upgraded")).isEqualTo("42");
+  }
+
+  @Test
   void shouldRestartPostgresOnSamePortWhenItDies() throws Exception {
     run("CREATE TABLE survived AS SELECT 42 AS answer");
     String url = postgres.jdbcUrl();

@@ -3,7 +3,6 @@ package io.kodama.platform.db.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,12 +78,22 @@ class MajorUpgradeIT {
   void shouldReportMissingBinariesAndKeepData() throws Exception {
     OlderPostgres.fill(folder, 100);
     PostgresDirectory postgres = PostgresDirectory.open(folder);
-    FileTree.delete(PostgresBinaries.find(postgres.path(), "17").orElseThrow().resolveSibling(""));
+    Path binaries = PostgresBinaries.find(postgres.path(), "17").orElseThrow().resolveSibling("");
+    Path away = Files.move(binaries, folder.resolve("away"));
 
     assertThatThrownBy(() -> EmbeddedPostgres.start(folder))
         .isInstanceOf(UnusableDataDirectoryException.class)
         .hasMessageContaining("PostgreSQL 17, whose binaries are missing");
 
     assertThat(postgres.data().resolve("PG_VERSION")).hasContent("17");
+
+    // The upgrade then succeeds, even without the marker and the password.
+    Files.move(away, binaries);
+    Files.delete(folder.resolve("postgres/initialised"));
+    Files.delete(folder.resolve("postgres/password"));
+
+    try (EmbeddedPostgres upgraded = EmbeddedPostgres.start(folder)) {
+      assertThat(content(upgraded)).anyMatch(table -> table.startsWith("messages 100 "));
+    }
   }
 }

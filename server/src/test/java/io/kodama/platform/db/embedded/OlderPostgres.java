@@ -29,7 +29,7 @@ final class OlderPostgres {
   static void fill(Path dataFolder, int messages) throws IOException, SQLException {
     PostgresDirectory folder = PostgresDirectory.open(dataFolder);
     Path bin = binaries(folder);
-    folder.password();
+    new DatabasePassword(folder).create();
     folder.restoreOwnership();
     List<String> unprivileged = folder.commandPrefix();
     Initdb.run(bin, unprivileged, folder.data(), folder.passwordFile());

@@ -33,6 +33,11 @@ class PostgresBinariesIT {
     PostgresBinaries.unpack(second, cache);
 
     assertThat(second.resolve(programs).resolve("marker")).as("copied from the cache").exists();
+
+    Files.write(second.resolve(programs).resolve("bin/postgres"), new byte[100]);
+    assertThat(PostgresBinaries.majorVersion(PostgresBinaries.unpack(second, cache)))
+        .as("reinstalled")
+        .isNotEmpty();
   }
 
   private static List<String> describe(Path folder) throws IOException {

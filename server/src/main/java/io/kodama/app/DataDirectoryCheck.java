@@ -1,0 +1,58 @@
+package io.kodama.app;
+
+import io.kodama.platform.config.Config;
+import io.kodama.platform.db.embedded.DatabasePresence;
+import io.kodama.platform.runtime.FileTree;
+import io.kodama.platform.runtime.StartupException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Rejects an embedded server's data directory if it has lost its database. Writes nothing. */
+final class DataDirectoryCheck {
+
+  private DataDirectoryCheck() {}
+
+  /**
+   * Runs the check.
+   *
+   * @return true if the database exists, and false if the directory is new
+   * @throws StartupException if only the other data of a server is left
+   */
+  static boolean run(Config config) throws StartupException {
+    Path folder = config.dataDir().toAbsolutePath().normalize();
+    DatabasePresence database = new DatabasePresence(folder.resolve("postgres"));
+    try {
+      if (database.exists()) {
+        return true;
+      }
+      database.requireNotLost(signsOfUse(config, folder));
+      return false;
+    } catch (IOException e) {
+      throw EmbeddedComposition.cannotStart(folder, e);
+    }
+  }
+
+  private static List<Path> signsOfUse(Config config, Path folder) throws IOException {
+    List<Path> signs =
+        new ArrayList<>(FileTree.list(folder, "{before-upgrade,postgres.unfinished}"));
+    // A first start writes the keys while it creates the database, and may have been interrupted.
+    if (FileTree.list(folder.resolve("postgres"), "{lock,password}").isEmpty()) {
+      signs.addAll(FileTree.list(folder, "keys.json"));
+    }
+    addIfContains(signs, config.filesDir().orElse(folder.resolve("files")), "[0-9a-f][0-9a-f]");
+    addIfContains(signs, folder.resolve("backups"), "kodama-*.tar.gz");
+    for (Path index : FileTree.list(folder.resolve("search"), "*")) {
+      addIfContains(signs, index, "lucene-*");
+    }
+    return signs;
+  }
+
+  private static void addIfContains(List<Path> signs, Path folder, String glob) throws IOException {
+    if (Files.isReadable(folder) && !FileTree.list(folder, glob).isEmpty()) {
+      signs.add(folder.toAbsolutePath().normalize());
+    }
+  }
+}

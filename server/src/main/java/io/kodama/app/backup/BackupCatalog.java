@@ -1,0 +1,62 @@
+package io.kodama.app.backup;
+
+import io.kodama.app.backup.BackupStorage.StoredBackup;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Lists the backups that may expire, because later backups of this database supersede them. The
+ * list is stored in the database itself. An empty or restored database therefore does not list the
+ * backups that have the data it lacks. Blocks.
+ */
+record BackupCatalog(Database database) {
+
+  private static final String STARTED_KEY = "backup.catalog";
+  private static final String ENTRY_PREFIX = "backup.written.";
+  private static final Sql LIST = Sql.of("list_backups");
+  private static final Sql REMOVE = Sql.of("remove_backup");
+  private static final Sql WAS_IN_USE_AT = Sql.of("was_in_use_at");
+
+  /**
+   * On the first call for a database, adds the backups from the time in which it was used. Releases
+   * up to 0.3.0 kept no catalog. The time is no proof, so the newest backup is never added.
+   */
+  void adoptOnce(List<StoredBackup> oldestFirst) {
+    if (database.findInstallationValue(STARTED_KEY).isPresent()) {
+      return;
+    }
+    for (StoredBackup backup : oldestFirst.subList(0, Math.max(0, oldestFirst.size() - 1))) {
+      if (database
+          .query(WAS_IN_USE_AT)
+          .set("time", backup.createdAt())
+          .single(row -> row.getBoolean(1))) {
+        add(backup.name(), 0);
+      }
+    }
+    database.getOrSetInstallationValue(STARTED_KEY, "true");
+  }
+
+  /** Adds a stored backup. If it lacks more uploads than the previous one, removes that entry. */
+  void add(String name, long missingUploads) {
+    entries().entrySet().stream()
+        .max(Map.Entry.comparingByKey())
+        .filter(previous -> previous.getValue() < missingUploads)
+        .ifPresent(previous -> remove(previous.getKey()));
+    database.getOrSetInstallationValue(ENTRY_PREFIX + name, String.valueOf(missingUploads));
+  }
+
+  void remove(String name) {
+    database.query(REMOVE).set("name", name).update();
+  }
+
+  Set<String> names() {
+    return entries().keySet();
+  }
+
+  private Map<String, Long> entries() {
+    return database.query(LIST).toMap(row -> row.getString(1), row -> row.getLong(2));
+  }
+}
