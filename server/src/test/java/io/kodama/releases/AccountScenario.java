@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * The part of a {@link ReleaseScenario} with sign-in methods, invitations, former users and
@@ -21,13 +22,12 @@ record AccountScenario(ReleaseScenario scene, ExternalServices counterparts) {
 
   private static final Map<String, String> PROOF = Map.of("password", PASSWORD);
 
-  void run() throws Exception {
+  void run() {
     twoFactor();
     passkey();
     identities();
     invitations();
     formerUsers();
-    settings();
   }
 
   /**
@@ -75,10 +75,10 @@ record AccountScenario(ReleaseScenario scene, ExternalServices counterparts) {
     scene.view("sakura", "/admin" + expected);
   }
 
-  private void invitations() throws Exception {
+  private void invitations() {
     Map<String, ?> toRoom = Map.of("uses", 3, "room_ids", List.of(scene.stored("room")));
     String code = scene.call("sakura", "POST", "/invites", toRoom).text("code");
-    register("invited", Map.of("invite", code)).requireSuccess();
+    String invited = id(register("invited", Map.of("invite", code)));
     scene.store("invitation", code);
     scene.store(
         "member's invitation", scene.call("hana", "POST", "/invites", Map.of()).text("code"));
@@ -88,6 +88,9 @@ record AccountScenario(ReleaseScenario scene, ExternalServices counterparts) {
 
     String forgetful = "/users/" + id(register("forgetful", Map.of()));
     scene.store("reset code", scene.admin("POST", forgetful + "/reset", null).text("code"));
+    scene.admin("PATCH", "/users/" + invited, Map.of("email", "invited@example.com"));
+    scene.calls().call("POST", "/auth/forgotten", null, Map.of("name", "invited")).requireSuccess();
+    scene.store("emailed reset code", counterparts.awaitEmail(Pattern.compile("/reset/([\\w-]+)")));
 
     scene.call("sakura", "POST", "/invites/letters", Map.of("emails", List.of("sent@example.com")));
     scene.store("emailed invitation", counterparts.awaitInvitation());
@@ -116,7 +119,8 @@ record AccountScenario(ReleaseScenario scene, ExternalServices counterparts) {
     scene.view("ken", "/users/" + id(former));
   }
 
-  private void settings() {
+  /** Call it after the last registration, because the email domains restrict registration. */
+  void settings() {
     scene.admin(
         "PATCH",
         "/settings",

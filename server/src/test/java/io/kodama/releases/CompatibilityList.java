@@ -54,11 +54,21 @@ public final class CompatibilityList {
    */
   public static void assertCompatible(
       String file, SortedMap<String, List<String>> current, Comparison comparison) {
+    assertCompatibleSince(1, file, current, comparison);
+  }
+
+  /** Checks a list that the releases before {@code firstRelease} do not have. */
+  static void assertCompatibleSince(
+      int firstRelease,
+      String file,
+      SortedMap<String, List<String>> current,
+      Comparison comparison) {
     Integer written = Integer.getInteger("kodama.release.write");
     if (written != null) {
       write(Release.of(written).folder().resolve(file), current);
     }
-    for (Release release : Release.all()) {
+    for (Release release :
+        Release.all().stream().filter(one -> one.number() >= firstRelease).toList()) {
       assertThat(violations(read(release.folder().resolve(file)), current, comparison))
           .as(
               "of %s, in %s, but not today (what changes on purpose gets its reason there: %s)",

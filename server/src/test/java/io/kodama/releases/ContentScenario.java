@@ -167,7 +167,7 @@ record ContentScenario(ReleaseScenario scene) {
   }
 
   /** Returns a square image in four colors. */
-  private static byte[] png(int size) throws IOException {
+  static byte[] png(int size) throws IOException {
     BufferedImage image = new BufferedImage(size, size, BufferedImage.TYPE_INT_RGB);
     for (int x = 0; x < size; x++) {
       for (int y = 0; y < size; y++) {

@@ -131,7 +131,7 @@ public final class DatabaseDump {
     return connection.unwrap(PGConnection.class).getCopyAPI();
   }
 
-  private static List<List<String>> query(Connection connection, String sql) throws SQLException {
+  static List<List<String>> query(Connection connection, String sql) throws SQLException {
     List<List<String>> rows = new ArrayList<>();
     try (Statement statement = connection.createStatement();
         ResultSet found = statement.executeQuery(sql)) {

@@ -7,6 +7,7 @@ import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.unboundid.ldap.sdk.LDAPException;
 import io.kodama.feature.signin.oidc.FakeIdentityProvider;
 import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
 import io.kodama.platform.outbound.StandardWebhook;
@@ -18,16 +19,18 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The systems that a recorded server connects to, all on loopback: an identity provider, an SMTP
- * server and a webhook receiver. Their ports change with every run, so an archive stores
- * placeholders instead of their addresses.
+ * server, an LDAP directory, and a webhook receiver that also serves a web page. Their ports change
+ * with every run, so an archive stores placeholders instead of their addresses.
  */
 public final class ExternalServices implements AutoCloseable {
 
@@ -35,6 +38,9 @@ public final class ExternalServices implements AutoCloseable {
 
   /** The receiver responds to this path with 503. */
   static final String FAILING = "/failing";
+
+  /** The receiver responds to this path with a web page that has a title and an image. */
+  static final String PAGE = "/page";
 
   static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -48,9 +54,12 @@ public final class ExternalServices implements AutoCloseable {
   private final HttpServer receiver;
   private final List<Request> received = new CopyOnWriteArrayList<>();
 
+  private final List<String> failingPaths = new CopyOnWriteArrayList<>(List.of(FAILING));
+  private final FakeDirectory directory = new FakeDirectory();
+
   private record Request(String path, Headers headers, String body) {}
 
-  public ExternalServices() throws IOException {
+  public ExternalServices() throws IOException, LDAPException {
     receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     receiver.createContext("/", this::receive);
     receiver.start();
@@ -62,12 +71,39 @@ public final class ExternalServices implements AutoCloseable {
       String path = exchange.getRequestURI().getPath();
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       received.add(new Request(path, exchange.getRequestHeaders(), body));
-      exchange.sendResponseHeaders(path.equals(FAILING) ? 503 : 204, -1);
+      byte[] content = new byte[0];
+      if (path.equals(PAGE)) {
+        exchange.getResponseHeaders().set("Content-Type", "text/html; charset=utf-8");
+        content =
+            """
+            <title>Cherry forecast</title><meta property="og:description" content="満開">
+            <meta property="og:site_name" content="Weather"><meta property="og:image" content="/image">
+            """
+                .getBytes(StandardCharsets.UTF_8);
+      } else if (path.equals("/image")) {
+        exchange.getResponseHeaders().set("Content-Type", "image/png");
+        content = ContentScenario.png(64);
+      }
+      if (content.length == 0) {
+        exchange.sendResponseHeaders(failingPaths.contains(path) ? 503 : 204, -1);
+      } else {
+        exchange.sendResponseHeaders(200, content.length);
+        exchange.getResponseBody().write(content);
+      }
     }
   }
 
-  /** Returns the server's settings. Push notifications are only logged, and late. */
-  public Map<String, String> settings() {
+  /** Makes the receiver respond to a path with 503, so that further events stay in the queue. */
+  void fail(String path) {
+    failingPaths.add(path);
+  }
+
+  FakeDirectory directory() {
+    return directory;
+  }
+
+  /** Returns the settings of a release's server. Push notifications are only logged, and late. */
+  public Map<String, String> settings(Release release) {
     Map<String, String> settings = new HashMap<>();
     settings.put("http.public-url", PUBLIC_URL);
     settings.put("limits.logins-burst", "1000");
@@ -81,6 +117,9 @@ public final class ExternalServices implements AutoCloseable {
     settings.put("mail.port", Integer.toString(mail.getSmtp().getPort()));
     settings.put("mail.security", "none");
     settings.put("mail.from", "chat@example.com");
+    if (release.number() >= 3) {
+      settings.putAll(directory.settings());
+    }
     return settings;
   }
 
@@ -101,23 +140,56 @@ public final class ExternalServices implements AutoCloseable {
 
   /** Signs in at the identity provider and returns the identity ticket that the server issues. */
   String identity(PlainApiClient calls, String subject) {
+    return identity(calls, subject, Map.of());
+  }
+
+  String identity(PlainApiClient calls, String subject, Map<String, ?> otherClaims) {
     PlainApiClient.Response start = calls.call("POST", "/auth/providers/company", null, null);
     Map<String, String> callback =
-        new HashMap<>(provider.signIn(start.text("url"), claims -> claims.subject(subject)));
+        new HashMap<>(
+            provider.signIn(
+                start.text("url"),
+                claims -> {
+                  otherClaims.forEach(claims::claim);
+                  claims.subject(subject);
+                }));
     callback.put("ticket", start.text("ticket"));
     return calls.call("POST", "/auth/providers/company/identity", null, callback).text("identity");
   }
 
   /** Waits for a request that contains the text and is signed with the secret. */
   void awaitSigned(String path, String secret, String text) {
-    await("a signed request to " + path + " with " + text)
+    awaitRequest(path, text, request -> isSigned(request, secret));
+  }
+
+  /** Waits for a request that contains the text and has a Slack signature. Returns its body. */
+  String awaitSlackSigned(String path, String secret, String text) {
+    return awaitRequest(path, text, request -> isSlackSigned(request, secret));
+  }
+
+  private String awaitRequest(String path, String text, Predicate<Request> signed) {
+    return await("a signed request to " + path + " with " + text)
         .atMost(TIMEOUT)
+        .pollDelay(Duration.ZERO)
         .until(
             () ->
                 received.stream()
-                    .filter(request -> request.path().equals(path))
-                    .filter(request -> isSigned(request, secret))
-                    .anyMatch(request -> request.body().contains(text)));
+                    .filter(request -> request.path().equals(path) && request.body().contains(text))
+                    .filter(signed)
+                    .toList(),
+            found -> !found.isEmpty())
+        .getFirst()
+        .body();
+  }
+
+  private static boolean isSlackSigned(Request request, String secret) {
+    byte[] mac =
+        StandardWebhook.hmac(
+            secret.getBytes(StandardCharsets.UTF_8),
+            "v0:" + request.headers().getFirst("X-Slack-Request-Timestamp") + ":",
+            request.body().getBytes(StandardCharsets.UTF_8));
+    return ("v0=" + HexFormat.of().formatHex(mac))
+        .equals(request.headers().getFirst("X-Slack-Signature"));
   }
 
   private static boolean isSigned(Request request, String secret) {
@@ -129,18 +201,31 @@ public final class ExternalServices implements AutoCloseable {
         .equals(request.headers().getFirst("webhook-signature"));
   }
 
-  /** Waits for the first email, an invitation, and returns its code. */
-  String awaitInvitation() throws Exception {
-    await("an email").atMost(TIMEOUT).until(() -> mail.getReceivedMessages().length > 0);
-    Part part = mail.getReceivedMessages()[0];
-    while (part.getContent() instanceof Multipart parts) {
-      part = parts.getBodyPart(0);
+  /** Waits for an emailed invitation and returns its code. */
+  String awaitInvitation() {
+    return awaitEmail(INVITATION);
+  }
+
+  /** Waits for an email that contains the pattern, and returns the pattern's first group. */
+  String awaitEmail(Pattern pattern) {
+    return await("an email with " + pattern)
+        .atMost(TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .until(() -> findInEmail(pattern), found -> !found.isEmpty());
+  }
+
+  private String findInEmail(Pattern pattern) throws Exception {
+    for (Part email : mail.getReceivedMessages()) {
+      Part part = email;
+      while (part.getContent() instanceof Multipart parts) {
+        part = parts.getBodyPart(0);
+      }
+      Matcher match = pattern.matcher(part.getContent().toString());
+      if (match.find()) {
+        return match.group(1);
+      }
     }
-    Matcher link = INVITATION.matcher(part.getContent().toString());
-    if (!link.find()) {
-      throw new AssertionError("no invitation in " + part.getContent());
-    }
-    return link.group(1);
+    return "";
   }
 
   /** Stops the SMTP server, so that further email stays in the queue. */
@@ -153,5 +238,6 @@ public final class ExternalServices implements AutoCloseable {
     mail.stop();
     receiver.stop(0);
     provider.close();
+    directory.close();
   }
 }

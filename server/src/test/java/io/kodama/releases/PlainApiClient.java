@@ -16,6 +16,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ public record PlainApiClient(HttpClient http, URI server) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String BASE = "/api/v1";
+  private static final Pattern OTHER_PROTOCOLS =
+      Pattern.compile("/(slack|scim|oauth|\\.well-known)/");
 
   /**
    * An HTTP response.
@@ -44,18 +47,31 @@ public record PlainApiClient(HttpClient http, URI server) {
       return body;
     }
 
+    /** Returns the error code, or an empty string. */
+    String code() {
+      return body.path("code").asText();
+    }
+
     public String text(String field) {
       return requireSuccess().get(field).textValue();
     }
   }
 
   /**
-   * @param path a path under {@code /api/v1}
+   * @param path a path under {@code /api/v1}, or the whole path of a Slack, SCIM or OAuth endpoint
    * @param body the JSON fields, or null for no body
    */
   public Response call(
       String method, String path, @Nullable String token, @Nullable Map<String, ?> body) {
     return send(method, path, token, body == null ? null : json(body), Map.of());
+  }
+
+  /** Sends a JSON-RPC request to the MCP endpoint. */
+  Response mcp(String token, String method, Map<String, ?> parameters) {
+    byte[] request =
+        json(Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", parameters));
+    return send(
+        "POST", "/mcp", token, request, Map.of("Accept", "application/json, text/event-stream"));
   }
 
   static byte[] json(Map<String, ?> body) {
@@ -75,7 +91,8 @@ public record PlainApiClient(HttpClient http, URI server) {
       byte @Nullable [] body,
       Map<String, String> headers) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(server.resolve(BASE + path))
+        HttpRequest.newBuilder(
+                server.resolve(OTHER_PROTOCOLS.matcher(path).lookingAt() ? path : BASE + path))
             .method(
                 method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body))
             .header("Content-Type", "application/json");

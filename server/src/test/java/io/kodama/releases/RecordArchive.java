@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.ServerProgram;
-import io.kodama.platform.db.embedded.RunningPostgres;
 import io.kodama.releases.PlainApiClient.Response;
 import io.kodama.releases.ReleaseArchive.RecordedResponse;
 import java.io.IOException;
@@ -21,18 +20,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.regex.Pattern;
 import org.flywaydb.core.api.MigrationVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,10 +40,6 @@ class RecordArchive {
 
   private static final Path JAR =
       Path.of(System.getProperty("kodama.server.jar", "target/kodama.jar"));
-
-  /** Tables that are empty unless a request is in progress or Cassandra is configured. */
-  private static final Set<String> MAY_BE_EMPTY =
-      Set.of("arriving_files", "file_moves", "remote_departures", "remote_erasures");
 
   /** Fields that depend on the day on which an archive is opened. */
   private static final List<String> VOLATILE = List.of("expires_at", "last_seen", "until");
@@ -70,14 +60,14 @@ class RecordArchive {
   @TempDir private Path work;
 
   private interface ScenarioAction {
-    void run(ReleaseScenario scenario, ExternalServices services, Connection database)
+    void run(ReleaseScenario scenario, ExternalServices services, ArchiveDatabase database)
         throws Exception;
   }
 
   /** Records a team that uses every feature. */
   @Test
   void recordTeam() throws Exception {
-    String rows =
+    Set<String> unused =
         record(
             "team",
             List.of(),
@@ -93,39 +83,46 @@ class RecordArchive {
                     command("apikey", "create", permission, "--rights=" + permission));
               }
               exhaustRetries(scenario, database);
+              new ModerationScenario(scenario, services).run();
+              new DirectoryScenario(scenario, services, database).run();
+              new TokenScenario(scenario).run();
+              new OAuthScenario(scenario).run();
+              new SlackScenario(scenario, services, database).run();
               scenario.configureDevices();
-              awaitRows(database, "push_notices");
-              awaitRows(database, "file_figures");
+              new MessagingScenario(scenario, services, database).run();
+              new PendingWorkScenario(scenario, services, database).run();
+              new AccountScenario(scenario, services).settings();
+              database.awaitRow("push_notices");
+              database.awaitRow("file_figures WHERE NOT EXISTS (SELECT FROM file_moves)");
             },
-            ReleaseScenario::deleteRoom);
+            (scenario, services, database) -> {
+              scenario.deleteRoom();
+              // The server skips locked rows and would otherwise purge the room soon.
+              database.execute("SELECT FROM deleted_rooms FOR UPDATE");
+              new PendingWorkScenario(scenario, services, database).startAndBlock();
+            });
 
-    assertThat(
-            Pattern.compile("(?m)^TRUNCATE (.*);")
-                .matcher(rows)
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1)
-                .split(", ", -1))
-        .as("every table needs rows: add what writes them to the scene")
-        .filteredOn(table -> !rows.contains("\nCOPY " + table + " "))
-        .isSubsetOf(MAY_BE_EMPTY);
+    assertThat(unused)
+        .as("every table and column needs a value: add the request that writes it to a scenario")
+        .isSubsetOf(
+            CompatibilityList.read(release.folder().resolveSibling("unrecorded.txt")).keySet());
   }
 
   /** Records a demo server that a new user went on to use. */
   @Test
   void recordDemo() throws Exception {
-    record("demo", List.of("--demo"), (scenario, _, _) -> scenario.join("mika"), scenario -> {});
+    record("demo", List.of("--demo"), (scenario, _, _) -> scenario.join("mika"), (_, _, _) -> {});
   }
 
   /**
-   * Records one archive and returns its rows.
+   * Records one archive and returns the tables and columns that it leaves unused.
    *
    * @param flags the flags for {@code kodama run}
-   * @param last runs after everything else, because the server soon cleans up the data it leaves
+   * @param last runs after everything else, in a transaction that can hold locks, because the
+   *     server soon cleans up the data it leaves
    */
-  private String record(
-      String name, List<String> flags, ScenarioAction action, Consumer<ReleaseScenario> last)
+  private Set<String> record(
+      String name, List<String> flags, ScenarioAction action, ScenarioAction last)
       throws Exception {
     Path folder = Files.createDirectories(release.data().resolve(name));
     try (ExternalServices services = new ExternalServices();
@@ -136,18 +133,18 @@ class RecordArchive {
           new PlainApiClient(http, URI.create("http://127.0.0.1:" + server.port()));
       ReleaseScenario scenario = new ReleaseScenario(calls);
       String postgres = Files.readString(data().resolve("postgres/data/PG_VERSION")).strip();
-      RunningPostgres database = RunningPostgres.find(data()).orElseThrow();
-      try (Connection connection =
-          DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password())) {
-        action.run(scenario, services, connection);
+      try (Connection connection = ReleasedDataDirectories.connect(data())) {
+        ArchiveDatabase database = new ArchiveDatabase(connection);
         String key = command("apikey", "create", "backend");
         String revoked = command("apikey", "create", "former");
+        scenario.store("former key", revoked);
+        action.run(scenario, services, database);
         command("apikey", "revoke", "former");
         Files.writeString(
             release.data().resolve(ReleaseArchive.SCHEMA),
             DatabaseDump.schema(connection, migrations()));
-        last.accept(scenario);
-        lockDeletedRooms(connection);
+        connection.setAutoCommit(false);
+        last.run(scenario, services, database);
         new ReleaseArchive(
                 postgres,
                 scenario.users(),
@@ -164,7 +161,7 @@ class RecordArchive {
         Files.writeString(
             folder.resolve(ReleaseArchive.KEYS),
             Files.readString(data().resolve(ReleaseArchive.KEYS)) + "\n");
-        return rows;
+        return database.unusedTablesAndColumns();
       }
     }
   }
@@ -172,8 +169,9 @@ class RecordArchive {
   private KodamaProcess server(List<String> flags, ExternalServices services) throws IOException {
     List<String> all = new ArrayList<>(flags);
     all.add("--data=" + data());
+    all.addAll(List.of("--db.timeout=5m", "--mail.missed-delay=1s", "--streams.idle-timeout=5s"));
     Path config = work.resolve("kodama.yaml");
-    new ObjectMapper().writeValue(config.toFile(), services.settings());
+    new ObjectMapper().writeValue(config.toFile(), services.settings(release));
     all.add("--config=" + config);
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = free.getLocalPort();
@@ -183,36 +181,18 @@ class RecordArchive {
   }
 
   /** Skips the day for which the server retries a failing outgoing webhook. */
-  private static void exhaustRetries(ReleaseScenario scenario, Connection connection)
-      throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      await()
-          .atMost(ExternalServices.TIMEOUT)
-          .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                statement.execute(
-                    "UPDATE listeners SET attempts = 100, due_at = now() WHERE attempts > 0");
-                JsonNode failed =
-                    scenario.get("sakura", scenario.stored("failed deliveries")).requireSuccess();
-                return !failed.findValues("seq").isEmpty();
-              });
-    }
-  }
-
-  /** Waits until a background job has written to the table. */
-  private static void awaitRows(Connection connection, String table) {
-    await(table)
-        .atMost(ExternalServices.TIMEOUT.multipliedBy(2))
-        .until(() -> !DatabaseDump.rows(connection, table, "1").isEmpty());
-  }
-
-  /** Locks the deleted rooms. The server skips locked rows and would otherwise purge them soon. */
-  private static void lockDeletedRooms(Connection connection) throws SQLException {
-    connection.setAutoCommit(false);
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("SELECT room_id FROM deleted_rooms FOR UPDATE");
-    }
+  private static void exhaustRetries(ReleaseScenario scenario, ArchiveDatabase database) {
+    await()
+        .atMost(ExternalServices.TIMEOUT)
+        .pollInterval(Duration.ofSeconds(1))
+        .until(
+            () -> {
+              database.execute(
+                  "UPDATE listeners SET attempts = 100, due_at = now() WHERE attempts > 0");
+              JsonNode failed =
+                  scenario.get("sakura", scenario.stored("failed deliveries")).requireSuccess();
+              return !failed.findValues("seq").isEmpty();
+            });
   }
 
   private Path data() {
@@ -223,7 +203,12 @@ class RecordArchive {
   private String command(String... arguments) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java")));
-    command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "-jar", JAR.toString()));
+    command.addAll(
+        List.of(
+            "-XX:TieredStopAtLevel=1",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-jar",
+            JAR.toString()));
     command.addAll(List.of(arguments));
     command.add("--data=" + data());
     Process process =
@@ -262,17 +247,23 @@ class RecordArchive {
           }
         }
       }
-      paths.addAll(scenario.views(person.username()));
-      for (String path : paths) {
-        Response answer = calls.get(path, person.accessToken());
-        for (String field : VOLATILE) {
-          answer.body().findParents(field).forEach(object -> ((ObjectNode) object).remove(field));
-        }
-        responses.add(
-            new RecordedResponse(person.username(), path, answer.status(), answer.body()));
-      }
+      paths.forEach(path -> responses.add(recordResponse(scenario, person.username(), path)));
     }
+    scenario
+        .views()
+        .forEach(
+            (caller, paths) ->
+                paths.forEach(path -> responses.add(recordResponse(scenario, caller, path))));
     return responses;
+  }
+
+  private static RecordedResponse recordResponse(
+      ReleaseScenario scenario, String caller, String path) {
+    Response answer = scenario.calls().get(path, scenario.token(caller));
+    for (String field : VOLATILE) {
+      answer.body().findParents(field).forEach(object -> ((ObjectNode) object).remove(field));
+    }
+    return new RecordedResponse(caller, path, answer.status(), answer.body());
   }
 
   private static List<String> migrations() throws IOException {

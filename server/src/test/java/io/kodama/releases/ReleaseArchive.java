@@ -21,8 +21,7 @@ import java.util.stream.Stream;
  *
  * @param apiKey the API key of an application backend
  * @param revokedApiKey a revoked API key
- * @param kept credentials and IDs by name, for {@link ReleasedCredentialsVerifier}; release 1 has
- *     none
+ * @param kept credentials and IDs by name, for {@link UpgradedServer}; release 1 has none
  * @param answers the recorded responses
  */
 public record ReleaseArchive(
@@ -50,8 +49,8 @@ public record ReleaseArchive(
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * @param username the user who sent the request
-   * @param get a path under {@code /api/v1}
+   * @param username the user who sent the request, or the name of a stored credential
+   * @param get a path, as for {@link PlainApiClient#call}
    */
   public record RecordedResponse(
       String username, String get, int status, @JsonProperty("answer") JsonNode answer) {}

@@ -3,25 +3,17 @@ package io.kodama.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jwt.JWTClaimsSet;
-import com.nimbusds.jwt.SignedJWT;
 import io.kodama.releases.PlainApiClient.Response;
 import io.kodama.releases.ReleaseArchive.RecordedResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.text.ParseException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Date;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -35,32 +27,19 @@ public final class ReleaseArchiveVerifier {
   private final PlainApiClient calls;
   private final ReleaseArchive archive;
 
-  /** Each user's archived access token by username, signed again as if it had just been issued. */
-  private final Map<String, String> accessTokens = new HashMap<>();
+  private final UpgradedServer server;
 
-  public ReleaseArchiveVerifier(PlainApiClient calls, ReleaseArchive archive, Path folder)
-      throws IOException, ParseException, JOSEException {
+  public ReleaseArchiveVerifier(
+      PlainApiClient calls,
+      ReleaseArchive archive,
+      Path folder,
+      ExternalServices services,
+      Connection database)
+      throws IOException, ParseException {
     this.calls = calls;
     this.archive = archive;
     JWKSet keys = JWKSet.parse(Files.readString(folder.resolve(ReleaseArchive.KEYS)));
-    for (ArchivedUser person : archive.people()) {
-      accessTokens.put(person.username(), renewed(person.accessToken(), keys));
-    }
-  }
-
-  private static String renewed(String accessToken, JWKSet keys)
-      throws ParseException, JOSEException {
-    SignedJWT old = SignedJWT.parse(accessToken);
-    Instant now = Instant.now();
-    SignedJWT token =
-        new SignedJWT(
-            old.getHeader(),
-            new JWTClaimsSet.Builder(old.getJWTClaimsSet())
-                .issueTime(Date.from(now))
-                .expirationTime(Date.from(now.plus(Duration.ofHours(1))))
-                .build());
-    token.sign(new MACSigner(keys.getKeyByKeyId(old.getHeader().getKeyID()).toOctetSequenceKey()));
-    return token.serialize();
+    server = new UpgradedServer(calls, archive, services, new ArchiveDatabase(database), keys);
   }
 
   /** Verifies that every recorded response is still returned, possibly with additional fields. */
@@ -68,7 +47,7 @@ public final class ReleaseArchiveVerifier {
     assertThat(archive.answers()).isNotEmpty();
     List<String> violations = new ArrayList<>();
     for (RecordedResponse recorded : archive.answers()) {
-      Response now = calls.get(recorded.get(), token(recorded.username()));
+      Response now = calls.get(recorded.get(), server.token(recorded.username()));
       String location = recorded.username() + " GET " + recorded.get();
       if (now.status() == recorded.status()) {
         compare(location, recorded.answer(), now.body(), violations);
@@ -108,15 +87,16 @@ public final class ReleaseArchiveVerifier {
    */
   public void verifySending() {
     String username = archive.people().getFirst().username();
-    for (JsonNode room : get(username, "/rooms?limit=500").get("rooms")) {
+    JsonNode userId = server.get(username, "/users/me").get("user_id");
+    for (JsonNode room : server.get(username, "/rooms?limit=500").get("rooms")) {
       String messages = "/rooms/" + room.get("room_id").textValue() + "/messages";
       long last = room.get("last_seq").longValue();
       JsonNode old = room.path("last_message");
-      if (old.path("user_id").equals(get(username, "/users/me").get("user_id"))) {
+      if (old.path("user_id").equals(userId)) {
         post(username, messages, old.get("client_id").textValue(), "sent again");
       }
       post(username, messages, UUID.randomUUID().toString(), "また来ました");
-      JsonNode added = get(username, messages + "?after_seq=" + last).get("messages");
+      JsonNode added = server.get(username, messages + "?after_seq=" + last).get("messages");
       assertThat(added).as(messages + " after " + last).hasSize(1);
       assertThat(added.get(0).get("seq").longValue()).isEqualTo(last + 1);
       assertThat(added.get(0).get("content").textValue()).isEqualTo("また来ました");
@@ -149,23 +129,24 @@ public final class ReleaseArchiveVerifier {
         .isEqualTo(UNAUTHENTICATED);
   }
 
-  /** Uses every other credential of the archive. Does nothing for an archive without any. */
-  public void useCredentials(ExternalServices services) throws Exception {
-    if (!archive.kept().isEmpty()) {
-      new ReleasedCredentialsVerifier(calls, archive, services, this::token).run();
+  /** Uses every other credential of a team's archive, and continues its unfinished work. */
+  public void useFeatures(Release release) throws Exception {
+    if (release.number() >= 2) {
+      new ReleasedCredentialsVerifier(calls, archive, server.services(), server::token).run();
     }
-  }
-
-  private String token(String username) {
-    return Objects.requireNonNull(accessTokens.get(username));
-  }
-
-  private JsonNode get(String username, String path) {
-    return calls.get(path, token(username)).requireSuccess();
+    if (release.number() >= 3) {
+      PendingWorkScenario.verify(server);
+      MessagingScenario.verify(server);
+      ModerationScenario.verify(server);
+      TokenScenario.verify(server);
+      OAuthScenario.verify(server);
+      SlackScenario.verify(server);
+      DirectoryScenario.verify(server);
+    }
   }
 
   private void post(String username, String path, String clientId, String content) {
     Map<String, ?> body = Map.of("client_id", clientId, "content", content);
-    calls.call("POST", path, token(username), body).requireSuccess();
+    server.call(username, "POST", path, body).requireSuccess();
   }
 }

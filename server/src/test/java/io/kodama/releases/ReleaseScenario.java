@@ -1,6 +1,9 @@
 package io.kodama.releases;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.client.KodamaClient;
+import io.kodama.client.KodamaListener;
+import io.kodama.client.TokenSupplier;
 import io.kodama.releases.PlainApiClient.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A team that uses every feature through the HTTP API, to produce the archive of a release. Add
- * each new kind of data here or to {@link ContentScenario}, {@link AccountScenario} or {@link
- * IntegrationScenario}, so that the next release records it.
+ * each new kind of data here or to another scenario that {@link RecordArchive} runs, so that the
+ * next release records it.
  */
 final class ReleaseScenario {
 
@@ -45,8 +48,9 @@ final class ReleaseScenario {
     this.calls = calls;
   }
 
+  /** Returns the users whose accounts and rooms are recorded. */
   List<ArchivedUser> users() {
-    return List.copyOf(users.values());
+    return users.values().stream().filter(user -> !stored.containsKey(user.username())).toList();
   }
 
   List<String> rooms() {
@@ -65,8 +69,9 @@ final class ReleaseScenario {
     return Objects.requireNonNull(ids.get(username));
   }
 
-  String token(String username) {
-    return user(username).accessToken();
+  /** Returns the credential of a username or a stored name. */
+  String token(String name) {
+    return stored.containsKey(name) ? stored(name) : user(name).accessToken();
   }
 
   /** Stores a credential or ID in the archive. */
@@ -82,13 +87,41 @@ final class ReleaseScenario {
     return stored;
   }
 
-  /** Adds paths whose responses to this user are recorded at the end of the scenario. */
+  /**
+   * Adds paths whose responses to this user or stored credential are recorded at the end of the
+   * scenario.
+   */
   void view(String username, String... paths) {
-    views(username).addAll(List.of(paths));
+    views.computeIfAbsent(username, _ -> new ArrayList<>()).addAll(List.of(paths));
   }
 
-  List<String> views(String username) {
-    return views.computeIfAbsent(username, _ -> new ArrayList<>());
+  Map<String, List<String>> views() {
+    return views;
+  }
+
+  /** Stores a signed link, and the subject that its signature covers. */
+  void storeLink(String name, String path, String subject) {
+    store(name, path);
+    store(name + " subject", subject);
+  }
+
+  /** Opens a WebSocket connection. */
+  KodamaClient connect(String username, KodamaListener listener) {
+    KodamaClient client =
+        KodamaClient.builder(
+                calls.server(), TokenSupplier.fixed(token(username)), user(username).device())
+            .calls()
+            .ephemeral()
+            .listener(listener)
+            .connect();
+    client.online().toCompletableFuture().join();
+    return client;
+  }
+
+  /** Registers a user of whom only the access token and explicit views are recorded. */
+  void signUpUnlisted(String username) {
+    signUp(username, AccountScenario.PASSWORD, username);
+    store(username, token(username));
   }
 
   /** Registers the users. The first becomes the administrator. */
@@ -301,7 +334,7 @@ final class ReleaseScenario {
   }
 
   Response call(String username, String method, String path, @Nullable Map<String, ?> body) {
-    Response response = calls.call(method, path, user(username).accessToken(), body);
+    Response response = calls.call(method, path, token(username), body);
     response.requireSuccess();
     return response;
   }

@@ -2,8 +2,10 @@ package io.kodama.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.client.KodamaClient;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -53,7 +55,9 @@ public final class ReleasedClientPrograms {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter diagnostics = new StringWriter();
     List<String> options = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
-    options.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    // The compiler would index every jar of the server's class path.
+    URL client = KodamaClient.class.getProtectionDomain().getCodeSource().getLocation();
+    options.addAll(List.of("-cp", Path.of(URI.create(client.toString())).toString()));
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
       boolean compiled =
           compiler

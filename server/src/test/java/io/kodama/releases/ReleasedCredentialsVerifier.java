@@ -99,7 +99,7 @@ record ReleasedCredentialsVerifier(
         Map.of("username", username, "password", AccountScenario.PASSWORD, "invite", invitation));
   }
 
-  private void useInvitations() throws Exception {
+  private void useInvitations() {
     String token = register("by-link", stored("invitation")).text("access_token");
     calls.get("/rooms/" + stored("room"), token).requireSuccess();
     assertSignedIn(register("by-member", stored("member's invitation")), "by-member");
@@ -187,12 +187,9 @@ record ReleasedCredentialsVerifier(
   }
 
   private void useMcpTokens() {
-    byte[] request = PlainApiClient.json(Map.of("jsonrpc", "2.0", "id", 1, "method", "tools/list"));
-    Map<String, String> accept = Map.of("Accept", "application/json, text/event-stream");
-    JsonNode tools =
-        calls.send("POST", "/mcp", stored("MCP token"), request, accept).requireSuccess();
+    JsonNode tools = calls.mcp(stored("MCP token"), "tools/list", Map.of()).requireSuccess();
     assertThat(tools.at("/result/tools")).isNotEmpty();
-    assertThat(calls.send("POST", "/mcp", stored("revoked MCP token"), request, accept).status())
+    assertThat(calls.mcp(stored("revoked MCP token"), "tools/list", Map.of()).status())
         .isEqualTo(401);
   }
 

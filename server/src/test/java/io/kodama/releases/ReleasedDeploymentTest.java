@@ -1,5 +1,7 @@
 package io.kodama.releases;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -19,7 +21,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
  * Checks that the released deployment interface still exists: the environment variables of scripts
- * and containers, the Compose services and volumes, and the Helm chart values.
+ * and containers, the Compose services, profiles and volumes, and the Helm chart values.
  */
 class ReleasedDeploymentTest {
 
@@ -30,13 +32,15 @@ class ReleasedDeploymentTest {
           "kodama",
           "deploy/image/kodama",
           "deploy/package/command",
+          "deploy/package/kodama-relay.service",
+          "deploy/coturn/start.sh",
           "deploy/compose/compose.yaml",
           "deploy/postgres/roles.sql",
           "deploy/redis/start.sh");
 
   private static final Pattern VARIABLE =
       Pattern.compile(
-          "\\$\\{?((?:KODAMA|CHROMIUM|JAVA_HOME|GRAFANA|PROMETHEUS)[A-Z_]*)(?::-([^}$]+)})?");
+          "\\$\\{?((?:KODAMA|CHROMIUM|JAVA_HOME|GRAFANA|PROMETHEUS|RELAY)[A-Z_]*)(?::-([^}$]+)})?");
 
   @Test
   void shouldKeepAllEnvironmentVariables() throws IOException {
@@ -66,6 +70,15 @@ class ReleasedDeploymentTest {
     for (String part : List.of("services", "volumes")) {
       files.put("compose " + part, names(Objects.requireNonNull(compose.get(part))));
     }
+    files.put(
+        "compose profiles",
+        new ObjectMapper()
+            .valueToTree(compose).findValues("profiles").stream()
+                .flatMap(JsonNode::valueStream)
+                .map(JsonNode::asText)
+                .distinct()
+                .sorted()
+                .toList());
     List<String> values = new ArrayList<>();
     flatten("", yaml("deploy/helm/values.yaml"), values);
     files.put("deploy/helm/values.yaml", values);

@@ -35,6 +35,7 @@ class ReleasedCommandsTest {
     add(Main.commandLine(), "kodama", commands);
     add(new CommandLine(io.kodama.local.Main.class), "kodama", commands);
     commands.put("./kodama", launcherCommands());
+    commands.put("kodama-relay", relayCommands());
 
     SortedMap<String, List<String>> current = new TreeMap<>();
     commands.forEach((name, lines) -> current.put(name, List.copyOf(lines)));
@@ -82,6 +83,18 @@ class ReleasedCommandsTest {
             ? " VALUE"
             : Arrays.stream(words).map(Object::toString).collect(Collectors.joining("|", " ", "")))
         + (defaultValue == null ? "" : ", else " + defaultValue);
+  }
+
+  /** Returns the commands of the Debian package's relay script, with their arguments. */
+  private static Set<String> relayCommands() throws IOException {
+    Set<String> commands =
+        Pattern.compile("'(\\d) ([a-z]+)'")
+            .matcher(Files.readString(Path.of("../deploy/package/relay")))
+            .results()
+            .map(label -> label.group(2) + " VALUE".repeat(Integer.parseInt(label.group(1)) - 1))
+            .collect(Collectors.toCollection(TreeSet::new));
+    assertThat(commands).isNotEmpty();
+    return commands;
   }
 
   /** Returns the commands that the launcher script accepts as its first argument. */
