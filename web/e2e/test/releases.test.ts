@@ -3,6 +3,8 @@ import { expect, inject, it } from "vitest";
 import WebSocket from "ws";
 import { chat } from "../../../server/src/test/resources/releases/1/programs/chat.js";
 import { helpDesk } from "../../../server/src/test/resources/releases/2/programs/help-desk.js";
+import { community } from "../../../server/src/test/resources/releases/3/programs/community.js";
+import { registeredInBrowser } from "../src/accounts.js";
 
 it("runs a client program written for release 1", async () => {
   const text = await chat(
@@ -22,4 +24,16 @@ it("runs a client program written for release 2", async () => {
   );
 
   expect(messages).toEqual(["The whole log", "Second floor", "Back online"]);
+});
+
+it("runs a client program written for release 3", async () => {
+  const admin = await registeredInBrowser(inject("url"), inject("admin"));
+
+  const messages = await community(
+    admin.api,
+    WebSocket as unknown as typeof globalThis.WebSocket,
+    randomUUID().slice(0, 8),
+  );
+
+  expect(messages).toEqual(["What do we plant?", "Bring gloves", "Remember", "Sow in May"]);
 });
