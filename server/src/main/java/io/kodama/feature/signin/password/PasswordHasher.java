@@ -34,7 +34,11 @@ public final class PasswordHasher {
   }
 
   private static final int MAX_QUEUE_LENGTH = 64;
-  private static final int MEMORY_KIB = 19 * 1024;
+
+  /** The browser tests, which register hundreds of users, lower this with a system property. */
+  private static final int MEMORY_KIB =
+      Integer.getInteger("kodama.test.password-memory-kib", 19 * 1024);
+
   private static final int PASSES = 2;
   private static final int LANES = 1;
   private static final int SALT_BYTES = 16;
