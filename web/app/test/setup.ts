@@ -1,13 +1,9 @@
 import "@testing-library/jest-dom/vitest";
+import "./preload";
 import { cleanup, configure } from "@testing-library/react";
 import { afterAll, afterEach, expect, vi } from "vitest";
-import { loadAdminTexts, loadLanguage, loadLazyTexts } from "../src/i18n/i18n";
-import { loadParser } from "../src/markdown/parse";
 import { watchForBareText } from "./bare-text";
-
-// Preload the parser and translations, because tests assert on text synchronously.
-await Promise.all([loadParser(), loadLazyTexts(), loadAdminTexts()]);
-await Promise.all([loadLanguage("en"), loadLanguage("ja")]);
+import { cacheComputedStyles } from "./computed-style";
 
 // APIs that jsdom lacks. They are not Vitest stubs, because tests remove all stubs together with
 // their own.
@@ -30,7 +26,11 @@ Element.prototype.scrollTo ??= () => undefined;
 Element.prototype.hasPointerCapture ??= () => false;
 Element.prototype.scrollIntoView ??= () => undefined;
 
-watchForBareText();
+// This file runs again for each test file, usually in the same window.
+if (globalThis.bareText === undefined) {
+  watchForBareText();
+  cacheComputedStyles();
+}
 
 configure({ asyncUtilTimeout: 60_000 });
 
