@@ -16,7 +16,7 @@ import {
 } from "../src/calls.js";
 
 const url = inject("url");
-const open = callers();
+const open = callers({ fullQuality: true });
 const PAIRS = 5;
 const WINDOW_S = 5;
 

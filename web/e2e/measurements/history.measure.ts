@@ -1,7 +1,8 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, direct, sendMany } from "../src/accounts.js";
-import { launchFullBrowser, message, Visitor } from "../src/browser.js";
+import { WITH_SERVICE_WORKER, message, Visitor } from "../src/browser.js";
+import { launchFullBrowser } from "../src/chromium.js";
 
 const url = inject("url");
 const COUNT = Number(process.env["COUNT"] ?? 100_000);
@@ -85,7 +86,7 @@ test("what a page of older messages costs, the further up the more", async () =>
     .toBe(COUNT);
   // Otherwise the room would open at its first message.
   await ann.api.markRead(roomId, COUNT);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.openIn(browser, url, WITH_SERVICE_WORKER);
   const { page } = visitor;
   await visitor.signIn(ann, `/r/${roomId}`);
   await message(page, `h${COUNT}`).waitFor();

@@ -1,7 +1,8 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, inject, test } from "vitest";
 import { account, direct, sendMany } from "../src/accounts.js";
-import { launchFullBrowser, Visitor } from "../src/browser.js";
+import { Visitor } from "../src/browser.js";
+import { launchFullBrowser } from "../src/chromium.js";
 
 const url = inject("url");
 const TRIES = 5;
@@ -86,8 +87,8 @@ test("how long the page takes to open at slow 4G", async () => {
   );
   await ann.api.markRead(roomId, 200);
   // Block the service worker, whose requests are not throttled. Only the HTTP cache is used.
-  const stranger = await Visitor.open(browser, url, { serviceWorkers: "block" });
-  const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
+  const stranger = await Visitor.openIn(browser, url, { serviceWorkers: "block" });
+  const visitor = await Visitor.openIn(browser, url, { serviceWorkers: "block" });
   await visitor.signIn(ann, `/r/${roomId}`);
   /** The list is rendered but invisible until it reaches its initial position. */
   const messages = "[role=log][aria-busy=false] [data-index]";

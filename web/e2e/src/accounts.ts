@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
-import { type Grant, KodamaApi, type Room } from "@kodama/client";
+import { KodamaApi, type Room, type StoredSession } from "@kodama/client";
 import WebSocket from "ws";
+import { createSession, PASSWORD, register } from "./sessions.js";
 
-export const PASSWORD = "correct horse battery";
+export { PASSWORD };
 
 /** A test user with an authenticated HTTP API client. */
 export interface Account {
@@ -16,19 +17,15 @@ export interface Account {
 /** Registers a user with a unique username. */
 export async function account(url: string, displayName: string): Promise<Account> {
   const username = `u${randomUUID().replaceAll("-", "").slice(0, 12)}`;
-  const open = new KodamaApi({ baseUrl: url });
-  return signedIn(url, await open.register({ username, displayName, password: PASSWORD }));
+  return signedIn(url, await register(url, username, displayName));
 }
 
 /** Signs in to an existing account, such as one registered through the UI. */
 export async function registeredInBrowser(url: string, username: string): Promise<Account> {
-  return signedIn(
-    url,
-    await new KodamaApi({ baseUrl: url }).login({ username, password: PASSWORD }),
-  );
+  return signedIn(url, await createSession(url, { username }));
 }
 
-function signedIn(url: string, { user, accessToken: token }: Grant): Account {
+function signedIn(url: string, { user, accessToken: token }: StoredSession): Account {
   return {
     ...user,
     token,

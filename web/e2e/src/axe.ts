@@ -5,6 +5,9 @@ import type { Page } from "playwright-core";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
+/** A theme changes only colors, so the dark one needs only the rules that read colors. */
+const RULES = { dark: { runOnly: ["color-contrast", "link-in-text-block"] }, light: {} };
+
 /** Returns the serious and critical axe violations, in both the light and the dark theme. */
 export async function violations(page: Page, screen: string): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) {
@@ -25,8 +28,9 @@ export async function violations(page: Page, screen: string): Promise<string[]> 
       return Promise.all(passing.map((animation) => animation.finished.catch(() => undefined)));
     });
     // Only violations are detailed and transferred from the page.
+    const options = JSON.stringify({ resultTypes: ["violations"], ...RULES[colorScheme] });
     const violations = await page.evaluate<AxeResults["violations"]>(
-      "axe.run({ resultTypes: ['violations'] }).then((results) => results.violations)",
+      `axe.run(${options}).then((results) => results.violations)`,
     );
     for (const { id, impact, nodes } of violations) {
       if (impact === "serious" || impact === "critical") {

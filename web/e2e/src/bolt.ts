@@ -7,7 +7,7 @@ import type { Bot, BotKeys, Message } from "@kodama/client";
 import { webApi } from "@slack/bolt";
 import { expect } from "vitest";
 import type { Account } from "./accounts.js";
-import { freePort } from "./server.js";
+import { freePort } from "./ports.js";
 
 const EXAMPLE = join(import.meta.dirname, "../../../examples/slack/app.mjs");
 

@@ -1,50 +1,15 @@
-import {
-  type Browser,
-  type BrowserContext,
-  type BrowserContextOptions,
-  chromium,
-  type Locator,
-  type Page,
-} from "playwright-core";
+import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
 import { watchForBareText } from "../../app/test/bare-text.js";
 import { PASSWORD } from "./accounts.js";
-import { chromiumPath, headlessShellPath } from "./executables.js";
+import { sharedBrowser, TIMEOUT_MS } from "./chromium.js";
 import { type Credentials, createSession, storeSession } from "./sessions.js";
 
-export const ARGS = [
-  "--headless=new",
-  "--no-sandbox",
-  "--disable-gpu",
-  "--disable-quic",
-  "--no-first-run",
-  "--disable-background-networking",
-  "--disable-component-update",
-  "--disable-sync",
-];
-
-/** The timeout of every wait. It only ends tests that hang. */
-const TIMEOUT_MS = 60_000;
-
-/** Starts Chromium with a fresh profile, preferring the headless shell. */
-export function launch(extraArgs: readonly string[] = []): Promise<Browser> {
-  const executablePath = headlessShellPath();
-  return executablePath
-    ? chromium.launch({ executablePath, args: [...ARGS.slice(1), ...extraArgs] })
-    : launchFullBrowser(extraArgs);
-}
-
-/** Starts the full Chromium, which also supports notifications. */
-export function launchFullBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
-  return chromium.launch({ executablePath: chromiumPath(), args: [...ARGS, ...extraArgs] });
-}
-
-/** Starts the full Chromium with a persistent profile directory. */
-export async function launchWithProfile(profile: string): Promise<BrowserContext> {
-  const options = { executablePath: chromiumPath(), args: ARGS, locale: "en-GB" };
-  const context = await chromium.launchPersistentContext(profile, options);
-  context.setDefaultTimeout(TIMEOUT_MS);
-  return context;
-}
+/**
+ * Context options for tests of offline use, notifications and requests that pass through the service
+ * worker. It is blocked otherwise, because it downloads the whole app into each new context, and
+ * Playwright cannot intercept its requests.
+ */
+export const WITH_SERVICE_WORKER = { serviceWorkers: "allow" } as const;
 
 /** One user's browser context, with isolated storage. */
 export class Visitor {
@@ -67,7 +32,12 @@ export class Visitor {
     this.#url = url;
   }
 
-  static async open(
+  /** Opens a context in the shared browser. It is closed after the test. */
+  static async open(url: string, options: BrowserContextOptions = {}): Promise<Visitor> {
+    return Visitor.openIn(await sharedBrowser(), url, options);
+  }
+
+  static async openIn(
     browser: Browser,
     url: string,
     options: BrowserContextOptions = {},
@@ -78,6 +48,7 @@ export class Visitor {
       timezoneId: "Asia/Tokyo",
       viewport: { width: 1280, height: 800 },
       reducedMotion: "reduce",
+      serviceWorkers: "block",
       ...options,
     });
     context.setDefaultTimeout(TIMEOUT_MS);

@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { button, Visitor } from "./browser.js";
 import type { Credentials } from "./sessions.js";
 import { visitors } from "./visitors.js";
-import { installProbe, type PeerStats, readPeerStats } from "./webrtc-probe.js";
+import { installProbe, lowerMediaQuality, type PeerStats, readPeerStats } from "./webrtc-probe.js";
 
 /** Chromium flags for synthetic devices, and for calls within one machine. */
 export const CALL_ARGS = [
@@ -12,7 +12,6 @@ export const CALL_ARGS = [
   "--auto-select-desktop-capture-source=Entire screen",
   "--autoplay-policy=no-user-gesture-required",
   "--allow-loopback-in-peer-connection",
-  "--disable-features=WebRtcHideLocalIpsWithMdns",
 ];
 
 /** Without this, the headless shell uses only the default route, which an offline machine lacks. */
@@ -26,11 +25,17 @@ interface ProbedPage {
   evaluate(script: () => Promise<PeerStats[]>): Promise<PeerStats[]>;
 }
 
+interface CallerOptions {
+  readonly expectedErrors?: RegExp;
+  /** Captures with the app's own constraints. */
+  readonly fullQuality?: boolean;
+}
+
 /** Like `visitors`, with synthetic devices and the WebRTC probe. */
-export function callers(expectedErrors?: RegExp) {
+export function callers({ expectedErrors, fullQuality }: CallerOptions = {}) {
   return visitors({
     args: CALL_ARGS,
-    initScript: installProbe,
+    initScripts: fullQuality ? [installProbe] : [installProbe, lowerMediaQuality],
     permissions: CALL_PERMISSIONS,
     expectedErrors,
   });
@@ -43,8 +48,9 @@ export async function openCaller(
   user: Credentials,
   roomId: string,
 ): Promise<Visitor> {
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.openIn(browser, url);
   await visitor.page.context().addInitScript(installProbe);
+  await visitor.page.context().addInitScript(lowerMediaQuality);
   await visitor.openSignedIn(user, `/r/${roomId}`);
   return visitor;
 }

@@ -1,24 +1,21 @@
 import { execFile, spawn } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir, open, readFile, rm } from "node:fs/promises";
-import { createServer } from "node:net";
+import { mkdtemp, open, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
-import { JAR, java, LIMITS, NO_DRAIN } from "./server.js";
+import { freePort } from "./ports.js";
+import { JAR, JVM_OPTIONS, java, SETTINGS } from "./server.js";
 
 const LAUNCHER = join(import.meta.dirname, "../../../deploy/local/target/kodama-local.jar");
-/** A fixed path, so that the next run finds and stops what a killed run left behind. */
-const FOLDER = join(import.meta.dirname, "../target/cluster");
 const START_TIMEOUT_MS = 300_000;
-/** The processes live only for minutes, so they skip the optimizing JIT compiler. */
 const ENVIRONMENT = {
   ...process.env,
-  JDK_JAVA_OPTIONS: `${process.env["JDK_JAVA_OPTIONS"] ?? ""} -XX:TieredStopAtLevel=1`,
+  JDK_JAVA_OPTIONS: `${process.env["JDK_JAVA_OPTIONS"] ?? ""} ${JVM_OPTIONS.join(" ")}`,
 };
 /** The offsets from the base port that a cluster uses. */
-const PORTS = [0, 1, 10, 11, 30, 50, 70, 71, 72, 80, 90];
-const MAX_ATTEMPTS = 50;
+const PORTS = [0, 1, 10, 11, 30, 50, 70, 71, 72, 79, 80, 90];
 
 interface ClusterNode {
   readonly name: string;
@@ -38,8 +35,10 @@ interface Status {
 export class KodamaCluster {
   /** The URL of Nginx, which serves the web app. */
   readonly url: string;
+  readonly #folder: string;
 
-  private constructor(url: string) {
+  private constructor(url: string, folder: string) {
+    this.#folder = folder;
     this.url = url;
   }
 
@@ -49,54 +48,50 @@ export class KodamaCluster {
         throw new Error(`${jar} is missing: run ./kodama build first`);
       }
     }
-    await stopCluster();
-    await mkdir(FOLDER, { recursive: true });
-    const base = await freeBase();
+    const folder = await mkdtemp(join(tmpdir(), "cluster-"));
+    const base = await freePort(PORTS);
     const sizes = ["--gateways=2", "--workers=1", "--apis=1"];
-    const settings = [...LIMITS, NO_DRAIN].map((flag) => `--set=${flag.replace("--", "")}`);
+    const settings = SETTINGS.map((setting) => `--set=${setting}`);
     try {
-      await command("up", `--port-base=${base}`, ...sizes, ...settings);
-      return new KodamaCluster((await status()).ui);
+      await command(folder, "up", `--port-base=${base}`, ...sizes, ...settings);
+      return new KodamaCluster((await status(folder)).ui, folder);
     } catch (error) {
-      const silent = await threadDumps();
-      await stopCluster();
+      const silent = await threadDumps(folder);
+      await stopCluster(folder);
       throw new Error(`The cluster did not come up. ${silent}`, { cause: error });
     }
   }
 
   /** Kills one process to simulate a crash. */
   async kill(name: string): Promise<void> {
-    const pid = (await status()).parts.find((part) => part.name === name)?.pid;
-    if (pid == null) {
-      throw new Error(`${name} does not run`);
-    }
-    process.kill(pid, "SIGKILL");
+    const pidFile = await readFile(join(this.#folder, name, "process"), "utf8");
+    process.kill(Number.parseInt(pidFile, 10), "SIGKILL");
   }
 
   /** Restarts all stopped processes and waits until they respond. */
   async heal(): Promise<void> {
-    await command("up");
+    await command(this.#folder, "up");
   }
 
   /** Stops everything and removes its data. */
   async close(): Promise<void> {
-    await stopCluster();
+    await stopCluster(this.#folder);
   }
 }
 
-async function stopCluster(): Promise<void> {
-  if (existsSync(join(FOLDER, "plan.json"))) {
-    await command("down");
+async function stopCluster(folder: string): Promise<void> {
+  if (existsSync(join(folder, "plan.json"))) {
+    await command(folder, "down");
   }
-  await rm(FOLDER, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
+  await rm(folder, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
 }
 
 /** Runs `./kodama cluster …` without building first. Throws with its output on failure. */
-async function command(...words: readonly string[]): Promise<void> {
-  const file = join(FOLDER, "command.log");
+async function command(folder: string, ...words: readonly string[]): Promise<void> {
+  const file = join(folder, "command.log");
   const log = await open(file, "w");
   // Log to a file, because the started processes outlive the command and would keep a pipe open.
-  const running = spawn(java(), ["-jar", LAUNCHER, "cluster", ...words, ...LOCATION_ARGS], {
+  const running = spawn(java(), ["-jar", LAUNCHER, "cluster", ...words, ...locationArgs(folder)], {
     stdio: ["ignore", log.fd, log.fd],
     env: ENVIRONMENT,
     timeout: START_TIMEOUT_MS,
@@ -112,47 +107,27 @@ async function command(...words: readonly string[]): Promise<void> {
 }
 
 /** Returns the main thread's stack of each process that runs but does not respond. */
-async function threadDumps(): Promise<string> {
-  const silent = (await status()).parts.filter((part) => part.pid !== null && !part.ready);
+async function threadDumps(folder: string): Promise<string> {
+  const silent = (await status(folder)).parts.filter((part) => part.pid !== null && !part.ready);
   for (const { pid } of silent) {
     process.kill(pid as number, "SIGQUIT"); // The JVM writes a thread dump to its log and continues.
   }
   await pause(1_000);
   const logs = silent.map(async ({ name }) => {
-    const log = await readFile(join(FOLDER, name, `${name}.log`), "utf8");
+    const log = await readFile(join(folder, name, `${name}.log`), "utf8");
     const main = /"main".*?\n\n/s.exec(log)?.[0] ?? log.slice(-1_000);
     return `${name} does not answer:\n${main}`;
   });
   return (await Promise.all(logs)).join("\n");
 }
 
-const LOCATION_ARGS = [`--data=${FOLDER}`, `--jar=${JAR}`];
+const locationArgs = (folder: string) => [`--data=${folder}`, `--jar=${JAR}`];
 
-async function status(): Promise<Status> {
-  const words = ["-jar", LAUNCHER, "cluster", "status", "--json", ...LOCATION_ARGS];
+async function status(folder: string): Promise<Status> {
+  const words = ["-jar", LAUNCHER, "cluster", "status", "--json", ...locationArgs(folder)];
   // The command exits with 1 while a process is down, but still prints the status.
   const { stdout } = await promisify(execFile)(java(), words, { env: ENVIRONMENT }).catch(
     (error: { readonly stdout: string }) => error,
   );
   return JSON.parse(stdout) as Status;
-}
-
-/** Finds a base port for which all of a cluster's ports are free, below the ephemeral range. */
-async function freeBase(): Promise<number> {
-  for (let i = 0; i < MAX_ATTEMPTS; i++) {
-    const base = 20_000 + 100 * Math.floor(Math.random() * 120);
-    const free = await Promise.all(PORTS.map((offset) => isFree(base + offset)));
-    if (!free.includes(false)) {
-      return base;
-    }
-  }
-  throw new Error("no free ports for a cluster");
-}
-
-function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const probe = createServer();
-    probe.once("error", () => resolve(false));
-    probe.listen(port, "127.0.0.1", () => probe.close(() => resolve(true)));
-  });
 }

@@ -1,26 +1,54 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { mkdtemp, open, rm } from "node:fs/promises";
-import { createServer } from "node:net";
+import { mkdtemp, open, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { promisify } from "node:util";
+import { freePort } from "./ports.js";
 
 export const JAR = join(import.meta.dirname, "../../../server/target/kodama.jar");
 const ARCHIVE = join(JAR, "../kodama.jsa");
 const START_MS = 180_000;
 const STOP_MS = 30_000;
 
-/** Raised rate limits, because tests share one address and act faster than users. */
-export const LIMITS = [
-  "--limits.logins-per-minute=100000",
-  "--limits.logins-burst=100000",
-  "--limits.messages-per-second=1000000",
-  "--limits.messages-burst=1000000",
+const DEADLINES = join(
+  import.meta.dirname,
+  "../../../testing/src/main/resources/test-server.properties",
+);
+
+/** The settings of every test server and cluster, as `name=value`. */
+export const SETTINGS = [
+  ...(readFileSync(DEADLINES, "utf8").match(/^[^#\s].*/gm) ?? []),
+  // Tests share one address and act faster than users.
+  "limits.logins-per-minute=100000",
+  "limits.logins-burst=100000",
+  "limits.messages-per-second=1000000",
+  "limits.messages-burst=1000000",
+  // A stopping server does not wait for its clients to move to another one.
+  "gateway.drain=0s",
 ];
 
-/** A stopping server does not wait for its clients to move to another one. */
-export const NO_DRAIN = "--gateway.drain=0s";
+export const JVM_OPTIONS = [
+  // The processes live only for minutes, so they skip the optimizing JIT compiler.
+  "-XX:TieredStopAtLevel=1",
+  "-XX:+UseSerialGC",
+  // Classes load without full collections and without verification.
+  "-XX:MetaspaceSize=128m",
+  "-XX:+UnlockDiagnosticVMOptions",
+  "-XX:-BytecodeVerificationRemote",
+  "-Dkodama.test.preview-seconds=60",
+  "-Dkodama.test.password-memory-kib=64",
+];
+
+/** The arguments of `java` that come before a Kodama command. */
+export const JAR_ARGS = [
+  ...JVM_OPTIONS,
+  ...["--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"],
+  // A class data sharing archive from an earlier run speeds up startup.
+  ...["-XX:+UseCompactObjectHeaders", `-XX:SharedArchiveFile=${ARCHIVE}`, "-Xshare:auto"],
+  ...["-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-jar", JAR],
+];
 
 /** The API key of every server that the tests start. */
 export const API_KEY = "a key for the browser tests";
@@ -45,14 +73,45 @@ export class KodamaServer {
     this.url = `http://127.0.0.1:${port}`;
   }
 
-  /** @param flags additional flags for `kodama run` */
+  /**
+   * Starts a server without users. If `TEST_DATA_TEMPLATE` is set, the data is a copy of that
+   * directory, which saves `initdb` and the migrations. The first call creates it if necessary.
+   *
+   * @param flags additional flags for `kodama run`
+   */
   static async start(...flags: string[]): Promise<KodamaServer> {
+    const template = process.env["TEST_DATA_TEMPLATE"];
+    if (template && !existsSync(template)) {
+      await KodamaServer.#createTemplate(template);
+    }
+    return KodamaServer.#start(template, flags);
+  }
+
+  static async #createTemplate(template: string): Promise<void> {
+    const server = await KodamaServer.#start(undefined, []);
+    try {
+      await server.#end("SIGTERM");
+      await rename(server.dataDirectory, template);
+    } catch (error) {
+      // Another worker may have created it in the meantime.
+      if (!existsSync(template)) {
+        throw error;
+      }
+    } finally {
+      await server.close();
+    }
+  }
+
+  static async #start(template: string | undefined, flags: string[]): Promise<KodamaServer> {
     if (!existsSync(JAR)) {
       throw new Error("server/target/kodama.jar is missing: run ./kodama build first");
     }
     const folder = await mkdtemp(join(tmpdir(), "kodama-e2e-"));
     const server = new KodamaServer(await freePort(), folder);
     try {
+      if (template) {
+        await promisify(execFile)("cp", ["-Rp", template, server.dataDirectory]);
+      }
       await server.run(...flags);
     } catch (error) {
       await server.close();
@@ -67,15 +126,9 @@ export class KodamaServer {
     const started = spawn(
       java(),
       [
-        ...["--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"],
-        // The process lives only for minutes, so it skips the optimizing JIT compiler.
-        ...["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"],
-        "-Dkodama.test.preview-seconds=60",
-        // A class data sharing archive from an earlier run speeds up startup.
-        ...["-XX:+UseCompactObjectHeaders", `-XX:SharedArchiveFile=${ARCHIVE}`, "-Xshare:auto"],
-        ...["-Xlog:cds=off", "-Xlog:cds+dynamic=off"],
-        ...["-jar", JAR, "run", "--port", String(this.#port), "--http.host", "127.0.0.1"],
-        ...["--data", this.dataDirectory, ...LIMITS, NO_DRAIN, ...flags],
+        ...JAR_ARGS,
+        ...["run", "--port", String(this.#port), "--http.host", "127.0.0.1"],
+        ...["--data", this.dataDirectory, ...SETTINGS.map((setting) => `--${setting}`), ...flags],
       ],
       { stdio: ["ignore", log.fd, log.fd], env: { ...process.env, ...SECRETS } },
     );
@@ -86,7 +139,7 @@ export class KodamaServer {
       if (hasEnded(started) || Date.now() > until) {
         throw new Error(`The server did not become ready:\n${this.#log()}`);
       }
-      await pause(25);
+      await pause(100);
     }
   }
 
@@ -138,21 +191,4 @@ export function java(): string {
 
 function hasEnded(process: ChildProcess): boolean {
   return process.exitCode !== null || process.signalCode !== null;
-}
-
-export function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const probe = createServer();
-    probe.once("error", reject);
-    probe.listen(0, "127.0.0.1", () => {
-      const address = probe.address();
-      probe.close(() => {
-        if (address === null || typeof address === "string") {
-          reject(new Error("no port"));
-        } else {
-          resolve(address.port);
-        }
-      });
-    });
-  });
 }

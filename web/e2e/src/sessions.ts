@@ -1,5 +1,6 @@
 import { LocalLocks, MemoryTokenStore, Session, type StoredSession } from "@kodama/client";
-import { PASSWORD } from "./accounts.js";
+
+export const PASSWORD = "correct horse battery";
 
 export interface Credentials {
   readonly username: string;
@@ -7,14 +8,42 @@ export interface Credentials {
   readonly password?: string;
 }
 
-/** Signs in and returns the session as the app stores it. Each call creates a new session. */
+/** The sessions that registrations created and no page has used yet, by username. */
+const unused = new Map<string, StoredSession>();
+
+/** Registers a user, and keeps the session for the first call of `createSession`. */
+export async function register(
+  baseUrl: string,
+  username: string,
+  displayName: string,
+): Promise<StoredSession> {
+  const stored = await storedAfter(baseUrl, (session) =>
+    session.register({ username, displayName, password: PASSWORD }),
+  );
+  unused.set(username, stored);
+  return stored;
+}
+
+/**
+ * Returns a session as the app stores it, a different one on each call. The first is the
+ * registration's, which saves a password hash. Signing out of it also revokes `Account.token`.
+ */
 export async function createSession(
   baseUrl: string,
   { username, password = PASSWORD }: Credentials,
 ): Promise<StoredSession> {
+  const stored = unused.get(username);
+  unused.delete(username);
+  return stored ?? storedAfter(baseUrl, (session) => session.login({ username, password }));
+}
+
+async function storedAfter(
+  baseUrl: string,
+  signIn: (session: Session) => Promise<unknown>,
+): Promise<StoredSession> {
   const store = new MemoryTokenStore();
   const session = new Session({ baseUrl, store, locks: new LocalLocks() });
-  await session.login({ username, password });
+  await signIn(session);
   session.close();
   return (await store.load()) as StoredSession;
 }

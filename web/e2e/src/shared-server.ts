@@ -12,10 +12,11 @@ declare module "vitest" {
   }
 }
 
-/**
- * Starts the shared server before the first test. The returned function stops it after the last.
- */
-export default async function setup(project: TestProject): Promise<() => Promise<void>> {
+/** Starts the shared server before the first test. The returned function stops it after the last. */
+export default async function setup(project: TestProject) {
+  if (project.vitest.state.getPaths().every((path) => path.endsWith("/cluster.test.ts"))) {
+    return undefined;
+  }
   // Allow a local push service, and shorten the notification delays.
   const server = await KodamaServer.start(
     "--outbound.allowed-networks=127.0.0.0/8",

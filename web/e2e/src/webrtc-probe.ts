@@ -41,6 +41,32 @@ export function installProbe(): void {
   }
 }
 
+/**
+ * An init script that captures small, slow video and unprocessed audio from the devices that the app
+ * chooses. Encoding and echo cancellation take most of a call's CPU time.
+ */
+export function lowerMediaQuality(): void {
+  const audio = {
+    echoCancellation: false,
+    noiseSuppression: false,
+    autoGainControl: false,
+    channelCount: 1,
+  };
+  const video = { width: 320, height: 180, frameRate: 5 };
+  const override = (requested: unknown, lower: object) =>
+    Boolean(requested) && { ...Object(requested), ...lower };
+  const devices = navigator.mediaDevices;
+  for (const method of devices ? (["getUserMedia", "getDisplayMedia"] as const) : []) {
+    const capture = devices[method].bind(devices);
+    devices[method] = (requested: MediaStreamConstraints = {}) =>
+      capture({
+        ...requested,
+        audio: override(requested.audio, audio),
+        video: override(requested.video, video),
+      });
+  }
+}
+
 /** Returns the statistics of each open peer connection. */
 export function readPeerStats(): Promise<PeerStats[]> {
   const open = webrtcProbe.connections.filter(({ signalingState }) => signalingState !== "closed");

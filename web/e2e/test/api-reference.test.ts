@@ -1,18 +1,10 @@
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { launch } from "../src/browser.js";
+import { expect, inject, test } from "vitest";
+import { sharedBrowser } from "../src/chromium.js";
 
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(async () => {
-  await browser.close();
-});
 
 test("the API reference renders and sends requests without contacting another host", async () => {
   const url = inject("url");
+  const browser = await sharedBrowser();
   const page = await browser.newPage({ baseURL: url });
   page.setDefaultTimeout(60_000);
   const requests: string[] = [];
@@ -23,10 +15,11 @@ test("the API reference renders and sends requests without contacting another ho
   page.on("request", (request) => requests.push(request.url()));
 
   await page.goto("/api-docs");
-  await page.getByRole("heading", { name: "Kodama HTTP API" }).waitFor();
+  // Role queries are scoped, because they are slow on a page of this size.
+  await page.locator(".info").getByRole("heading", { name: "Kodama HTTP API" }).waitFor();
   await page.locator(".opblock-get [data-path='/server']").click();
-  await page.getByRole("button", { name: "Try it out" }).click();
-  await page.getByRole("button", { name: "Execute" }).click();
+  await page.locator(".opblock.is-open").getByRole("button", { name: "Try it out" }).click();
+  await page.locator(".opblock.is-open").getByRole("button", { name: "Execute" }).click();
   await page.locator(".live-responses-table").getByText("200", { exact: true }).waitFor();
 
   expect(requests).toContain(`${url}/api/v1/server`);

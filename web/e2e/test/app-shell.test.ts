@@ -1,34 +1,28 @@
-import type { Browser, Request } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { BrowserContextOptions, Request } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
   delivery,
-  launch,
   message,
   messageToolsReady,
   sendMessage,
   sidebar,
   Visitor,
+  WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 
 const url = inject("url");
 /** The budget of compressed JavaScript before the first conversation is usable. */
 const MAX_SCRIPT_BYTES = 180_000;
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Opens a conversation with one message. */
-async function conversation(options = {}) {
+async function conversation(options: BrowserContextOptions = WITH_SERVICE_WORKER) {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
   const path = `/r/${roomId}`;
-  const visitor = await Visitor.open(browser, url, options);
+  const visitor = await Visitor.open(url, options);
   await visitor.openSignedIn(ann, path);
   await sendMessage(visitor.page, "Here we are");
   await delivery(visitor.page, "Here we are", "acked").waitFor();
@@ -92,7 +86,6 @@ test("repeats no request before it is connected", async () => {
   await message(page, "Here we are").waitFor();
   expect(requested).toContain(`GET ${url}/api/v1/rooms`);
   expect(requested).toEqual([...new Set(requested)]);
-  await page.context().close();
 });
 
 test("opens offline and recovers when the network returns", async () => {
@@ -118,7 +111,6 @@ test("opens offline and recovers when the network returns", async () => {
   await composer(page).waitFor();
   await message(page, "Here we are").waitFor();
   expect(new URL(page.url()).pathname).toBe(path);
-  await context.close();
 });
 
 test("precaches the static imports of each precached script", async () => {
@@ -142,5 +134,4 @@ test("caches no API responses", async () => {
   });
   expect(stored).toContain("/");
   expect(stored.filter((path) => /^\/(api|ws|metrics|health)/.test(path))).toEqual([]);
-  await page.context().close();
 });

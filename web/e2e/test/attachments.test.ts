@@ -1,31 +1,28 @@
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
 import {
   composer,
   details,
-  launch,
   message,
   messageToolsReady,
   openDetails,
   sendMessage,
   Visitor,
+  WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 test("sends an image and a document to another user, and deletes them", {
   tags: "journey",
 }, async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
-  const [here, there] = [await Visitor.open(browser, url), await Visitor.open(browser, url)];
+  const [here, there] = [
+    await Visitor.open(url, WITH_SERVICE_WORKER),
+    await Visitor.open(url, WITH_SERVICE_WORKER),
+  ];
   await Promise.all([
     here.openSignedIn(ann, `/r/${roomId}`),
     there.openSignedIn(ken, `/r/${roomId}`),
@@ -81,7 +78,6 @@ test("sends an image and a document to another user, and deletes them", {
   await stored.waitFor({ state: "detached" });
   expect((await ken.api.files.list(roomId)).files).toEqual([]);
   expect([...here.consoleErrors, ...there.consoleErrors]).toEqual([]);
-  await Promise.all([here, there].map((visitor) => visitor.page.context().close()));
 });
 
 const focused = (page: Page) => page.locator(":focus");
@@ -100,7 +96,7 @@ trailer <</Root 1 0 R>>
 test("previews the first page of a PDF", async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   const { page } = visitor;
   await composer(page).waitFor();
@@ -118,14 +114,13 @@ test("previews the first page of a PDF", async () => {
   expect(opened.headers()["content-type"]).toBe("application/pdf");
   expect(opened.headers()["content-disposition"]).toMatch(/^inline/);
   expect(visitor.consoleErrors).toEqual([]);
-  await page.context().close();
 });
 
 /** Sets up a user with a throttled connection and a recipient. */
 async function slow(bytesPerSecond: number) {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   const { page } = visitor;
   await composer(page).waitFor();
@@ -162,7 +157,7 @@ async function sent(ken: Account, roomId: string): Promise<readonly string[]> {
 }
 
 test("resumes an upload after a reload and sends its message", async () => {
-  const { ken, roomId, visitor, page } = await slow(-1);
+  const { ken, roomId, page } = await slow(-1);
   // The first request carries 60 % of the file, and the following ones are held back.
   await page.evaluate(() => {
     const { send } = XMLHttpRequest.prototype;
@@ -199,7 +194,6 @@ test("resumes an upload after a reload and sends its message", async () => {
   await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${video}`]);
   await page.getByText("Sends when the upload finishes").waitFor({ state: "detached" });
   expect(await composer(page).inputValue()).toBe("");
-  await visitor.page.context().close();
 });
 
 test("sends a message once its files are uploaded, whichever room is open", async () => {
@@ -217,7 +211,6 @@ test("sends a message once its files are uploaded, whichever room is open", asyn
   await page.goBack();
   await message(page, "From the park").waitFor();
   expect(await composer(page).inputValue()).toBe("");
-  await page.context().close();
 });
 
 async function percent(page: Page): Promise<number> {

@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, inject, test } from "vitest";
 import { account, direct, PASSWORD } from "../src/accounts.js";
-import { composer, delivery, launchWithProfile, sendMessage } from "../src/browser.js";
+import { composer, delivery, sendMessage } from "../src/browser.js";
+import { launchWithProfile } from "../src/chromium.js";
 
 const url = inject("url");
 

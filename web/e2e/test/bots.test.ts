@@ -1,21 +1,14 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
+import { expect, inject, onTestFinished, test } from "vitest";
 import { registeredInBrowser } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import { botRoom } from "../src/bot-room.js";
-import { composer, delivery, launch, message, sendMessage, Visitor } from "../src/browser.js";
+import { composer, delivery, message, sendMessage, Visitor } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 interface Call {
   readonly type: "command" | "button";
@@ -55,7 +48,7 @@ async function startBot(): Promise<string> {
 
 test("a bot handles slash commands and button presses", async () => {
   const admin = await registeredInBrowser(url, inject("admin"));
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
   await visitor.openSignedIn(admin, "/manage");
@@ -111,12 +104,11 @@ test("a bot handles slash commands and button presses", async () => {
   expect(await log.getByText("Where to?").count()).toBe(0);
   expect(found).toEqual([]);
   expect(visitor.consoleErrors).toEqual([]);
-  await page.context().close();
 });
 
 test("a button of an ephemeral message calls the bot, which replaces the message", async () => {
   const { ann, bot, roomId } = await botRoom({ url: await startBot() });
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   // The ack proves that the page is connected.
@@ -133,11 +125,10 @@ test("a button of an ephemeral message calls the bot, which replaces the message
   await log.getByText("Thank you").waitFor();
   expect(await log.getByText(/Deploy now|Go ahead/).count()).toBe(0);
   expect(visitor.consoleErrors).toEqual([]);
-  await page.context().close();
 });
 
 test("an administrator sets up a Slack bot and sees its unsupported methods", async () => {
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
   await visitor.openSignedIn({ username: inject("admin") }, "/manage");
@@ -170,5 +161,4 @@ test("an administrator sets up a Slack bot and sees its unsupported methods", as
   await item.getByText("views.open").waitFor();
   await checkScreen(page, "bot-unsupported");
   expect(visitor.consoleErrors).toEqual([]);
-  await page.context().close();
 });

@@ -1,10 +1,8 @@
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
   details,
-  launch,
   message,
   messages,
   openDetails,
@@ -15,19 +13,13 @@ import {
 import { translate } from "../src/translator.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 test("keeps working correctly while the browser translates the page", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
-  const here = await Visitor.open(browser, url);
-  const there = await Visitor.open(browser, url);
+  const here = await Visitor.open(url);
+  const there = await Visitor.open(url);
   const { page } = here;
   await page.addInitScript(translate);
   await here.signIn(ann, `/r/${roomId}`);
@@ -82,5 +74,4 @@ test("keeps working correctly while the browser translates the page", async () =
   expect(await messages(page).count()).toBe(2);
   expect(await page.getByText("Something went wrong").count()).toBe(0);
   expect(here.consoleErrors).toEqual([]);
-  await page.context().close();
 });

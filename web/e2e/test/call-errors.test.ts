@@ -1,8 +1,9 @@
 import type { Page } from "playwright-core";
-import { expect, inject, onTestFinished, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { button, composer, launch, Visitor } from "../src/browser.js";
+import { button, composer, Visitor } from "../src/browser.js";
 import { answerCall, callBar, callers, startCall, turnOnCamera } from "../src/calls.js";
+import { sharedBrowser } from "../src/chromium.js";
 import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
@@ -31,15 +32,14 @@ test.each([
   ["a denied permission", "127.0.0.1", "Microphone access is blocked"],
   ["plain HTTP", "chat.test", "Calls need HTTPS"],
 ])("%s is explained, and starts no call", async (_, host, text) => {
-  const browser = await launch([
+  const browser = await sharedBrowser([
     "--use-fake-device-for-media-stream",
     "--use-fake-ui-for-media-stream=deny",
     "--host-resolver-rules=MAP chat.test 127.0.0.1",
     "--no-proxy-server",
   ]);
-  onTestFinished(() => browser.close());
   const { ann, path } = await directRoom();
-  const visitor = await Visitor.open(browser, url.replace("127.0.0.1", host));
+  const visitor = await Visitor.openIn(browser, url.replace("127.0.0.1", host));
   const { page } = visitor;
   await visitor.signIn(ann, path);
   await startCall(page);
@@ -71,10 +71,7 @@ test("a missing microphone prevents a call, but a busy camera does not end one",
 
 test("a failed connection names the participant", async () => {
   const { ann, ken, path } = await directRoom();
-  const [caller, callee] = await Promise.all([
-    open(ann, path, { serviceWorkers: "block" }),
-    open(ken, path),
-  ]);
+  const [caller, callee] = await Promise.all([open(ann, path), open(ken, path)]);
   // A browser that may use only a relay, and has none, finds no route.
   await caller.route("**/call", async (route) => {
     const call = await (await route.fetch()).json();

@@ -24,8 +24,7 @@ async function directRoom() {
   const [ann, ken] = await Promise.all([account(url, "Ann Lee"), account(url, "佐藤 健")]);
   const { roomId } = await direct(ann, ken);
   const path = `/r/${roomId}`;
-  const options = { serviceWorkers: "block" } as const;
-  const [caller, callee] = await Promise.all([open(ann, path, options), open(ken, path, options)]);
+  const [caller, callee] = await Promise.all([open(ann, path), open(ken, path)]);
   return { ann, ken, caller, callee };
 }
 

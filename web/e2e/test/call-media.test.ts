@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect, inject, onTestFinished, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { button } from "../src/browser.js";
+import { connectNow, button, WITH_SERVICE_WORKER } from "../src/browser.js";
 import {
   answerCall,
   callBar,
@@ -20,14 +20,14 @@ import { KodamaServer } from "../src/server.js";
 
 const url = inject("url");
 // The browser logs each connection attempt while the server is down.
-const open = callers(/^WebSocket connection to .* failed/);
+const open = callers({ expectedErrors: /^WebSocket connection to .* failed/ });
+const openInFullQuality = callers({ fullQuality: true });
 
-async function openDirectRoom(baseURL = url): Promise<[Page, Page]> {
+async function openDirectRoom(baseURL = url, openAnn = open): Promise<[Page, Page]> {
   const [ann, ken] = await Promise.all([account(baseURL, "Ann"), account(baseURL, "Ken")]);
   const path = `/r/${(await direct(ann, ken)).roomId}`;
-  // A service worker's requests cannot be intercepted.
-  const options = { baseURL, serviceWorkers: "block" } as const;
-  return Promise.all([open(ann, path, options), open(ken, path, options)]);
+  const options = { baseURL };
+  return Promise.all([openAnn(ann, path, options), open(ken, path, options)]);
 }
 
 async function expectAudioBetween(...pages: Page[]): Promise<void> {
@@ -64,7 +64,7 @@ function endNewestTrack(page: Page): Promise<void> {
 }
 
 test("a direct call carries audio, video and a screen, and releases the devices", async () => {
-  const [ann, ken] = await openDirectRoom();
+  const [ann, ken] = await openDirectRoom(url, openInFullQuality);
   await connect(ann, ken);
   // An address is peer-reflexive if its first packet arrives before its candidate.
   const notRelayed = expect.stringMatching(/^(host|prflx)$/);
@@ -145,7 +145,7 @@ test("a third participant joins, shares the bitrate, and leaves by closing the p
   const [ann, ken, mia] = await Promise.all([
     open(users[0], path),
     open(users[1], path),
-    open(users[2], path),
+    open(users[2], path, WITH_SERVICE_WORKER),
   ]);
   await connect(ann, ken);
   await turnOnCamera(ann);
@@ -173,6 +173,7 @@ test("a call survives a server restart, and completes an ICE restart that began 
     await page.evaluate(() => dispatchEvent(new Event("online")));
   }
   await server.run();
+  await Promise.all([ann, ken].map(connectNow));
 
   await participant(ann, "Ken").getByRole("img", { name: "Muted" }).waitFor();
   await expect.poll(async () => (await peerStats(ken))[0]?.iceUfrag).not.toBe(before?.iceUfrag);

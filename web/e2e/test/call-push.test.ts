@@ -1,7 +1,7 @@
 import type { Browser } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
+import { afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { button, launchFullBrowser, Visitor } from "../src/browser.js";
+import { button, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import {
   CALL_ARGS,
   expectMedia,
@@ -10,6 +10,7 @@ import {
   openCaller,
   startCall,
 } from "../src/calls.js";
+import { sharedFullBrowser } from "../src/chromium.js";
 import { PushService } from "../src/push-service.js";
 import {
   deliver,
@@ -24,22 +25,21 @@ let browser: Browser;
 let service: PushService;
 
 beforeAll(async () => {
-  browser = await launchFullBrowser(CALL_ARGS);
+  browser = await sharedFullBrowser(CALL_ARGS);
 });
-afterAll(() => browser.close());
 beforeEach(async () => {
   service = await PushService.start();
 });
-afterEach(async () => {
-  service.close();
-  await Promise.all(browser.contexts().map((context) => context.close()));
-});
+afterEach(() => service.close());
 
 /** Ann turns on notifications, and Ken calls her. */
 async function ring(app: "open" | "closed") {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url, { permissions: ["notifications"] });
+  const visitor = await Visitor.openIn(browser, url, {
+    ...WITH_SERVICE_WORKER,
+    permissions: ["notifications"],
+  });
   const { page } = visitor;
   await page.addInitScript(subscribeLocally, service.subscription());
   await visitor.openSignedIn(ann);

@@ -69,7 +69,7 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("the relay t
     const lan = await network.addLan();
     const browser = await launchChromium(lan.computer);
     onTestFinished(() => browser.close());
-    const visitor = await Visitor.open(browser, server.url);
+    const visitor = await Visitor.openIn(browser, server.url);
     onTestFinished(() => expect(visitor.consoleErrors).toEqual([]));
     await visitor.openSignedIn(admin, "/manage");
     return { page: visitor.page, relay, lan };

@@ -1,13 +1,12 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, Route } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Route } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import WebSocket from "ws";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
   delivery,
   jump,
-  launch,
   message,
   messages,
   sendMessage,
@@ -15,19 +14,14 @@ import {
   signOut,
   startDirect,
   Visitor,
+  WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 test("two users register, find each other and chat", { tags: "journey" }, async () => {
-  const ann = await Visitor.open(browser, url);
-  const ken = await Visitor.open(browser, url);
+  const ann = await Visitor.open(url, WITH_SERVICE_WORKER);
+  const ken = await Visitor.open(url);
   const run = randomUUID().slice(0, 8);
   await ann.register(`ann-${run}`, `Ann ${run}`);
   await ken.register(`ken-${run}`, `健 ${run}`);
@@ -56,14 +50,13 @@ test("two users register, find each other and chat", { tags: "journey" }, async 
     messages(visitor.page).evaluateAll((all) => all.map((item) => item.getAttribute("aria-label")));
   expect(await names(ann)).toEqual([`Ann ${run}`, `健 ${run}`]);
   expect(await names(ken)).toEqual([`Ann ${run}`, `健 ${run}`]);
-  await Promise.all([ann.page.context().close(), ken.page.context().close()]);
 });
 
 test("follows the end of a room during a burst of messages", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(page).waitFor();
@@ -80,15 +73,14 @@ test("follows the end of a room during a burst of messages", async () => {
   // Only messages that were on screen count as read.
   await expect.poll(async () => (await ann.api.room(roomId)).readSeq).toBe(count);
   expect(await jump(page).count()).toBe(0);
-  await page.context().close();
 });
 
 test("shows who is typing", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const room = await direct(ann, ken);
-  const here = await Visitor.open(browser, url);
-  const there = await Visitor.open(browser, url);
+  const here = await Visitor.open(url);
+  const there = await Visitor.open(url);
   await here.openSignedIn(ann, `/r/${room.roomId}`);
   await there.openSignedIn(ken, `/r/${room.roomId}`);
   await composer(here.page).waitFor();
@@ -105,14 +97,13 @@ test("shows who is typing", async () => {
     .toBe(1);
   await composer(there.page).fill("");
   await here.page.getByText("Ken is typing").waitFor({ state: "detached" });
-  await Promise.all([here.page.context().close(), there.page.context().close()]);
 });
 
 test("keeps three tabs of one user in sync", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const room = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   const path = `/r/${room.roomId}`;
   await visitor.openSignedIn(ann, path);
   const first = visitor.page;
@@ -154,14 +145,13 @@ test("keeps three tabs of one user in sync", async () => {
   for (const tab of [first, second, third]) {
     await tab.getByRole("button", { name: "Sign in", exact: true }).waitFor();
   }
-  await visitor.page.context().close();
 });
 
 test("stays signed in when three tabs refresh the session at once", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   const path = `/r/${roomId}`;
   await visitor.openSignedIn(ann, path);
   const tabs = [visitor.page, await visitor.tab(path), await visitor.tab(path)];
@@ -180,13 +170,12 @@ test("stays signed in when three tabs refresh the session at once", async () => 
     const after = visitor.requested.filter((address) => address.endsWith("/refresh")).length;
     expect(after - before).toBe(1);
   }
-  await visitor.page.context().close();
 });
 
 test("stays signed in when a refresh response is lost or comes from a proxy", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await direct(ann, await account(url, "Ken"));
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(page).waitFor();
@@ -211,7 +200,6 @@ test("stays signed in when a refresh response is lost or comes from a proxy", as
   await sendMessage(page, "Still here");
   await delivery(page, "Still here", "acked").waitFor();
   expect(answers).toHaveLength(0);
-  await page.context().close();
 });
 
 test("reports the device limit and connects once a device leaves", async () => {
@@ -220,7 +208,7 @@ test("reports the device limit and connects once a device leaves", async () => {
   const devices = await Promise.all(
     Array.from({ length: 20 }, (_, i) => connected(ann.token, `device-${i}`)),
   );
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
 
@@ -233,7 +221,6 @@ test("reports the device limit and connects once a device leaves", async () => {
   for (const device of devices) {
     device.close();
   }
-  await page.context().close();
 });
 
 /** Opens an idle connection. */

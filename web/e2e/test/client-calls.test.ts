@@ -3,11 +3,12 @@
 import { readFileSync } from "node:fs";
 import { type CallSignal, KodamaClient, TokenSession } from "@kodama/client";
 import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
+import { beforeAll, expect, inject, onTestFinished, test } from "vitest";
 import WebSocket from "ws";
 import { type Account, account, direct } from "../src/accounts.js";
-import { launch, Visitor } from "../src/browser.js";
+import { Visitor } from "../src/browser.js";
 import { CALL_ARGS, expectMedia } from "../src/calls.js";
+import { sharedBrowser } from "../src/chromium.js";
 import { installProbe } from "../src/webrtc-probe.js";
 
 const baseUrl = inject("url");
@@ -16,10 +17,7 @@ const MANUAL = new URL("../../../docs/develop/calls.md", import.meta.url);
 let browser: Browser;
 
 beforeAll(async () => {
-  browser = await launch(CALL_ARGS);
-});
-afterAll(async () => {
-  await browser?.close();
+  browser = await sharedBrowser(CALL_ARGS);
 });
 
 async function directRoom() {
@@ -43,7 +41,7 @@ async function connect({ token }: Account) {
 
 /** Runs the manual's example in a new page, and stores its result as `hangUp`. */
 async function runExample({ token }: Account, roomId: string): Promise<Visitor> {
-  const visitor = await Visitor.open(browser, baseUrl);
+  const visitor = await Visitor.openIn(browser, baseUrl);
   await visitor.page.addInitScript(installProbe);
   await visitor.page.goto("/embed/widget.js"); // A document of the server that runs no script.
   await visitor.page.evaluate(`(async () => {
@@ -96,7 +94,7 @@ test("the manual's example carries audio, and the widget shows the ended call", 
   await Promise.all(callers.map(({ page }) => expectMedia(page, "audioEnergy")));
   await Promise.all(callers.map(({ page }) => page.evaluate("hangUp()")));
 
-  const { page } = await Visitor.open(browser, baseUrl, { locale: "ja-JP" });
+  const { page } = await Visitor.openIn(browser, baseUrl, { locale: "ja-JP" });
   const widget = `<body><script src="/embed/widget.js" data-room="${roomId}" data-token="/token"></script>`;
   await page.route("/token", (route) => route.fulfill({ body: bob.token }));
   await page.route("/host", (route) => route.fulfill({ body: widget, contentType: "text/html" }));

@@ -2,15 +2,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
 import { BoltBot } from "../src/bolt.js";
-import {
-  connectNow,
-  delivery,
-  launch,
-  message,
-  messages,
-  sendMessage,
-  Visitor,
-} from "../src/browser.js";
+import { connectNow, delivery, message, messages, sendMessage, Visitor } from "../src/browser.js";
 import {
   answerCall,
   CALL_ARGS,
@@ -23,9 +15,10 @@ import {
   startCall,
   turnOnCamera,
 } from "../src/calls.js";
+import { sharedBrowser } from "../src/chromium.js";
 import { KodamaCluster } from "../src/cluster.js";
 import { missingPrograms, skipIfMissing } from "../src/executables.js";
-import { installProbe } from "../src/webrtc-probe.js";
+import { installProbe, lowerMediaQuality } from "../src/webrtc-probe.js";
 
 const LOST = "Connection lost";
 const PROGRAMS = ["redis", "rabbitmq", "postgresql", "nginx"] as const;
@@ -35,7 +28,7 @@ let admin: Account;
 
 beforeAll(async () => {
   if (missingPrograms(...PROGRAMS).length === 0) {
-    browser = await launch(CALL_ARGS);
+    browser = await sharedBrowser(CALL_ARGS);
     cluster = await KodamaCluster.start();
     admin = await account(cluster.url, "Ada"); // The first user becomes the administrator.
   }
@@ -44,7 +37,6 @@ beforeAll(async () => {
 beforeEach((context) => skipIfMissing(context, ...PROGRAMS));
 
 afterAll(async () => {
-  await browser?.close();
   await cluster?.close();
 });
 
@@ -71,9 +63,10 @@ class Watched {
   }
 
   static async open(user: Account, path: string): Promise<Watched> {
-    const watched = new Watched(await Visitor.open(browser, cluster.url));
+    const watched = new Watched(await Visitor.openIn(browser, cluster.url));
     await watched.page.context().grantPermissions(CALL_PERMISSIONS);
     await watched.page.addInitScript(installProbe);
+    await watched.page.addInitScript(lowerMediaQuality);
     await watched.visitor.openSignedIn(user, path);
     await expect.poll(() => watched.gateways.length).toBeGreaterThan(0);
     return watched;
@@ -170,7 +163,6 @@ test("streams an answer to both gateways, and to a reader who joins midway", asy
 
   await Promise.all(pages.map((page) => message(page, "One two three four").waitFor()));
   expect(await stored(admin, room.id)).toEqual(["Q", "One two three four"]);
-  await Promise.all(pages.map((page) => page.context().close()));
 });
 
 test("delivers a conversation exactly once and in order while each gateway crashes", {
@@ -240,7 +232,6 @@ test("delivers a conversation exactly once and in order while each gateway crash
   for (const { banner } of both) {
     await banner.waitFor({ state: "detached" });
   }
-  await Promise.all(both.map(({ page }) => page.context().close()));
 });
 
 // This test is last, because it does not restart the gateway.

@@ -1,10 +1,8 @@
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
 import {
   composer,
   delivery,
-  launch,
   messages,
   sendMessage,
   sidebar,
@@ -13,19 +11,13 @@ import {
 } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Opens a conversation and provides access to its stored messages. */
 async function conversation() {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(visitor.page).waitFor();
   return { visitor, page: visitor.page, stored: () => stored(ann, roomId) };
@@ -36,7 +28,7 @@ async function stored(reader: Account, roomId: string): Promise<readonly string[
 }
 
 test("does not send on the Enter that commits an IME composition, but on the next", async () => {
-  const { visitor, page, stored } = await conversation();
+  const { page, stored } = await conversation();
   await composer(page).focus();
   await composer(page).evaluate((area) => {
     area.addEventListener("keydown", (event) => {
@@ -69,11 +61,10 @@ test("does not send on the Enter that commits an IME composition, but on the nex
   await delivery(page, "日本語です", "acked").waitFor();
   expect(await composer(page).inputValue()).toBe("");
   expect(await stored()).toEqual(["日本語です"]);
-  await visitor.page.context().close();
 });
 
 test("inserts a line break on Shift+Enter and sends nothing empty", async () => {
-  const { visitor, page, stored } = await conversation();
+  const { page, stored } = await conversation();
 
   await page.keyboard.press("Enter");
   await composer(page).fill("   ");
@@ -86,11 +77,10 @@ test("inserts a line break on Shift+Enter and sends nothing empty", async () => 
 
   await delivery(page, "second", "acked").waitFor();
   expect(await stored()).toEqual(["first\nsecond"]);
-  await visitor.page.context().close();
 });
 
 test("renders HTML in a message as text", async () => {
-  const { visitor, page } = await conversation();
+  const { page } = await conversation();
 
   await sendMessage(
     page,
@@ -102,11 +92,10 @@ test("renders HTML in a message as text", async () => {
   expect(await messages(page).locator("a").count()).toBe(0);
   expect(await messages(page).locator("strong").textContent()).toBe("bold");
   expect(await page.title()).not.toBe("owned");
-  await visitor.page.context().close();
 });
 
 test("keeps a draft across a reload", async () => {
-  const { visitor, page } = await conversation();
+  const { page } = await conversation();
 
   await composer(page).fill("まだ書きかけ");
   await page.reload();
@@ -118,7 +107,6 @@ test("keeps a draft across a reload", async () => {
     .getByRole("link", { name: "Ken" })
     .getByRole("img", { name: "Draft" })
     .waitFor();
-  await visitor.page.context().close();
 });
 
 test("keeps a long draft in one tab while another sends a short message", async () => {
@@ -152,7 +140,6 @@ test("keeps a long draft in one tab while another sends a short message", async 
   await composer(next).waitFor();
   expect(await composer(next).inputValue()).toMatch(/^A long draft/);
   expect(await stored()).toEqual(["ok", "sure"]);
-  await visitor.page.context().close();
 });
 
 test("clears a draft in one tab when another tab sends it", async () => {
@@ -181,7 +168,6 @@ test("clears a draft in one tab when another tab sends it", async () => {
   await expect.poll(() => composer(offered).inputValue()).toBe("");
 
   expect(await stored()).toEqual(["On my way home", "Soon there"]);
-  await visitor.page.context().close();
 });
 
 test("leaves no drafts behind after signing out", async () => {
@@ -198,5 +184,4 @@ test("leaves no drafts behind after signing out", async () => {
     const stored = await tab.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
     expect(stored).not.toMatch(/For nobody|And neither/);
   }
-  await visitor.page.context().close();
 });

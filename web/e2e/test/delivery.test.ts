@@ -1,25 +1,18 @@
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
 import {
   composer,
   connectNow,
   delivery,
-  launch,
   message,
   messages,
   sendMessage,
   Visitor,
+  WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 async function stored(reader: Account, roomId: string): Promise<readonly string[]> {
   return (await reader.api.messages(roomId)).messages.map((message) => message.content);
@@ -36,7 +29,7 @@ for (const lost of ["send", "ack"] as const) {
     const ann = await account(url, "Ann");
     const ken = await account(url, "Ken");
     const { roomId } = await direct(ann, ken);
-    const visitor = await Visitor.open(browser, url);
+    const visitor = await Visitor.open(url);
     const { page } = visitor;
     let holding = true;
     const held = (frame: string | Buffer) =>
@@ -80,8 +73,8 @@ test("sends messages written during a server outage exactly once and in order", 
     const ann = await account(server.url, "Ann");
     const ken = await account(server.url, "Ken");
     const { roomId } = await direct(ann, ken);
-    const here = await Visitor.open(browser, server.url);
-    const there = await Visitor.open(browser, server.url);
+    const here = await Visitor.open(server.url, WITH_SERVICE_WORKER);
+    const there = await Visitor.open(server.url);
     await here.openSignedIn(ann, `/r/${roomId}`);
     await there.openSignedIn(ken, `/r/${roomId}`);
     await sendMessage(here.page, "m1");

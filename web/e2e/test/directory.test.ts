@@ -3,8 +3,9 @@ import { account, PASSWORD } from "../src/accounts.js";
 import { button, chooseFromMenu, closeDialog, sidebar } from "../src/browser.js";
 import { skipIfMissing } from "../src/executables.js";
 import { BASE_DN, startOpenLdap } from "../src/openldap.js";
+import { freePort } from "../src/ports.js";
 import { checkScreen } from "../src/screens.js";
-import { API_KEY, freePort, KodamaServer } from "../src/server.js";
+import { API_KEY, KodamaServer } from "../src/server.js";
 import { visitors } from "../src/visitors.js";
 
 const open = visitors();

@@ -4,21 +4,18 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { StreamWriter } from "@kodama/client";
-import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, registeredInBrowser } from "../src/accounts.js";
 import { botRoom } from "../src/bot-room.js";
-import { launch, Visitor } from "../src/browser.js";
+import { Visitor } from "../src/browser.js";
 import { API_KEY } from "../src/server.js";
 
 const ROOT = join(import.meta.dirname, "../../..");
 
-let browser: Browser;
 let application: ChildProcess;
 let url: string;
 
 beforeAll(async () => {
-  browser = await launch();
   application = spawn(process.execPath, [join(ROOT, "examples/embed/backend.mjs")], {
     env: { KODAMA_URL: inject("url"), KODAMA_KEY: API_KEY, PORT: "0" },
     stdio: ["ignore", "pipe", "inherit"],
@@ -30,11 +27,10 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   application.kill();
-  await browser.close();
 });
 
 async function openWidget(roomId: string, token: string) {
-  const { page } = await Visitor.open(browser, url);
+  const { page } = await Visitor.open(url);
   await page.route("**/chat-token", (route) => route.fulfill({ body: token }));
   await page.goto("/");
   await page.setContent(
@@ -45,10 +41,7 @@ async function openWidget(roomId: string, token: string) {
 }
 
 test("two users chat in a widget embedded in another application", async () => {
-  const [seller, customer] = await Promise.all([
-    Visitor.open(browser, url),
-    Visitor.open(browser, url),
-  ]);
+  const [seller, customer] = await Promise.all([Visitor.open(url), Visitor.open(url)]);
   await Promise.all([seller.page.goto("/seller"), customer.page.goto("/customer")]);
   const room = seller.page.frameLocator("iframe.kodama-room");
 
@@ -76,10 +69,7 @@ test("two users chat in a widget embedded in another application", async () => {
 });
 
 test("the widget reports a message, and blocks and unblocks its author", async () => {
-  const [seller, customer] = await Promise.all([
-    Visitor.open(browser, url),
-    Visitor.open(browser, url),
-  ]);
+  const [seller, customer] = await Promise.all([Visitor.open(url), Visitor.open(url)]);
   const { page } = seller;
   await Promise.all([page.goto("/seller"), customer.page.goto("/customer")]);
   const room = page.frameLocator("iframe.kodama-room");

@@ -1,22 +1,15 @@
 import { randomUUID } from "node:crypto";
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, launch, message, sendMessage, Visitor } from "../src/browser.js";
+import { composer, message, sendMessage, Visitor } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 test("a new custom emoji reaches connected users until it is removed", async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "Ready?" });
-  const [here, there] = [await Visitor.open(browser, url), await Visitor.open(browser, url)];
+  const [here, there] = [await Visitor.open(url), await Visitor.open(url)];
   await Promise.all([here.openSignedIn(ann, "/settings"), there.openSignedIn(ken, `/r/${roomId}`)]);
   const { page } = here;
   await composer(there.page).waitFor();
@@ -53,5 +46,4 @@ test("a new custom emoji reaches connected users until it is removed", async () 
   await message(there.page, `はい:${name}:`).waitFor();
   await shown.waitFor({ state: "detached" });
   expect([...here.consoleErrors, ...there.consoleErrors]).toEqual([]);
-  await Promise.all([here, there].map((visitor) => visitor.page.context().close()));
 });

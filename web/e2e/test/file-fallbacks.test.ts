@@ -1,23 +1,17 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
+import type { Locator, Page } from "playwright-core";
+import { expect, inject, onTestFinished, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, launch, message, sendMessage, Visitor } from "../src/browser.js";
+import { composer, message, sendMessage, Visitor } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 async function openRoom(): Promise<Page> {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
+  const visitor = await Visitor.open(url);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   // The composer takes the focus after it has installed its drop listener.
   await composer(visitor.page).and(visitor.page.locator(":focus")).waitFor();

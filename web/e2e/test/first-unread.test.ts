@@ -1,7 +1,7 @@
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
-import { launch, message, messages, Visitor } from "../src/browser.js";
+import { message, messages, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 /** The number of messages that are already read. */
@@ -17,18 +17,17 @@ const SLOW = {
 };
 let server: KodamaServer;
 let url: string;
-let browser: Browser;
 let ann: Account;
 let ken: Account;
 
 beforeAll(async () => {
   // Not the shared server: indexing these messages would delay the searches of other tests.
-  [server, browser] = await Promise.all([KodamaServer.start(), launch()]);
+  server = await KodamaServer.start();
   url = server.url;
   await account(url, "Admin");
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
-afterAll(() => Promise.all([browser.close(), server.close()]));
+afterAll(() => server.close());
 
 /** Creates a room in which Ken has this many unread messages. */
 async function roomWith(unread: number): Promise<string> {
@@ -126,7 +125,7 @@ for (const [unread, network] of [
 ] as const) {
   test(`should open at the first of ${unread} unread messages on a ${network} network`, async () => {
     const roomId = await roomWith(unread);
-    const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
+    const visitor = await Visitor.open(url);
     const { page } = visitor;
     await visitor.openSignedIn(ken);
     await page.addInitScript(watchUnreadDivider);
@@ -158,7 +157,7 @@ for (const [unread, network] of [
 
 test("keeps the first unread message in place through layout changes", async () => {
   const roomId = await roomWith(300);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ken);
   await page.addInitScript(watchUnreadDivider);
@@ -182,12 +181,11 @@ test("keeps the first unread message in place through layout changes", async () 
   // An on-screen keyboard reduces the height.
   await page.setViewportSize({ width: 900, height: 500 });
   expect(Math.abs((await seen(page)).last.top - top)).toBeLessThanOrEqual(TOLERANCE);
-  await page.context().close();
 });
 
 test("opens with the first unread message at the top on a phone", async () => {
   const roomId = await roomWith(30);
-  const visitor = await Visitor.open(browser, url, { viewport: { width: 390, height: 780 } });
+  const visitor = await Visitor.open(url, { viewport: { width: 390, height: 780 } });
   const { page } = visitor;
   await visitor.openSignedIn(ken);
   await page.addInitScript(watchUnreadDivider);
@@ -196,12 +194,11 @@ test("opens with the first unread message at the top on a phone", async () => {
   const { first, moved, places } = await seen(page);
   expect(first.part).toBeLessThan(0.08);
   expect(moved, places).toBeLessThanOrEqual(TOLERANCE);
-  await page.context().close();
 });
 
 test("marks messages as read only in a focused window, and keeps the divider", async () => {
   const roomId = await roomWith(30);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ken);
   await page.addInitScript(() => {
@@ -218,5 +215,4 @@ test("marks messages as read only in a focused window, and keeps the divider", a
   });
   await expect.poll(async () => (await ken.api.room(roomId)).readSeq).toBeGreaterThan(READ);
   expect(await page.getByTestId("new-line").textContent()).toBe("30 new");
-  await page.context().close();
 });

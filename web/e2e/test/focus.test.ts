@@ -1,16 +1,9 @@
 import { randomUUID } from "node:crypto";
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { delivery, launch, message, sendMessage, sidebar, Visitor } from "../src/browser.js";
+import { delivery, message, sendMessage, sidebar, Visitor } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 test("a room that is not shown gets no receipts, and is current when it is opened again", async () => {
   const ann = await account(url, "Ann");
@@ -21,7 +14,7 @@ test("a room that is not shown gets no receipts, and is current when it is opene
     name: "Garden",
     memberIds: [ken.userId],
   });
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   const focused: string[][] = [];
   const receipts: string[] = [];
@@ -70,5 +63,4 @@ test("a room that is not shown gets no receipts, and is current when it is opene
   await page.getByRole("button", { name: /Lunch at noon\?.*1\/1/ }).waitFor();
   expect(focused).toEqual([[first], [second], [first]]);
   expect(pinRequests).toHaveLength(1);
-  await page.context().close();
 });

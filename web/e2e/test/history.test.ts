@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
-import { delivery, jump, launch, message, messages, sendMessage, Visitor } from "../src/browser.js";
+import { delivery, jump, message, messages, sendMessage, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 const COUNT = 10_000;
@@ -13,14 +13,13 @@ const COUNT = 10_000;
 const TURN = 250;
 let server: KodamaServer;
 let url: string;
-let browser: Browser;
 let ann: Account;
 let ken: Account;
 let roomId: string;
 
 beforeAll(async () => {
   // Not the shared server: indexing these messages would delay the searches of other tests.
-  [server, browser] = await Promise.all([KodamaServer.start(), launch()]);
+  server = await KodamaServer.start();
   url = server.url;
   await account(url, "Admin");
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
@@ -34,7 +33,7 @@ beforeAll(async () => {
   // The app does the same for messages that the user sends.
   await ann.api.markRead(roomId, COUNT);
 });
-afterAll(() => Promise.all([browser.close(), server.close()]));
+afterAll(() => server.close());
 
 /** Realistic, varying lengths, so that row heights must be measured. */
 function content(n: number): string {
@@ -101,7 +100,7 @@ function drag(page: Page, pixels: number): Promise<void> {
 }
 
 test("opens at the first unread message and marks only seen messages as read", async () => {
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ken, `/r/${roomId}`);
   await page.getByTestId("new-line").waitFor();
@@ -118,11 +117,10 @@ test("opens at the first unread message and marks only seen messages as read", a
   await jump(page).click();
   await message(page, `h${COUNT}`).waitFor();
   await expect.poll(readSeq).toBe(COUNT);
-  await page.context().close();
 });
 
 test("scrolls up through ten thousand messages without a jump", async () => {
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(page, `h${COUNT}`).waitFor();
@@ -144,11 +142,10 @@ test("scrolls up through ten thousand messages without a jump", async () => {
   await jump(page).click();
   await message(page, `h${COUNT}`).waitFor();
   await jump(page).waitFor({ state: "detached" });
-  await page.context().close();
 });
 
 test("scrolls far up and back down while keeping only nearby messages", async () => {
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(page, `h${COUNT}`).waitFor();
@@ -187,5 +184,4 @@ test("scrolls far up and back down while keeping only nearby messages", async ()
   await message(page, `h${COUNT}`).waitFor();
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "at once" });
   await message(page, "at once").waitFor();
-  await page.context().close();
 });

@@ -1,21 +1,14 @@
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { registeredInBrowser } from "../src/accounts.js";
-import { launch, Visitor } from "../src/browser.js";
+import { Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 
 const CONVERSATION =
   "[LINE] Chat history with Yuzu\n\nMon, 05/11/2026\n9:02PM\tYuzu\tHi\n9:03PM\tMaru\tHello\n";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 test("exports all conversations and shows progress", async () => {
-  const here = await Visitor.open(browser, url);
+  const here = await Visitor.open(url, WITH_SERVICE_WORKER);
   const { page } = here;
   await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");
   await page.getByRole("radio", { name: "Settings" }).click();
@@ -35,7 +28,7 @@ test("exports all conversations and shows progress", async () => {
 });
 
 test("previews an import for an administrator and then runs it", async () => {
-  const here = await Visitor.open(browser, url);
+  const here = await Visitor.open(url, WITH_SERVICE_WORKER);
   const { page } = here;
   await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");
   await page.getByRole("radio", { name: "Settings" }).click();

@@ -1,16 +1,17 @@
 import type { Browser, Page, Worker } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
+import { afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   button,
   composer,
   delivery,
-  launchFullBrowser,
   message,
   sendMessage,
   signOut,
   Visitor,
+  WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import { sharedFullBrowser } from "../src/chromium.js";
 import { PushService } from "../src/push-service.js";
 import { checkScreen } from "../src/screens.js";
 import {
@@ -26,22 +27,21 @@ let browser: Browser;
 let service: PushService;
 
 beforeAll(async () => {
-  browser = await launchFullBrowser();
+  browser = await sharedFullBrowser();
 });
-afterAll(() => browser.close());
 beforeEach(async () => {
   service = await PushService.start();
 });
-afterEach(async () => {
-  service.close();
-  await Promise.all(browser.contexts().map((context) => context.close()));
-});
+afterEach(() => service.close());
 
 /** Ann turns on notifications and closes the app. */
 async function closedApp() {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url, { permissions: ["notifications"] });
+  const visitor = await Visitor.openIn(browser, url, {
+    ...WITH_SERVICE_WORKER,
+    permissions: ["notifications"],
+  });
   const { page } = visitor;
   await page.addInitScript(subscribeLocally, service.subscription());
   await visitor.openSignedIn(ann);
@@ -191,7 +191,7 @@ async function share(page: Page): Promise<void> {
 test("receives a shared image, also before sign-in, and deletes an unused one at sign-out", async () => {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.openIn(browser, url, WITH_SERVICE_WORKER);
   const { page } = visitor;
   await page.goto("/");
   await serviceWorkerOf(page);

@@ -1,12 +1,11 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Locator, Page } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
 import {
   composer,
   delivery,
   details,
-  launch,
   message,
   searchField,
   sidebar,
@@ -16,12 +15,6 @@ import {
 const url = inject("url");
 /** Every element must be reachable within this many Tab presses. */
 const MAX_TABS = 40;
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Presses Tab until the target has focus, and asserts that the focus is visible. */
 async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Tab"): Promise<void> {
@@ -66,7 +59,7 @@ async function arrived(target: Locator): Promise<void> {
 test("supports all everyday tasks without a mouse", async () => {
   const ken = await account(url, "Ken Keyboard");
   const name = `k-${randomUUID().slice(0, 8)}`;
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   const { keyboard } = page;
   const dialog = page.getByRole("dialog");
@@ -178,7 +171,6 @@ test("supports all everyday tasks without a mouse", async () => {
   await tabTo(page, page.getByRole("button", { name: "Sign out" }));
   await keyboard.press("Enter");
   await page.getByRole("button", { name: "Sign in", exact: true }).waitFor();
-  await page.context().close();
 });
 
 test("skips to the conversation and scrolls it by keyboard", async () => {
@@ -187,7 +179,7 @@ test("skips to the conversation and scrolls it by keyboard", async () => {
   for (let i = 1; i <= 30; i++) {
     await ann.api.sendMessage(roomId, { clientId: randomUUID(), content: `line ${i}` });
   }
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(page, "line 30").waitFor();
@@ -201,5 +193,4 @@ test("skips to the conversation and scrolls it by keyboard", async () => {
   const before = await log.evaluate((element) => element.scrollTop);
   await page.keyboard.press("PageUp");
   await expect.poll(() => log.evaluate((element) => element.scrollTop)).toBeLessThan(before);
-  await page.context().close();
 });

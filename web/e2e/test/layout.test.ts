@@ -1,25 +1,11 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Locator, Page } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import {
-  composer,
-  details,
-  launch,
-  message,
-  openDetails,
-  sidebar,
-  Visitor,
-} from "../src/browser.js";
+import { composer, details, message, openDetails, sidebar, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Returns an element's left and right edges. */
 async function span(part: Locator): Promise<readonly [number, number]> {
@@ -37,7 +23,7 @@ function listed(page: Page): Promise<readonly (string | null)[]> {
 test("shows the details panel next to the room, never over it", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Tea" });
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await openDetails(page);
@@ -57,13 +43,12 @@ test("shows the details panel next to the room, never over it", async () => {
     expect(end).toBeLessThanOrEqual(width);
     expect(to - from).toBeGreaterThan(280);
   }
-  await page.context().close();
 });
 
 test("closes one layer at a time with Back on a phone", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Tea" });
-  const visitor = await Visitor.open(browser, url, PHONE);
+  const visitor = await Visitor.open(url, PHONE);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
   await visitor.openSignedIn(ann);
@@ -87,7 +72,6 @@ test("closes one layer at a time with Back on a phone", async () => {
   await page.getByRole("link", { name: "Back" }).tap();
   await sidebar(page).waitFor();
   expect(new URL(page.url()).pathname).toBe("/");
-  await page.context().close();
 });
 
 test("lists unread rooms first and does not reorder them while the user looks", async () => {
@@ -103,7 +87,7 @@ test("lists unread rooms first and does not reorder them while the user looks", 
   await write(zeta.roomId, "Anybody?");
   await write(alpha.roomId, `@${ann.username} are you there?`);
   await write(conversation.roomId, "Hello");
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann);
 
@@ -116,13 +100,12 @@ test("lists unread rooms first and does not reorder them while the user looks", 
   expect(await listed(page)).toEqual(["Alpha", "Ken", "Zeta", "Beta"]);
   await sidebar(page).getByRole("link", { name: "Beta" }).click();
   await expect.poll(() => listed(page)).toEqual(["Ken", "Zeta", "Alpha", "Beta"]);
-  await page.context().close();
 });
 
 test("receives text shared by another app into a conversation", async () => {
   const ann = await account(url, "Ann");
   await direct(ann, await account(url, "Ken"));
-  const visitor = await Visitor.open(browser, url, PHONE);
+  const visitor = await Visitor.open(url, PHONE);
   const { page } = visitor;
 
   // This also works if the user has to sign in first.
@@ -131,5 +114,4 @@ test("receives text shared by another app into a conversation", async () => {
 
   await composer(page).waitFor();
   expect(await composer(page).inputValue()).toBe("Tea\nhttps://example.org/tea");
-  await page.context().close();
 });

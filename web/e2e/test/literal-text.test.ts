@@ -1,16 +1,9 @@
 import { randomUUID } from "node:crypto";
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
-import { composer, launch, message, openSearch, searchField, Visitor } from "../src/browser.js";
+import { composer, message, openSearch, searchField, Visitor } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 async function group() {
   const [ken, aiko] = await Promise.all([account(url, "Ken"), account(url, "Aiko Mori")]);
@@ -24,7 +17,7 @@ async function group() {
 
 test("sends code and addresses as typed, without mentions in them", async () => {
   const { ken, aiko, roomId } = await group();
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ken, `/r/${roomId}`);
   const address = `https://x.test/@${aiko.username}/:smile:/a|b`;
@@ -40,7 +33,6 @@ test("sends code and addresses as typed, without mentions in them", async () => 
   const stored = async () => (await aiko.api.messages(roomId)).messages;
   await expect.poll(stored).toMatchObject([{ content: `🎉${typed}` }]);
   expect((await stored())[0]?.mentions).toBeUndefined();
-  await page.context().close();
 });
 
 test("shows a mention with the display name in lists and search results", async () => {
@@ -49,7 +41,7 @@ test("shows a mention with the display name in lists and search results", async 
   const shown = "@Aiko Mori the acorns arrived";
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content });
   await expect.poll(async () => (await aiko.api.search("acorns")).messages.length).toBe(1);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(aiko, `/r/${roomId}`);
   await message(page, shown).waitFor();
@@ -62,5 +54,4 @@ test("shows a mention with the display name in lists and search results", async 
   const hit = page.getByRole("region", { name: "Messages" }).getByRole("listitem");
   await hit.filter({ hasText: shown }).waitFor();
   expect(await hit.locator("mark").allTextContents()).toEqual(["acorns"]);
-  await page.context().close();
 });

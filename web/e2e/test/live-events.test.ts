@@ -2,32 +2,23 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect, inject, test } from "vitest";
-import { launch, Visitor } from "../src/browser.js";
+import type { Page } from "playwright-core";
+import { afterEach, expect, inject, test } from "vitest";
+import { Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { skipIfMissing } from "../src/executables.js";
 import { API_KEY } from "../src/server.js";
 
 /** The live event examples, started as a user would. */
 const EXAMPLES = join(import.meta.dirname, "../../../examples/live");
 
-let browser: Browser;
 let running: ChildProcess | undefined;
 
-beforeAll(async () => {
-  browser = await launch();
-});
 afterEach(async () => {
-  // A page that stays open keeps rendering its room's events.
-  await Promise.all(browser.contexts().map((context) => context.close()));
   if (running) {
     running.kill();
     await once(running, "exit");
     running = undefined;
   }
-});
-afterAll(async () => {
-  await browser.close();
 });
 
 /** Starts an example and returns its URL. */
@@ -42,7 +33,7 @@ async function start(name: string, env: NodeJS.ProcessEnv = {}): Promise<string>
 }
 
 async function visit(url: string): Promise<Page> {
-  const { page } = await Visitor.open(browser, url);
+  const { page } = await Visitor.open(url, WITH_SERVICE_WORKER);
   await page.goto("/");
   return page;
 }
@@ -125,7 +116,7 @@ test("keeps a document's emoji intact and compacts its old changes", async () =>
   });
   await pinned;
 
-  const { page: late } = await Visitor.open(browser, page.url());
+  const { page: late } = await Visitor.open(page.url());
   const requested = late.waitForRequest(/\/messages\?/);
   await late.goto("/");
   expect(Number(new URL((await requested).url()).searchParams.get("after_seq"))).toBeGreaterThan(

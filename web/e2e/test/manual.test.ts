@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { JAR, java, KodamaServer } from "../src/server.js";
+import { JAR_ARGS, java, KodamaServer } from "../src/server.js";
 
 const ROOT = join(import.meta.dirname, "../../..");
 
@@ -25,10 +25,11 @@ async function runCommandsOf(...pages: string[]): Promise<string> {
     .join("\n")
     .replaceAll("http://localhost:8080", server.url)
     // The launcher would rebuild the jar that other tests are running.
-    .replaceAll("./kodama ", '"$JAVA" -jar "$JAR" ');
-  const { stdout } = await promisify(execFile)("bash", ["-euo", "pipefail", "-c", script], {
+    .replaceAll("./kodama ", '"$@" ');
+  const args = ["-euo", "pipefail", "-c", script, "bash", java(), ...JAR_ARGS];
+  const { stdout } = await promisify(execFile)("bash", args, {
     cwd: ROOT,
-    env: { ...process.env, JAVA: java(), JAR, KODAMA_DATA_DIR: server.dataDirectory },
+    env: { ...process.env, KODAMA_DATA_DIR: server.dataDirectory },
   });
   return stdout;
 }

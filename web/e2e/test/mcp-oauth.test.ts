@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeAll, expect, inject, test, vi } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
 import { authenticatorCode } from "../src/authenticator.js";
-import { button } from "../src/browser.js";
+import { button, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { startIdentityProvider } from "../src/identity-provider.js";
 import { requestAccess, startAssistantSite } from "../src/mcp-assistant.js";
 import { checkScreen } from "../src/screens.js";
@@ -124,7 +124,7 @@ test("connects with a metadata document and single sign-on, in a popup, under a 
   const { saved, finish } = await requestAccess(nestedUrl, callback, {
     clientMetadataUrl: `${site.url}/client.json`,
   });
-  const opener = await visit(null, `${nestedUrl}/`);
+  const opener = await visit(null, `${nestedUrl}/`, WITH_SERVICE_WORKER);
   await opener.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   await opener.goto(site.url);
   const [page] = await Promise.all([

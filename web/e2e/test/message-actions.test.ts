@@ -1,19 +1,23 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { BrowserContextOptions, Page } from "playwright-core";
+import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
-import { composer, launch, message, messages, messageToolsReady, Visitor } from "../src/browser.js";
+import {
+  composer,
+  message,
+  messages,
+  messageToolsReady,
+  Visitor,
+  WITH_SERVICE_WORKER,
+} from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
 let ann: Account;
 let ken: Account;
 
 beforeAll(async () => {
-  browser = await launch();
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
-afterAll(() => browser.close());
 
 /** Creates a room for both users with these messages. */
 async function openConversation(
@@ -35,7 +39,7 @@ async function open(
   roomId: string,
   options: BrowserContextOptions = {},
 ): Promise<Page> {
-  const visitor = await Visitor.open(browser, url, options);
+  const visitor = await Visitor.open(url, options);
   await visitor.openSignedIn(user, `/r/${roomId}`);
   await messages(visitor.page).first().waitFor();
   await messageToolsReady(visitor.page);
@@ -74,12 +78,11 @@ test("adds a reaction with one tap and shows who reacted", {
   await mine.getByRole("searchbox", { name: "Search emoji" }).fill("tada");
   await mine.getByRole("button", { name: "tada" }).first().click();
   await message(theirs, "Lunch").getByRole("button", { name: "🎉: Ann" }).waitFor();
-  await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
 test("shows the actions of a message that was hovered before they loaded", async () => {
   const roomId = await openConversation([ken, "Already here"]);
-  const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   let release = () => {};
   const released = new Promise<void>((resolve) => {
@@ -92,7 +95,6 @@ test("shows the actions of a message that was hovered before they loaded", async
   release();
 
   await act(page, "More").waitFor();
-  await page.context().close();
 });
 
 test("lets the author edit a message while keeping their draft", {
@@ -117,7 +119,6 @@ test("lets the author edit a message while keeping their draft", {
   await message(mine, "When?").hover();
   await act(mine, "More").click();
   expect(await mine.getByRole("menuitem", { name: "Edit" }).count()).toBe(0);
-  await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
 test("keeps the attachments when an edit removes the text", async () => {
@@ -140,12 +141,14 @@ test("keeps the attachments when an edit removes the text", async () => {
   await message(mine, "plan.txt").getByRole("link", { name: "Download plan.txt" }).waitFor();
   expect(await mine.getByRole("dialog").count()).toBe(0);
   expect(await ann.api.changes.message(roomId, 2)).toMatchObject({ messageType: "file" });
-  await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
 test("deletes a message for all users unless it is undone", async () => {
   const roomId = await openConversation([ann, "Too early"], [ann, "Not for here"]);
-  const [mine, theirs] = await both(roomId);
+  const [mine, theirs] = await Promise.all([
+    open(ann, roomId, WITH_SERVICE_WORKER),
+    open(ken, roomId),
+  ]);
   await stopClock(mine);
 
   await choose(mine, "Too early", "Delete");
@@ -160,7 +163,6 @@ test("deletes a message for all users unless it is undone", async () => {
   await message(theirs, "Message deleted").waitFor();
   expect(await message(theirs, "Not for here").count()).toBe(0);
   expect(await message(theirs, "Too early").count()).toBe(1);
-  await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
 test("shows pinned messages below the title and jumps to them", async () => {
@@ -185,7 +187,6 @@ test("shows pinned messages below the title and jumps to them", async () => {
   });
   await ann.api.changes.unpin(roomId, 2);
   await theirs.getByRole("button", { name: "The address 1/1" }).waitFor();
-  await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
 test("supports all message actions by keyboard", async () => {
@@ -207,7 +208,6 @@ test("supports all message actions by keyboard", async () => {
   await mine.keyboard.press("Delete");
   await mine.getByRole("button", { name: "Undo" }).press("Enter");
   await message(mine, "Or by keys").and(mine.locator(":focus")).waitFor();
-  await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
 test("shows offline changes immediately, and to others once they are sent", async () => {
@@ -216,7 +216,10 @@ test("shows offline changes immediately, and to others once they are sent", asyn
     [ann, "On a trian"],
     [ann, "Never mind"],
   );
-  const [mine, theirs] = await both(roomId);
+  const [mine, theirs] = await Promise.all([
+    open(ann, roomId, WITH_SERVICE_WORKER),
+    open(ken, roomId),
+  ]);
   await message(mine, "there").hover();
   await act(mine, "Got it").waitFor();
   await mine.context().setOffline(true);
@@ -240,7 +243,6 @@ test("shows offline changes immediately, and to others once they are sent", asyn
   await mine.context().setOffline(false);
   await message(theirs, "On a train").waitFor();
   await message(theirs, "there").getByRole("button", { name: "Got it: Ann" }).waitFor();
-  await Promise.all([mine, theirs].map((page) => page.context().close()));
 });
 
 test("opens message actions with a long press on a phone", async () => {
@@ -259,5 +261,4 @@ test("opens message actions with a long press on a phone", async () => {
   await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await sheet.getByRole("button", { name: "🙏" }).click();
   await message(page, "A long press").getByRole("button", { name: "🙏: you" }).waitFor();
-  await page.context().close();
 });

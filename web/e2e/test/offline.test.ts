@@ -1,31 +1,25 @@
-import type { Browser, BrowserContextOptions } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { BrowserContextOptions } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
   delivery,
   details,
-  launch,
   messageToolsReady,
   openDetails,
   sidebar,
   signOut,
   Visitor,
+  WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 
 const url = inject("url");
 const NOT_LOADED = "This could not be loaded.";
-let browser: Browser;
 
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
-
-async function conversation(options: BrowserContextOptions = {}) {
+async function conversation(options: BrowserContextOptions = WITH_SERVICE_WORKER) {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url, options);
+  const visitor = await Visitor.open(url, options);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(visitor.page).waitFor();
   return { page: visitor.page, context: visitor.page.context() };
@@ -41,7 +35,6 @@ test("opens the settings for the first time offline, and signs out", async () =>
   await signOut(page);
 
   await page.locator("input[name=password]").waitFor();
-  await context.close();
 });
 
 test("signs out offline without a service worker", async () => {
@@ -55,7 +48,6 @@ test("signs out offline without a service worker", async () => {
 
   await context.setOffline(false);
   await page.locator("input[name=password]").waitFor();
-  await context.close();
 });
 
 test("explains a panel that cannot be loaded, and shows it when the network returns", async () => {
@@ -74,13 +66,12 @@ test("explains a panel that cannot be loaded, and shows it when the network retu
   await details(page).getByRole("heading").first().waitFor();
   expect(await dialog.count()).toBe(0);
   expect(await composer(page).inputValue()).toBe("Half a thought");
-  await context.close();
 });
 
 test("keeps working if the script of the unsent text banner cannot be loaded", async () => {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
+  const visitor = await Visitor.open(url, { serviceWorkers: "block" });
   const { page } = visitor;
   const script = /\/assets\/recovery-/;
   await page.route(script, (route) => route.abort());
@@ -97,5 +88,4 @@ test("keeps working if the script of the unsent text banner cannot be loaded", a
 
   await delivery(page, "Still here", "acked").waitFor();
   expect(visitor.consoleErrors).toEqual([]);
-  await page.context().close();
 });

@@ -4,12 +4,13 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PASSWORD } from "../src/accounts.js";
-import { composer, launch, message, sendMessage, Visitor } from "../src/browser.js";
+import { composer, message, sendMessage, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { nginxPath, skipIfMissing } from "../src/executables.js";
-import { freePort, KodamaServer } from "../src/server.js";
+import { freePort } from "../src/ports.js";
+import { KodamaServer } from "../src/server.js";
+import { once } from "node:events";
 
 /** The manual, from which administrators copy the proxy configuration. */
 const MANUAL = readFileSync(
@@ -17,21 +18,17 @@ const MANUAL = readFileSync(
   "utf8",
 );
 
-let browser: Browser;
 let folder: string;
 const running: ChildProcess[] = [];
 
 beforeAll(async () => {
-  [browser, folder] = await Promise.all([launch(), mkdtemp(join(tmpdir(), "kodama-proxies-"))]);
+  folder = await mkdtemp(join(tmpdir(), "kodama-proxies-"));
   const key = ["-newkey", "rsa:2048", "-nodes", "-keyout", "key.pem"];
   const certificate = ["-x509", "-days", "2", "-subj", "/CN=localhost", "-out", "certificate.pem"];
   execFileSync("openssl", ["req", ...key, ...certificate], { cwd: folder, stdio: "ignore" });
 });
 afterAll(async () => {
-  for (const proxy of running) {
-    proxy.kill("SIGTERM");
-  }
-  await browser.close();
+  await Promise.all(running.map((proxy) => proxy.kill("SIGTERM") && once(proxy, "exit")));
   await rm(folder, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
 });
 
@@ -85,7 +82,8 @@ async function caddy(server: KodamaServer): Promise<string> {
     .replace("chat.example.com", `localhost:${https}`)
     .replace("127.0.0.1:8080", server.url);
   const file = join(folder, "Caddyfile");
-  const here = `{\n\tadmin off\n\tskip_install_trust\n\thttp_port ${http}\n\thttps_port ${https}\n}\n`;
+  // HTTP/3 is off, because the UDP port of the same number is the reservation.
+  const here = `{\n\tservers {\n\t\tprotocols h1 h2\n\t}\n\tadmin off\n\tskip_install_trust\n\thttp_port ${http}\n\thttps_port ${https}\n}\n`;
   await writeFile(file, here + site);
   await begin(
     "caddy",
@@ -107,7 +105,7 @@ const BEHIND = ["--http.trusted-proxies", "127.0.0.1"];
 
 /** Registers a user, sends a message, and finds it again after a reload. */
 async function use(url: string, path = ""): Promise<void> {
-  const visitor = await Visitor.open(browser, url, { ignoreHTTPSErrors: true });
+  const visitor = await Visitor.open(url, { ...WITH_SERVICE_WORKER, ignoreHTTPSErrors: true });
   const { page } = visitor;
   await page.goto(`${path}/`);
   await page.getByLabel("Team name").fill("Hinoki");
@@ -171,7 +169,8 @@ test("works under a base path, whether or not the proxy strips it", async (conte
       "proxy_pass http://127.0.0.1:8080/;",
     );
     const url = await nginx(server, taken, "/team/chat");
-    const visitor = await Visitor.open(browser, url, {
+    const visitor = await Visitor.open(url, {
+      ...WITH_SERVICE_WORKER,
       ignoreHTTPSErrors: true,
     });
     await visitor.page.goto("/team/chat/settings");

@@ -1,14 +1,15 @@
 import type { Browser } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
+import { afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
-  launchFullBrowser,
   message,
   openDetails,
   openSettings,
   Visitor,
+  WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import { sharedFullBrowser } from "../src/chromium.js";
 import { makeRemindersDue } from "../src/database.js";
 import { skipIfMissing } from "../src/executables.js";
 import { PushService } from "../src/push-service.js";
@@ -25,9 +26,8 @@ let browser: Browser;
 let service: PushService;
 
 beforeAll(async () => {
-  browser = await launchFullBrowser();
+  browser = await sharedFullBrowser();
 });
-afterAll(() => browser.close());
 beforeEach(async () => {
   service = await PushService.start();
 });
@@ -38,7 +38,8 @@ test("shows a notification for a message received in the background, and opens i
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url, {
+  const visitor = await Visitor.openIn(browser, url, {
+    ...WITH_SERVICE_WORKER,
     permissions: ["notifications"],
   });
   const { page } = visitor;
@@ -95,14 +96,13 @@ test("shows a notification for a message received in the background, and opens i
   await expect.poll(() => shown(worker)).toHaveLength(1);
   await dispatch(worker, "notificationclick");
   await page.waitForURL(`/r/${roomId}/1`);
-  await page.context().close();
 });
 
 test("mutes a room", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.openIn(browser, url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await openDetails(page);
@@ -114,5 +114,4 @@ test("mutes a room", async () => {
   const settings = await ann.api.roomNotificationSettings(roomId);
   expect(settings.level).toBe("none");
   expect(Date.parse(settings.mutedUntil ?? "")).toBeGreaterThan(Date.now() + 7 * 3_600_000);
-  await page.context().close();
 });

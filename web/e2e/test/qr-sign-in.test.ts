@@ -1,18 +1,12 @@
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
 import { authenticatorCode } from "../src/authenticator.js";
-import { button, closeDialog, launch, sidebar, Visitor } from "../src/browser.js";
+import { button, closeDialog, sidebar, Visitor } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Shows a QR code in the settings, and returns its link. */
 async function showCode(page: Page): Promise<string> {
@@ -45,7 +39,7 @@ test("asks for the second factor on the phone", async () => {
   const { access } = (await account(url, "Ann")).api;
   const { ticket, secret } = await access.prepareTwoFactor(PASSWORD);
   const [recoveryCode = ""] = await access.enableTwoFactor(ticket, authenticatorCode(secret));
-  const { page } = await Visitor.open(browser, url, PHONE);
+  const { page } = await Visitor.open(url, PHONE);
 
   await page.goto((await access.createSignInCode(PASSWORD)).url);
   await button(page, "Sign in").tap();
@@ -58,8 +52,8 @@ test("asks for the second factor on the phone", async () => {
 
 test("signs in a phone with the QR code on a computer", async () => {
   const ann = await account(url, "Ann");
-  const computer = await Visitor.open(browser, url);
-  const phone = await Visitor.open(browser, url, PHONE);
+  const computer = await Visitor.open(url);
+  const phone = await Visitor.open(url, PHONE);
   const { page } = phone;
   await computer.openSignedIn(ann, "/settings");
 

@@ -1,9 +1,8 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { BrowserContextOptions, Page } from "playwright-core";
+import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
 import {
-  launch,
   message,
   messages,
   messageToolsReady,
@@ -13,15 +12,12 @@ import {
 } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
 let ann: Account;
 let ken: Account;
 
 beforeAll(async () => {
-  browser = await launch();
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
-afterAll(() => browser.close());
 
 async function openConversation(...contents: readonly string[]): Promise<string> {
   const { roomId } = await ann.api.createRoom({
@@ -36,7 +32,7 @@ async function openConversation(...contents: readonly string[]): Promise<string>
 }
 
 async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const visitor = await Visitor.open(browser, url, options);
+  const visitor = await Visitor.open(url, options);
   await visitor.signIn(ann, path);
   await messages(visitor.page).first().waitFor();
   return visitor.page;
@@ -80,7 +76,6 @@ test("quotes and replies in a thread by keyboard, and finds saved messages", {
   await sidebar(page).getByRole("link", { name: "Later" }).click();
   await page.getByRole("list", { name: "Later" }).getByRole("link", { name: "Line 2" }).waitFor();
   await sidebar(page).getByRole("link", { name: "Talk" }).getByText("unread").waitFor();
-  await page.context().close();
 });
 
 test("shows new mentions and replies, and opens a thread as a page on a phone", async () => {
@@ -108,5 +103,4 @@ test("shows new mentions and replies, and opens a thread as a page on a phone", 
   expect(await page.locator("[inert] #main").count()).toBe(1);
   await page.goBack();
   await page.getByRole("radio", { name: "Threads", exact: true }).waitFor();
-  await page.context().close();
 });

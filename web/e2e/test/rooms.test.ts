@@ -1,12 +1,11 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
 import {
   composer,
   delivery,
   details,
-  launch,
   message,
   messages,
   openDetails,
@@ -16,12 +15,6 @@ import {
 } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Selects an item from a member's menu in the details panel. */
 async function act(page: Page, name: string, item: string): Promise<void> {
@@ -34,8 +27,8 @@ async function act(page: Page, name: string, item: string): Promise<void> {
 test("an owner manages a group, and each member sees the changes", async () => {
   const ken = await account(url, "Ken");
   const mei = await account(url, "Mei");
-  const here = await Visitor.open(browser, url);
-  const there = await Visitor.open(browser, url);
+  const here = await Visitor.open(url);
+  const there = await Visitor.open(url);
   const { page } = here;
   const dialog = page.getByRole("dialog");
   await here.openSignedIn(await account(url, "Ann"));
@@ -90,7 +83,6 @@ test("an owner manages a group, and each member sees the changes", async () => {
   await sendMessage(page, "Only for two");
   await message(page, "Only for two").waitFor();
   expect(await messages(there.page).count()).toBe(0);
-  await Promise.all([here, there].map((visitor) => visitor.page.context().close()));
 });
 
 test("any user can find, preview, join and leave a channel", async () => {
@@ -98,7 +90,7 @@ test("any user can find, preview, join and leave a channel", async () => {
   const name = `tea-${randomUUID().slice(0, 8)}`;
   const { roomId } = await owner.api.createRoom({ roomType: "channel", name });
   await owner.api.sendMessage(roomId, { clientId: randomUUID(), content: "Welcome to all" });
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
   await visitor.openSignedIn(await account(url, "Ann"), `/r/${roomId}`);
@@ -129,14 +121,13 @@ test("any user can find, preview, join and leave a channel", async () => {
   await dialog.getByRole("button", { name: "Leave" }).click();
   await page.getByText("Choose a conversation").waitFor();
   await sidebar(page).getByRole("link", { name }).waitFor({ state: "detached" });
-  await page.context().close();
 });
 
 test("a room link still opens the room after registering", async () => {
   const owner = await account(url, "Owner");
   const name = `tea-${randomUUID().slice(0, 8)}`;
   const { roomId } = await owner.api.createRoom({ roomType: "channel", name });
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
 
   await page.goto(`/r/${roomId}`);
@@ -148,5 +139,4 @@ test("a room link still opens the room after registering", async () => {
 
   await page.getByRole("main").getByRole("button", { name: "Join" }).waitFor();
   await page.getByRole("heading", { name }).waitFor();
-  await page.context().close();
 });

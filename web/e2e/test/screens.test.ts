@@ -1,11 +1,9 @@
 import { randomUUID } from "node:crypto";
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import {
   details,
-  launch,
   message,
   openDetails,
   openMenu,
@@ -16,17 +14,12 @@ import {
   sidebar,
   startDirect,
   Visitor,
+  WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import { overflowing } from "../src/screens.js";
 
 const url = inject("url");
 const admin = { username: inject("admin") };
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const HARD = [
@@ -192,25 +185,24 @@ async function* offices(visitor: Visitor): AsyncGenerator<string> {
 
 test("has no serious axe violations on any screen in either theme", async () => {
   const ken = await account(url, "Ken with a rather long name that does not fit everywhere");
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   const found: string[] = [];
   for await (const screen of screens(visitor, ken)) {
     found.push(...(await violations(visitor.page, screen)));
   }
-  const operator = await Visitor.open(browser, url);
+  const operator = await Visitor.open(url);
   for await (const screen of offices(operator)) {
     found.push(...(await violations(operator.page, screen)));
   }
 
   expect(found).toEqual([]);
   expect([...visitor.consoleErrors, ...operator.consoleErrors]).toEqual([]);
-  await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
 });
 
 test("fits the width of a phone on every screen", async () => {
   const ken = await account(url, "KenWithANameThatHasNoSpaceAnywhereAndGoesOnAndOnAndOn");
   // The smallest phone, which is as wide as a desktop window zoomed to 400%.
-  const visitor = await Visitor.open(browser, url, {
+  const visitor = await Visitor.open(url, {
     ...PHONE,
     viewport: { width: 320, height: 640 },
   });
@@ -218,20 +210,19 @@ test("fits the width of a phone on every screen", async () => {
   for await (const screen of screens(visitor, ken)) {
     wide.push(...(await overflowing(visitor.page)).map((what) => `${screen}: ${what}`));
   }
-  const operator = await Visitor.open(browser, url, PHONE);
+  const operator = await Visitor.open(url, PHONE);
   for await (const screen of offices(operator)) {
     wide.push(...(await overflowing(operator.page)).map((what) => `${screen}: ${what}`));
   }
 
   expect(wide).toEqual([]);
-  await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
 });
 
 test("shows either the list or the conversation on a phone", {
   tags: "journey",
 }, async () => {
   const ken = await account(url, "Ken");
-  const visitor = await Visitor.open(browser, url, PHONE);
+  const visitor = await Visitor.open(url, PHONE);
   const { page } = visitor;
   await visitor.openSignedIn(await account(url, "Ann"));
   await startDirect(page, ken.username);
@@ -242,12 +233,11 @@ test("shows either the list or the conversation on a phone", {
   await page.getByRole("link", { name: "Back" }).tap();
   await sidebar(page).getByRole("link", { name: "Ken" }).tap();
   await message(page, "From a phone").waitFor();
-  await page.context().close();
 });
 
 test("makes requests only to its own server", async () => {
   const ken = await account(url, "Ken");
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   const { page } = visitor;
 
   await visitor.signIn(await account(url, "Ann"));
@@ -257,17 +247,16 @@ test("makes requests only to its own server", async () => {
     "See https://example.org/picture.png and ![x](https://example.org/y.png)",
   );
   await message(page, "See https").waitFor();
-  const operator = await Visitor.open(browser, url);
+  const operator = await Visitor.open(url, WITH_SERVICE_WORKER);
   await operator.openSignedIn(admin, "/ops");
   await operator.page.getByRole("figure").first().waitFor();
 
   expect(visitor.requested.some((address) => address.includes("/ws"))).toBe(true);
   expect([...visitor.foreignRequests(), ...operator.foreignRequests()]).toEqual([]);
-  await Promise.all([visitor, operator].map(({ page }) => page.context().close()));
 });
 
 test("uses Japanese if the browser does", { tags: "journey" }, async () => {
-  const visitor = await Visitor.open(browser, url, { locale: "ja-JP" });
+  const visitor = await Visitor.open(url, { locale: "ja-JP" });
   const { page } = visitor;
 
   await page.goto("/");
@@ -279,5 +268,4 @@ test("uses Japanese if the browser does", { tags: "journey" }, async () => {
   expect(await page.locator("html").getAttribute("lang")).toBe("en");
   await page.reload();
   await page.getByRole("button", { name: "Sign in", exact: true }).waitFor();
-  await page.context().close();
 });

@@ -1,19 +1,17 @@
-import { expect, inject, onTestFinished, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { account, direct, sendMany } from "../src/accounts.js";
-import { launch, openSearch, searchField, Visitor } from "../src/browser.js";
+import { openSearch, searchField, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 
 test("searches pasted multi-line text of any length, with US time formats", async () => {
-  const browser = await launch();
-  onTestFinished(() => browser.close());
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
   const command = "tar -xzf seeds.tgz\nerror in: seeds -v";
   const log = Array.from({ length: 80 }, (_, i) => `cc -o step${i} failed`).join("\n");
   await sendMany(url, ken, roomId, [command, log]);
   await expect.poll(async () => (await ann.api.search("step79")).messages.length).toBe(1);
-  const visitor = await Visitor.open(browser, url, { locale: "en-US" });
+  const visitor = await Visitor.open(url, { locale: "en-US" });
   const { page } = visitor;
   await visitor.openSignedIn(ann);
   const hits = page.getByRole("region", { name: "Messages" }).getByRole("listitem");

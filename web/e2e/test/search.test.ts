@@ -1,17 +1,10 @@
 import { randomUUID } from "node:crypto";
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
-import { launch, message, openSearch, searchField, sidebar, Visitor } from "../src/browser.js";
+import { message, openSearch, searchField, sidebar, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Creates a group of two users with these messages, and waits until they are indexed. */
 async function talk(name: string, texts: readonly string[]) {
@@ -40,7 +33,7 @@ test("searches a conversation in Japanese, opens a result and returns", {
     `${filler}花見の場所は川の東側です。${filler}`,
     "雨なら日曜日にしましょう",
   ]);
-  const visitor = await Visitor.open(browser, url, { locale: "ja-JP" });
+  const visitor = await Visitor.open(url, { locale: "ja-JP" });
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   const hits = page.getByRole("region", { name: "メッセージ" }).getByRole("listitem");
@@ -72,7 +65,6 @@ test("searches a conversation in Japanese, opens a result and returns", {
   await page.getByRole("button", { name: /を履歴から消す/ }).click();
   await page.getByText("最近の検索").waitFor({ state: "detached" });
   expect(visitor.consoleErrors).toEqual([]);
-  await page.context().close();
 });
 
 test("is a separate page with infinite scrolling on a phone", {
@@ -81,7 +73,7 @@ test("is a separate page with infinite scrolling on a phone", {
   const word = `w${randomUUID().slice(0, 8)}`;
   const texts = Array.from({ length: 70 }, (_, i) => `${word} number ${i + 1}`);
   const { ann } = await talk(`Trip ${word}`, texts);
-  const visitor = await Visitor.open(browser, url, PHONE);
+  const visitor = await Visitor.open(url, PHONE);
   const { page } = visitor;
   await visitor.openSignedIn(ann);
   const hits = page.getByRole("region", { name: "Messages" }).getByRole("listitem");
@@ -108,5 +100,4 @@ test("is a separate page with infinite scrolling on a phone", {
   await page.goBack();
   await sidebar(page).waitFor();
   expect(visitor.consoleErrors).toEqual([]);
-  await page.context().close();
 });

@@ -1,20 +1,13 @@
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
-import { closeDialog, launch, sidebar, Visitor } from "../src/browser.js";
+import { closeDialog, sidebar, Visitor } from "../src/browser.js";
 
 /** Passkeys require a host name rather than an IP address. */
 const url = inject("url").replace("127.0.0.1", "localhost");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Opens a browser context with a virtual authenticator that verifies its user. */
 async function withPasskeys(): Promise<Visitor> {
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("WebAuthn.enable");
@@ -68,7 +61,7 @@ test("lets an invited user register with a passkey instead of a password", async
   await page.getByRole("button", { name: "Sign in on your phone" }).click();
   const created = page.waitForResponse((response) => response.status() === 201);
   await page.getByRole("button", { name: "Show QR code" }).click();
-  const phone = (await Visitor.open(browser, url)).page;
+  const phone = (await Visitor.open(url)).page;
   await phone.goto((await (await created).json()).url);
   await phone.getByRole("button", { name: "Sign in", exact: true }).click();
   await sidebar(phone).waitFor();

@@ -1,15 +1,9 @@
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
-import { composer, launch, message, messages, sidebar, signOut, Visitor } from "../src/browser.js";
+import { composer, message, messages, sidebar, signOut, Visitor } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Opens a conversation in which Ann has read all of Ken's messages. */
 async function openConversation() {
@@ -17,8 +11,7 @@ async function openConversation() {
   const { roomId } = await direct(ann, ken);
   await write(ken, roomId, 1, 80);
   await ann.api.markRead(roomId, 80);
-  // A service worker's requests cannot be intercepted.
-  const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
+  const visitor = await Visitor.open(url);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(visitor.page, "h80").waitFor();
   return { ken, roomId, visitor, page: visitor.page };
@@ -95,5 +88,4 @@ test("keeps no cached data after signing out", async () => {
   expect(stored).not.toContain("h80");
   expect(stored).not.toContain(roomId);
   expect(await messages(page).count()).toBe(0);
-  await page.context().close();
 });

@@ -1,7 +1,8 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, direct, registeredInBrowser } from "../src/accounts.js";
-import { delivery, launch, sendMessage, Visitor } from "../src/browser.js";
+import { delivery, sendMessage, Visitor } from "../src/browser.js";
+import { launchFullBrowser } from "../src/chromium.js";
 
 const url = inject("url");
 /** The budget from navigation to a conversation that the user can read and write in. */
@@ -10,7 +11,7 @@ const TRIES = 7;
 let browser: Browser;
 
 beforeAll(async () => {
-  browser = await launch();
+  browser = await launchFullBrowser();
 });
 afterAll(() => browser.close());
 
@@ -20,7 +21,7 @@ test("shows a usable conversation within a second of navigation", {
   const ann = await account(url, "Ann");
   const { roomId } = await direct(ann, await account(url, "Ken"));
   // Load everything over the network, without the HTTP cache or the service worker.
-  const visitor = await Visitor.open(browser, url, { serviceWorkers: "block" });
+  const visitor = await Visitor.openIn(browser, url);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await sendMessage(visitor.page, "Here we are");
   await delivery(visitor.page, "Here we are", "acked").waitFor();

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { freePort, reserve } from "../src/ports.js";
 
 // Vitest imports the files of every tier, but runs no afterAll hook in a file whose tests it skips.
 test("no test file starts a server when it is imported", { tags: ["journey"] }, () => {
@@ -13,4 +14,9 @@ test("no test file starts a server when it is imported", { tags: ["journey"] }, 
     );
 
   expect(offenders).toEqual([]);
+});
+
+test("allocated ports cannot be allocated again", { tags: ["journey"] }, async () => {
+  const base = await freePort([0, 10]);
+  expect([await reserve(base), await reserve(base + 10)]).toEqual([false, false]);
 });

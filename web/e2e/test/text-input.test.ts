@@ -1,30 +1,16 @@
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "playwright-core";
+import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import {
-  composer,
-  delivery,
-  launch,
-  message,
-  messages,
-  sendMessage,
-  Visitor,
-} from "../src/browser.js";
+import { composer, delivery, message, messages, sendMessage, Visitor } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Opens a conversation with a user named 佐藤 はる. */
 async function conversation(options = {}) {
   const ann = await account(url, "Ann");
   const haru = await account(url, "佐藤 はる");
   const { roomId } = await direct(ann, haru);
-  const visitor = await Visitor.open(browser, url, options);
+  const visitor = await Visitor.open(url, options);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(visitor.page).waitFor();
   const stored = async () =>
@@ -65,7 +51,6 @@ test("copies messages as they were typed", async () => {
   await page.keyboard.press("Control+C");
 
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(typed.join("\n"));
-  await page.context().close();
 });
 
 test("autocompletes mentions by part of a name, and emoji by shortcode", async () => {
@@ -83,7 +68,6 @@ test("autocompletes mentions by part of a name, and emoji by shortcode", async (
   await page.keyboard.press("Control+Enter");
   await delivery(page, "👏", "acked").waitFor();
   expect(await stored()).toEqual([expect.stringContaining(`はい@${haru.username} ok 👏`)]);
-  await page.context().close();
 });
 
 test("inserts a line break on Enter on a phone", async () => {
@@ -99,7 +83,6 @@ test("inserts a line break on Enter on a phone", async () => {
   await page.getByRole("button", { name: "Send" }).tap();
   await delivery(page, "two", "acked").waitFor();
   expect(await stored()).toEqual(["one\ntwo"]);
-  await page.context().close();
 });
 
 test("sends pasted cells as a table, and collapses a long text", async () => {
@@ -123,5 +106,4 @@ test("sends pasted cells as a table, and collapses a long text", async () => {
   expect(await message(page, "the log").textContent()).not.toContain("line 80");
   await message(page, "the log").getByRole("button", { name: "Show more" }).click();
   await page.getByText("line 80").waitFor();
-  await page.context().close();
 });

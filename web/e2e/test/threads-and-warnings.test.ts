@@ -1,21 +1,18 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { BrowserContextOptions, Locator, Page } from "playwright-core";
+import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account, direct, registeredInBrowser } from "../src/accounts.js";
-import { launch, message, sendMessage, sidebar, Visitor } from "../src/browser.js";
+import { message, sendMessage, sidebar, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };
 const REPLIES = 131;
-let browser: Browser;
 let ann: Account;
 let ken: Account;
 
 beforeAll(async () => {
-  browser = await launch();
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
-afterAll(() => browser.close());
 
 async function group(...others: readonly Account[]): Promise<string> {
   const memberIds = others.map(({ userId }) => userId);
@@ -43,7 +40,7 @@ async function longThread(): Promise<string> {
 }
 
 async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const visitor = await Visitor.open(browser, url, options);
+  const visitor = await Visitor.open(url, options);
   await visitor.openSignedIn(ann, path);
   return visitor.page;
 }
@@ -86,7 +83,6 @@ test("reaches any reply of a long thread from a pin, also while it is open", asy
   await thread(page).getByRole("textbox", { name: "Reply" }).fill("Agreed");
   await page.keyboard.press("Enter");
   await onScreen(reply(page, "Agreed"));
-  await page.context().close();
 });
 
 test("opens a thread on a phone at the first unread reply, or at a linked one", async () => {
@@ -108,7 +104,6 @@ test("opens a thread on a phone at the first unread reply, or at a linked one", 
   await page.getByRole("button", { name: "Earlier replies" }).tap();
   await reply(page, "Reply 1.").waitFor();
   await onScreen(reply(page, "Reply 20."));
-  await page.context().close();
 });
 
 test("warns the sender about users that a message does not reach", async () => {
@@ -147,5 +142,4 @@ test("warns the sender about users that a message does not reach", async () => {
   await page.getByRole("main").locator("header").getByText("Deactivated").waitFor();
   await admin.api.admin.changePerson(namesake.userId, { deactivated: false });
   await warning.waitFor({ state: "detached" });
-  await page.context().close();
 });

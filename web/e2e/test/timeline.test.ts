@@ -1,34 +1,31 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account, direct } from "../src/accounts.js";
 import {
   composer,
   delivery,
   jump,
-  launch,
   message,
   messages,
   messageToolsReady,
   sendMessage,
   Visitor,
+  WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
 let ann: Account;
 let ken: Account;
 let mei: Account;
 
 beforeAll(async () => {
-  browser = await launch();
   [ann, ken, mei] = await Promise.all([
     account(url, "Ann"),
     account(url, "Ken"),
     account(url, "Mei"),
   ]);
 });
-afterAll(() => browser.close());
 
 async function groupOf(...users: readonly Account[]): Promise<string> {
   const memberIds = users.map((user) => user.userId);
@@ -84,7 +81,6 @@ test("uses a column layout in groups and bubbles in direct rooms", async () => {
     });
   expect(lines.length).toBeGreaterThan(1);
   expect(theirs.width - Math.max(...lines)).toBeLessThan(30);
-  await page.context().close();
 });
 
 test("shows each reader once, at the last message they read", async () => {
@@ -104,7 +100,6 @@ test("shows each reader once, at the last message they read", async () => {
     .click();
   expect(await page.getByRole("dialog").getByRole("listitem").count()).toBe(2);
   expect(await message(page, "one").getByRole("button").count()).toBe(0);
-  await page.context().close();
 });
 
 test("shows membership events between messages, with one request per page", async () => {
@@ -125,7 +120,6 @@ test("shows membership events between messages, with one request per page", asyn
   await log.getByText("Ken left").waitFor();
   await ann.api.updateRoom(room, { name: "Better" });
   await log.getByText("Ann renamed the conversation to “Better”").waitFor();
-  await page.context().close();
 });
 
 test("shows a waiting label while there is no ack, and recovers silently", {
@@ -133,7 +127,7 @@ test("shows a waiting label while there is no ack, and recovers silently", {
 }, async () => {
   const { roomId } = await direct(ann, ken);
   await send(ken, roomId, "Are you there?");
-  const { page } = await signedIn(ann, `/r/${roomId}`);
+  const { page } = await signedIn(ann, `/r/${roomId}`, WITH_SERVICE_WORKER);
   await sendMessage(page, "with an answer");
   await delivery(page, "with an answer", "acked").waitFor();
   expect(await messages(page).getByText("Waiting", { exact: true }).isVisible()).toBe(false);
@@ -146,7 +140,6 @@ test("shows a waiting label while there is no ack, and recovers silently", {
   expect(await message(page, "into the void").getByText("Waiting", { exact: true }).count()).toBe(
     0,
   );
-  await page.context().close();
 });
 
 test("moves between messages with the arrow keys", async () => {
@@ -178,11 +171,10 @@ test("moves between messages with the arrow keys", async () => {
   await messageToolsReady(page);
   await page.keyboard.press("q");
   await expect.poll(() => composer(page).evaluate((field) => field.matches(":focus"))).toBe(true);
-  await page.context().close();
 });
 
-async function signedIn(who: Account, path: string): Promise<Visitor> {
-  const visitor = await Visitor.open(browser, url);
+async function signedIn(who: Account, path: string, options = {}): Promise<Visitor> {
+  const visitor = await Visitor.open(url, options);
   await visitor.openSignedIn(who, path);
   await messages(visitor.page).first().waitFor();
   return visitor;
@@ -212,5 +204,4 @@ test("prints all loaded messages of a conversation", async () => {
   await page.emulateMedia({ media: "screen" });
   await expect.poll(() => messages(page).count()).toBeLessThan(40);
   await expect.poll(() => message(page, "Point 40,").isVisible()).toBe(true);
-  await page.context().close();
 });

@@ -1,19 +1,17 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test, vi } from "vitest";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, inject, test, vi } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
-import { connectNow, launch, message, sidebar, Visitor } from "../src/browser.js";
+import { connectNow, message, sidebar, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { World } from "./model/world.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 780 } };
-let browser: Browser;
 let ken: Account;
 
 beforeAll(async () => {
-  [browser, ken] = await Promise.all([launch(), account(url, "Ken")]);
+  ken = await account(url, "Ken");
 });
-afterAll(() => browser.close());
 
 /** A new user in a group with Ken. */
 async function setUp() {
@@ -36,7 +34,7 @@ test("reading and writing in a thread on a phone leaves the room unread", async 
   await expectRoom({ lastSeq: 2 });
   await send(`@${ann.username} in the thread`, { threadSeq: 1 });
   await expectRoom({ unread: 2, unreadMentions: 2 });
-  const visitor = await Visitor.open(browser, url, PHONE);
+  const visitor = await Visitor.open(url, PHONE);
   const { page } = visitor;
   await visitor.openSignedIn(ann, "/foryou");
 
@@ -52,7 +50,6 @@ test("reading and writing in a thread on a phone leaves the room unread", async 
 
   await page.getByRole("button", { name: "Back to the conversation" }).click();
   await expectRoom({ unread: 0, unreadMentions: 0 });
-  await page.context().close();
 });
 
 test("a mention stays until it is on screen, and the sidebar leads to it", async () => {
@@ -63,7 +60,7 @@ test("a mention stays until it is on screen, and the sidebar leads to it", async
   await send(`@${ann.username} in a thread`, { threadSeq: 61 });
   await expectRoom({ lastSeq: 62 });
   await ann.api.markRead(roomId, 62);
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await message(page, "filler 59").waitFor();
@@ -83,12 +80,11 @@ test("a mention stays until it is on screen, and the sidebar leads to it", async
   await expectRoom({ lastSeq: 64, unreadMentions: 0 });
   await badge(page).waitFor({ state: "detached" });
   expect(visitor.consoleErrors).toEqual([]);
-  await page.context().close();
 });
 
 test("nothing is read behind a modal dialog", async () => {
   const { ann, roomId, send, expectRoom } = await setUp();
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await sidebar(page).getByRole("link", { name: "Garden" }).waitFor();
@@ -109,7 +105,6 @@ test("nothing is read behind a modal dialog", async () => {
 
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await expectRoom({ unread: 0, unreadMentions: 0 });
-  await page.context().close();
 });
 
 /** The title, the sidebar's links and the open list. The order of rooms is frozen while the user looks. */
@@ -127,8 +122,8 @@ test.each([
   const ann = await account(url, "Ann");
   const world = await World.create(url, seed, ann);
   const [visitor, other] = await Promise.all([
-    Visitor.open(browser, url),
-    Visitor.open(browser, url),
+    Visitor.open(url, WITH_SERVICE_WORKER),
+    Visitor.open(url),
   ]);
   const choose = (page: Page) => tab && page.getByRole("main").getByText(tab).first().click();
   const { page } = visitor;
@@ -153,5 +148,4 @@ test.each([
       { timeout: 60_000 },
     );
   }
-  await Promise.all([page.context().close(), other.page.context().close()]);
 });

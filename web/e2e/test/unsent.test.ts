@@ -1,19 +1,23 @@
 import { randomUUID } from "node:crypto";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "playwright-core";
+import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
-import { composer, connectNow, launch, message, sendMessage, Visitor } from "../src/browser.js";
+import {
+  composer,
+  connectNow,
+  message,
+  sendMessage,
+  Visitor,
+  WITH_SERVICE_WORKER,
+} from "../src/browser.js";
 
 const url = inject("url");
-let browser: Browser;
 let ann: Account;
 let ken: Account;
 
 beforeAll(async () => {
-  browser = await launch();
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
-afterAll(() => browser.close());
 
 const editor = (page: Page) => page.getByRole("textbox", { name: "Edit the message" });
 const banner = (page: Page) => page.getByRole("region", { name: "Unsent text" });
@@ -28,7 +32,7 @@ async function startEditing() {
   await ann.api.sendMessage(roomId, { clientId: randomUUID(), content: "At nine" });
   // A row below the editor, which its suggestions must cover.
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "Fine\n".repeat(8) });
-  const visitor = await Visitor.open(browser, url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   const { page } = visitor;
   await message(page, "At nine").waitFor();
@@ -57,7 +61,6 @@ test("keeps an edit through a reload and a conflict with another device", async 
   await expect.poll(async () => (await ann.api.changes.message(roomId, 1)).content).toBe(text);
   await banner(page).waitFor({ state: "detached" });
   expect(visitor.consoleErrors).toEqual([]);
-  await page.context().close();
 });
 
 test("recovers rejected text in an archived room and after the room is deleted", async () => {
@@ -89,5 +92,4 @@ test("recovers rejected text in an archived room and after the room is deleted",
   for (const text of ["My edit", "Second message", "My draft"]) {
     await banner(page).getByText(text).waitFor();
   }
-  await page.context().close();
 });

@@ -1,31 +1,21 @@
-import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Account, account, direct, PASSWORD, registeredInBrowser } from "../src/accounts.js";
-import {
-  composer,
-  launch,
-  message,
-  openMenu,
-  sendMessage,
-  sidebar,
-  Visitor,
-} from "../src/browser.js";
+import { composer, message, openMenu, sendMessage, sidebar, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
-let browser: Browser;
 /** A dedicated server, because these tests change server-wide settings. */
 let server: KodamaServer;
 let ada: Account;
 
 beforeAll(async () => {
-  [browser, server] = await Promise.all([launch(), KodamaServer.start()]);
+  server = await KodamaServer.start();
 });
 afterAll(async () => {
-  await Promise.all([browser.close(), server.close()]);
+  await server.close();
 });
 
 test("guides the first user of a server to an invitation", async () => {
-  const visitor = await Visitor.open(browser, server.url);
+  const visitor = await Visitor.open(server.url);
   const { page } = visitor;
 
   await page.goto("/");
@@ -40,7 +30,7 @@ test("guides the first user of a server to an invitation", async () => {
   const link = await page.getByLabel("Invite link", { exact: true }).inputValue();
   await page.getByRole("img", { name: "QR code" }).waitFor();
 
-  const invited = await Visitor.open(browser, server.url);
+  const invited = await Visitor.open(server.url);
   await invited.page.goto(new URL(link).pathname);
   await invited.page.getByRole("heading", { name: "Ada invited you to Hinoki" }).waitFor();
   await invited.page.getByText("Everyone").waitFor();
@@ -51,14 +41,13 @@ test("guides the first user of a server to an invitation", async () => {
   ada = await registeredInBrowser(server.url, "ada");
   expect((await ada.api.admin.settings()).registration).toBe("invite");
   expect([...visitor.consoleErrors, ...invited.consoleErrors]).toEqual([]);
-  await Promise.all([visitor, invited].map((visitor) => visitor.page.context().close()));
 });
 
 test("admits a user by invitation and rejects registration without one", async () => {
   const { roomId } = await ada.api.createRoom({ roomType: "group", name: "Tea" });
   await ada.api.admin.changeSettings({ name: "Morino", registration: "invite" });
   const { code } = await ada.api.invite({ roomIds: [roomId], uses: 1 });
-  const visitor = await Visitor.open(browser, server.url);
+  const visitor = await Visitor.open(server.url);
   const { page } = visitor;
 
   await page.goto("/register");
@@ -76,17 +65,16 @@ test("admits a user by invitation and rejects registration without one", async (
   await sendMessage(page, "Here I am");
   await message(page, "Here I am").waitFor();
 
-  const late = await Visitor.open(browser, server.url, { locale: "ja-JP" });
+  const late = await Visitor.open(server.url, { locale: "ja-JP" });
   await late.page.goto(`/invite/${code}`);
   await late.page.getByText("この招待は使えなくなりました").waitFor();
   expect([...visitor.consoleErrors, ...late.consoleErrors]).toEqual([]);
-  await Promise.all([visitor, late].map((visitor) => visitor.page.context().close()));
 });
 
 test("resets a forgotten password with a single-use link", async () => {
   const ken = (await ada.api.admin.createUsers([{ username: "ken" }]))[0];
   const { code } = await ada.api.admin.resetPassword(ken?.userId ?? "");
-  const { page } = await Visitor.open(browser, server.url);
+  const { page } = await Visitor.open(server.url);
 
   await page.goto(`/reset/${code}`);
   await page.getByLabel("New password").fill("another horse battery");
@@ -97,13 +85,12 @@ test("resets a forgotten password with a single-use link", async () => {
   await page.getByLabel("New password").fill("a third horse battery");
   await page.keyboard.press("Enter");
   await page.getByText("This link is no longer valid").waitFor();
-  await page.context().close();
 });
 
 test("lets an administrator deactivate, reactivate and remove a user", async () => {
   await ada.api.admin.changeSettings({ registration: "open" });
   const eve = await account(server.url, "Eve");
-  const visitor = await Visitor.open(browser, server.url);
+  const visitor = await Visitor.open(server.url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
   const choose = async (item: string) => {
@@ -127,16 +114,12 @@ test("lets an administrator deactivate, reactivate and remove a user", async () 
   await dialog.getByRole("button", { name: "Delete permanently" }).click();
   await page.getByText("No results for").waitFor();
   expect(await ada.api.user(eve.userId)).toMatchObject({ username: "" });
-  await page.context().close();
 });
 
 test("shows profile changes to other users immediately", async () => {
   const [ann, ken] = [await account(server.url, "Ann"), await account(server.url, "Ken")];
   await direct(ann, ken);
-  const [visitor, other] = [
-    await Visitor.open(browser, server.url),
-    await Visitor.open(browser, server.url),
-  ];
+  const [visitor, other] = [await Visitor.open(server.url), await Visitor.open(server.url)];
   await other.openSignedIn(ken);
   const row = sidebar(other.page).getByRole("link", { name: "Ann" });
   await row.waitFor();
@@ -158,5 +141,4 @@ test("shows profile changes to other users immediately", async () => {
   const renamed = sidebar(other.page).getByRole("link", { name: "Annabelle" });
   await renamed.locator("img[src*=pictures]").first().waitFor({ state: "attached" });
   expect([...visitor.consoleErrors, ...other.consoleErrors]).toEqual([]);
-  await Promise.all([visitor, other].map((visitor) => visitor.page.context().close()));
 });

@@ -4,22 +4,15 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { promisify } from "node:util";
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, onTestFinished, test } from "vitest";
+import { expect, inject, onTestFinished, test } from "vitest";
 import { account } from "../src/accounts.js";
-import { details, launch, message, openDetails, Visitor } from "../src/browser.js";
-import { freePort } from "../src/server.js";
+import { details, message, openDetails, Visitor } from "../src/browser.js";
+import { freePort } from "../src/ports.js";
 
 const url = inject("url");
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 test("an incoming webhook posts to a conversation until it is deleted", async () => {
-  const here = await Visitor.open(browser, url);
+  const here = await Visitor.open(url);
   const { page } = here;
   const dialog = page.getByRole("dialog");
   await here.openSignedIn(await account(url, "Ann"));
@@ -61,7 +54,7 @@ test("shows a paused outgoing webhook to members, and lets an admin resume it", 
   await bob.api.addOutgoingWebhook(roomId, `http://127.0.0.1:${await freePort()}/archive`);
   await ann.api.putMember(roomId, bob.userId, "member");
   const sectionOf = async (user: typeof ann) => {
-    const visitor = await Visitor.open(browser, url);
+    const visitor = await Visitor.open(url);
     await visitor.openSignedIn(user, `/r/${roomId}`);
     await openDetails(visitor.page);
     return details(visitor.page).getByRole("region", { name: "Outgoing webhooks" });
@@ -109,7 +102,7 @@ test("shows who acknowledged an alert", async () => {
 });
 
 test("accepts the payloads of the examples", async () => {
-  const here = await Visitor.open(browser, url);
+  const here = await Visitor.open(url);
   const ann = await account(url, "Ann");
   await here.openSignedIn(ann);
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Questions" });

@@ -1,6 +1,6 @@
 import { type Browser, chromium } from "playwright-core";
-import { ARGS } from "../browser.js";
 import { CALL_ARGS } from "../calls.js";
+import { ARGS } from "../chromium.js";
 import { chromiumPath, headlessShellPath } from "../executables.js";
 import type { Host } from "./host.js";
 
@@ -8,6 +8,6 @@ import type { Host } from "./host.js";
 export async function launchChromium(host: Host): Promise<Browser> {
   return chromium.launch({
     executablePath: await host.launcher(headlessShellPath() ?? chromiumPath()),
-    args: [...ARGS, ...CALL_ARGS].filter((flag) => !/^--(headless|allow-loopback)/.test(flag)),
+    args: [...ARGS, ...CALL_ARGS].filter((flag) => !flag.startsWith("--allow-loopback")),
   });
 }
