@@ -74,7 +74,7 @@
       -Xep:CheckNotNullMultipleTimes:OFF
     </errorprone.unused>
     <!-- Tests start dozens of JVMs that live for seconds. The optimizing compiler would take most of two cores, and bytecode
-         verification an eighth of each startup. Verification stays on for the servers of the browser tests and the package check. -->
+         verification an eighth of each startup. Verification stays on for the package check. -->
     <short.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</short.jvm>
     <!-- Set by scripts/test where the kernel offers transparent huge pages. -->
     <huge.pages/>

@@ -24,7 +24,7 @@ queue_builds_and_linters() {
 
 queue_default_tier() {
   local journeys
-  journeys=$(cd web && grep -rlw --include='*.test.ts' journey e2e/test)
+  journeys=$(cd web && grep -rlw --include='*.test.ts' journey e2e/test) # Vitest would import every file to find the tag
   suite server-integration class-archive - 350 server_tests '-Dtests.classes=**/*IT.java'
   suite server-unit class-archive - 150 server_tests '-Dtests.classes=**/*Test.java'
   suite web-unit web-build - 100 web_tests '--project=!browser' '--tagsFilter=!long'

@@ -1,7 +1,7 @@
 import type { Browser, CDPSession, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
-import { WITH_SERVICE_WORKER, composer, message, Visitor } from "../src/browser.js";
+import { composer, message, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
 
 const url = inject("url");
@@ -91,7 +91,10 @@ async function roomOf(ann: Account, ken: Account): Promise<string> {
 test("what frames and a day of messages cost in a long room", async () => {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const roomId = await roomOf(ann, ken);
-  const visitor = await Visitor.openIn(browser, url, { ...WITH_SERVICE_WORKER, viewport: { width: 1440, height: 900 } });
+  const visitor = await Visitor.openIn(browser, url, {
+    ...WITH_SERVICE_WORKER,
+    viewport: { width: 1440, height: 900 },
+  });
   const { page } = visitor;
   await visitor.signIn(ken, `/r/${roomId}`);
   await message(page, `h${COUNT}`).waitFor();

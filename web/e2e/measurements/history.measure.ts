@@ -1,7 +1,7 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, direct, sendMany } from "../src/accounts.js";
-import { WITH_SERVICE_WORKER, message, Visitor } from "../src/browser.js";
+import { message, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
 
 const url = inject("url");

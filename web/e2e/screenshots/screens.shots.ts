@@ -4,7 +4,7 @@ import { MemoryTokenStore, type Room, Session } from "@kodama/client";
 import { type Browser, devices, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { account, sendMany } from "../src/accounts.js";
-import { WITH_SERVICE_WORKER, Visitor } from "../src/browser.js";
+import { Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
 import { KodamaServer } from "../src/server.js";
 
@@ -68,7 +68,10 @@ describe.each(["en", "ja"])("in %s", (language) => {
           caret: "hide",
         });
       };
-      const context = await Visitor.openIn(browser, server.url, { ...layout, ...WITH_SERVICE_WORKER });
+      const context = await Visitor.openIn(browser, server.url, {
+        ...layout,
+        ...WITH_SERVICE_WORKER,
+      });
       const { page } = context;
       await page.goto("/");
       await page.locator("input[name=username]").waitFor();
@@ -132,7 +135,7 @@ describe.each(["en", "ja"])("in %s", (language) => {
       await page.context().close();
 
       const phone = await Visitor.openIn(browser, server.url, {
-...WITH_SERVICE_WORKER,
+        ...WITH_SERVICE_WORKER,
         ...layout,
         userAgent: devices["Pixel 7"]?.userAgent ?? "",
         viewport: { width: 390, height: 844 },

@@ -1,7 +1,6 @@
 import { expect, inject, test } from "vitest";
 import { sharedBrowser } from "../src/chromium.js";
 
-
 test("the API reference renders and sends requests without contacting another host", async () => {
   const url = inject("url");
   const browser = await sharedBrowser();

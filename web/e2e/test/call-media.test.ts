@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect, inject, onTestFinished, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { connectNow, button, WITH_SERVICE_WORKER } from "../src/browser.js";
+import { button, connectNow, WITH_SERVICE_WORKER } from "../src/browser.js";
 import {
   answerCall,
   callBar,

@@ -1,4 +1,5 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -10,7 +11,6 @@ import { composer, message, sendMessage, Visitor, WITH_SERVICE_WORKER } from "..
 import { nginxPath, skipIfMissing } from "../src/executables.js";
 import { freePort } from "../src/ports.js";
 import { KodamaServer } from "../src/server.js";
-import { once } from "node:events";
 
 /** The manual, from which administrators copy the proxy configuration. */
 const MANUAL = readFileSync(

@@ -8,7 +8,9 @@ public enum Program {
   CADDY,
   COTURN,
   JAVA17,
-  /** The test cluster of {@code deploy/check/kubernetes}. It needs root, cgroup v1 and micromamba. */
+  /**
+   * The test cluster of {@code deploy/check/kubernetes}. It needs root, cgroup v1 and micromamba.
+   */
   KUBERNETES,
   MOSQUITTO,
   /** Permission to create user and network namespaces, and the tools to configure them. */

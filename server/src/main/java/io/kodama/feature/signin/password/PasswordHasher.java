@@ -35,7 +35,7 @@ public final class PasswordHasher {
 
   private static final int MAX_QUEUE_LENGTH = 64;
 
-  /** The browser tests, which register hundreds of users, lower this with a system property. */
+  /** System tests, which register hundreds of users, lower this with a system property. */
   private static final int MEMORY_KIB =
       Integer.getInteger("kodama.test.password-memory-kib", 19 * 1024);
 
