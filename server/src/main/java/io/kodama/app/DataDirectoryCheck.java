@@ -35,13 +35,10 @@ final class DataDirectoryCheck {
     }
   }
 
+  /** Signing keys are no sign, because an administrator may supply them before the first start. */
   private static List<Path> signsOfUse(Config config, Path folder) throws IOException {
     List<Path> signs =
         new ArrayList<>(FileTree.list(folder, "{before-upgrade,postgres.unfinished}"));
-    // A first start writes the keys while it creates the database, and may have been interrupted.
-    if (FileTree.list(folder.resolve("postgres"), "{lock,password}").isEmpty()) {
-      signs.addAll(FileTree.list(folder, "keys.json"));
-    }
     addIfContains(signs, config.filesDir().orElse(folder.resolve("files")), "[0-9a-f][0-9a-f]");
     addIfContains(signs, folder.resolve("backups"), "kodama-*.tar.gz");
     for (Path index : FileTree.list(folder.resolve("search"), "*")) {

@@ -173,7 +173,6 @@ class DamagedDataDirectoryIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "keys.json",
         "files/0a/10",
         "backups/kodama-1.tar.gz",
         "postgres/initialised",
@@ -188,8 +187,10 @@ class DamagedDataDirectoryIT {
   }
 
   @Test
-  void shouldAcceptKeysOfInterruptedFirstStart() throws Exception {
+  void shouldAcceptSuppliedKeysAndInterruptedFirstStart() throws Exception {
     Files.createFile(scratch.resolve("keys.json"));
+    assertThat(DataDirectoryCheck.run(TestServers.config(scratch, Map.of()))).isFalse();
+
     Files.createFile(Files.createDirectory(scratch.resolve("postgres")).resolve("lock"));
 
     assertThat(DataDirectoryCheck.run(TestServers.config(scratch, Map.of()))).isFalse();
