@@ -178,6 +178,10 @@ public class Database implements AutoCloseable {
     return probe.isReady();
   }
 
+  public boolean isClosed() {
+    return pool.isClosed();
+  }
+
   @Override
   public void close() {
 

@@ -16,6 +16,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.flywaydb.core.Flyway;
 
@@ -27,6 +29,7 @@ import org.flywaydb.core.Flyway;
 public final class TestPostgres {
 
   private static final AtomicInteger DATABASES = new AtomicInteger();
+  private static final Map<String, ChatDatabase> OPENED = new ConcurrentHashMap<>();
 
   /** Crash and durability tests start their own PostgreSQL, with the production settings. */
   private static final List<String> SETTINGS =
@@ -139,9 +142,22 @@ public final class TestPostgres {
 
   /** Returns a migrated database that never uses a remote store. */
   static ChatDatabase withoutRemote() {
-    ChatDatabase database = new ChatDatabase(databaseWithSchema());
+    dropClosed();
+    String name = nextName();
+    ChatDatabase database = new ChatDatabase(create(name, Template.NAME));
+    OPENED.put(name, database);
     database.startSweeper();
     return database;
+  }
+
+  /** Frees 13 MB for each database, usually before the kernel has written it to disk. */
+  private static void dropClosed() {
+    OPENED.forEach(
+        (name, database) -> {
+          if (database.isClosed() && OPENED.remove(name, database)) {
+            execute(Shared.SERVER, "DROP DATABASE " + name + " WITH (FORCE)");
+          }
+        });
   }
 
   /** Creates a migrated database for tests that open it themselves. */
