@@ -46,7 +46,9 @@ queue_system_tier() {
 }
 
 queue_package_check() {
-  ! $package || enqueue package-check class-archive - 400 ./kodama package --check target/packages
+  $package || return 0
+  enqueue old-package - - 0 deploy/package/checks/old-package # fills its cache while a slot waits for the Java build
+  enqueue package-check class-archive,old-package - 400 ./kodama package --check target/packages
 }
 
 queue_long_tier() { # the speed budgets need an idle machine
