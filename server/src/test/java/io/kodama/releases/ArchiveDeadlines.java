@@ -41,6 +41,8 @@ final class ArchiveDeadlines {
       UPDATE saved_messages SET remind_at = now() WHERE remind_at IS NOT NULL;
       UPDATE scheduled_messages SET due_at = now() + interval '1 day' WHERE due_at IS NOT NULL;
       UPDATE call_participants SET seen_at = now() + interval '1 day';
+      UPDATE messages SET accepted_at = now() + interval '1 hour'
+      WHERE (room_id, seq) IN (SELECT room_id, seq FROM message_changes WHERE extras -> 'streaming' IS NOT NULL);
       """;
 
   private ArchiveDeadlines() {}

@@ -119,6 +119,7 @@ public final class ExternalServices implements AutoCloseable {
     settings.put("mail.from", "chat@example.com");
     if (release.number() >= 3) {
       settings.putAll(directory.settings());
+      settings.put("mail.missed-delay", "1s");
     }
     return settings;
   }

@@ -169,7 +169,7 @@ class RecordArchive {
   private KodamaProcess server(List<String> flags, ExternalServices services) throws IOException {
     List<String> all = new ArrayList<>(flags);
     all.add("--data=" + data());
-    all.addAll(List.of("--db.timeout=5m", "--mail.missed-delay=1s", "--streams.idle-timeout=5s"));
+    all.addAll(List.of("--db.timeout=5m", "--streams.idle-timeout=5s"));
     Path config = work.resolve("kodama.yaml");
     new ObjectMapper().writeValue(config.toFile(), services.settings(release));
     all.add("--config=" + config);
