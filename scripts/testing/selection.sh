@@ -18,7 +18,7 @@ matching_files() { # matching_files NAME
       java_sources | grep -iE "/java/.*$pattern"
       has_tier system || return 0
       web_sources | grep -iE "^web/e2e/test/.*$pattern"
-      grep -ilE "^describe.*[^[:alpha:]]$pattern" web/e2e/test/*.test.ts
+      grep -ilE "^(describe|test).*[^[:alpha:]]$pattern" web/e2e/test/*.test.ts
       ;;
   esac
 }
