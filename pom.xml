@@ -78,8 +78,6 @@
     <short.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</short.jvm>
     <!-- Set by scripts/test where the kernel offers transparent huge pages. -->
     <huge.pages/>
-    <!-- Set by scripts/test for CPU-bound suites. -->
-    <tests.jit/>
     <password.cost/>
     <!-- Set by the profile coverage. -->
     <coverage.agent/>
@@ -263,7 +261,7 @@
             <forkCount>1</forkCount>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <!-- With the default sizes, loading and compiling classes causes full collections. -->
-            <argLine>@{coverage.agent} -Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${short.jvm} ${password.cost} ${tests.jit} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>@{coverage.agent} -Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${short.jvm} ${password.cost} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <!-- JVM options for the servers that tests start. -->
             <environmentVariables>
               <KODAMA_JAVA_OPTS>${short.jvm} ${password.cost}</KODAMA_JAVA_OPTS>

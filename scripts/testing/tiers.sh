@@ -26,7 +26,7 @@ queue_default_tier() {
   local journeys
   journeys=$(cd web && grep -rlw --include='*.test.ts' journey e2e/test) # Vitest would import every file to find the tag
   suite server-integration class-archive - 350 server_tests '-Dtests.classes=**/*IT.java'
-  suite server-unit class-archive - 150 server_tests '-Dtests.classes=**/*Test.java' "-Dtests.jit=$optimizing_jit"
+  suite server-unit class-archive - 150 server_tests '-Dtests.classes=**/*Test.java'
   suite web-unit web-build - 100 web_tests '--project=!browser' '--tagsFilter=!long'
   # shellcheck disable=SC2086  # no path contains a space
   suite browser-journeys class-archive - 80 browser_tests $journeys --tagsFilter=journey
