@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.db.embedded.DatabasePresence;
 import io.kodama.platform.runtime.FileTree;
@@ -9,11 +10,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Rejects an embedded server's data directory if it has lost its database. Writes nothing. */
 final class DataDirectoryCheck {
 
+  private static final Logger LOG = LoggerFactory.getLogger(DataDirectoryCheck.class);
+
   private DataDirectoryCheck() {}
+
+  /** Runs the check if the server is embedded, and logs the loss of its signing keys. */
+  static void runAtStartup(Config config) throws StartupException {
+    boolean hasDatabase = config.composition() == Composition.EMBEDDED && run(config);
+    if (hasDatabase && Files.notExists(config.auth().keyFile())) {
+      LOG.info(
+          "Generating new signing keys, because {} is missing. Existing access tokens become invalid",
+          config.auth().keyFile());
+    }
+  }
 
   /**
    * Runs the check.

@@ -44,7 +44,6 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -100,7 +99,7 @@ public final class Server implements AutoCloseable {
     lifecycle.onStop("metrics", metrics::close);
     try {
       HttpFrontend.requirePortAvailable(config.http());
-      checkDataDirectory();
+      DataDirectoryCheck.runAtStartup(config);
       startAcme();
       ConfigFileValidator.requireValid(config, CLOCK);
       certificate = startCertificateRenewal();
@@ -231,16 +230,6 @@ public final class Server implements AutoCloseable {
 
   private boolean hasRole(ServerRole role) {
     return config.roles().contains(role);
-  }
-
-  private void checkDataDirectory() throws StartupException {
-    boolean hasDatabase =
-        config.composition() == Composition.EMBEDDED && DataDirectoryCheck.run(config);
-    if (hasDatabase && Files.notExists(config.auth().keyFile())) {
-      LOG.info(
-          "Generating new signing keys, because {} is missing. Existing access tokens become invalid",
-          config.auth().keyFile());
-    }
   }
 
   private ServerPorts openPorts() throws StartupException {
