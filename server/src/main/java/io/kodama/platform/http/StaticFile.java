@@ -1,11 +1,9 @@
 package io.kodama.platform.http;
 
 import io.vertx.core.buffer.Buffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.EnumMap;
-import java.util.HexFormat;
 import java.util.Map;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 record StaticFile(
     Buffer plain, Map<Compression, Buffer> compressed, String contentType, String etag) {
-
-  private static final int TAG_BYTES = 12;
 
   private static final Map<String, String> CONTENT_TYPES =
       Map.ofEntries(
@@ -51,7 +47,7 @@ record StaticFile(
     if (gzipped != null) {
       compressed.put(Compression.GZIP, Buffer.buffer(gzipped));
     }
-    return new StaticFile(Buffer.buffer(bytes), compressed, type, "W/\"" + digest(bytes) + "\"");
+    return new StaticFile(Buffer.buffer(bytes), compressed, type, etagOf(bytes));
   }
 
   private static boolean isText(String type) {
@@ -64,12 +60,9 @@ record StaticFile(
     return compressed.length < bytes.length * 0.9 ? compressed : null;
   }
 
-  private static String digest(byte[] bytes) {
-    try {
-      byte[] sha = MessageDigest.getInstance("SHA-256").digest(bytes);
-      return HexFormat.of().formatHex(sha, 0, TAG_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
-    }
+  private static String etagOf(byte[] bytes) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(bytes);
+    return "W/\"%x-%x\"".formatted(bytes.length, checksum.getValue());
   }
 }
