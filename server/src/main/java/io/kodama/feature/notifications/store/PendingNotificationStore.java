@@ -46,6 +46,7 @@ public record PendingNotificationStore(ChatDatabase database) {
   private static final Sql FIND_KNOWN_NAMES = Sql.of("find_known_names");
   private static final Sql UPSERT_NOTIFICATIONS = Sql.of("upsert_notifications");
   private static final Sql UPSERT_MENTION_NOTIFICATIONS = Sql.of("upsert_mention_notifications");
+  private static final Sql HAS_DUE = Sql.of("has_due_notification");
   private static final Sql DELETE_SENT_NOTIFICATIONS = Sql.of("delete_sent_notifications");
   private static final Sql LEASE_DUE_NOTIFICATIONS = Sql.of("lease_due_notifications");
   private static final Sql FIND_NOTIFICATION_DETAILS = Sql.of("find_notification_details");
@@ -208,6 +209,10 @@ public record PendingNotificationStore(ChatDatabase database) {
 
   /** Leases due notifications, longest waiting first. */
   public List<Lease> leaseDue(Instant now, Instant until, int limit) {
+    // Most polls find nothing, and this statement is much cheaper than the transaction.
+    if (!database.query(HAS_DUE).set("now", now).exists()) {
+      return List.of();
+    }
     return database.transact(
         "lease due notifications",
         connection -> {

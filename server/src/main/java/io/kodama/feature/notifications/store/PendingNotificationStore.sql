@@ -90,6 +90,9 @@ DELETE FROM push_notices n USING (
   ORDER BY due_at LIMIT 5000 FOR UPDATE SKIP LOCKED) d
 WHERE (n.room_id, n.user_id, n.device_id) = (d.room_id, d.user_id, d.device_id)
 
+-- name: has_due_notification
+SELECT FROM push_notices WHERE due_at <= :now ORDER BY due_at LIMIT 1
+
 -- name: lease_due_notifications
 -- :until is when the lease expires.
 WITH due AS (
