@@ -158,13 +158,6 @@ async function sent(ken: Account, roomId: string): Promise<readonly string[]> {
 
 test("resumes an upload after a reload and sends its message", async () => {
   const { ken, roomId, page } = await slow(-1);
-  // The first request carries 60 % of the file, and the following ones are held back.
-  await page.evaluate(() => {
-    const { send } = XMLHttpRequest.prototype;
-    XMLHttpRequest.prototype.send = function (body) {
-      send.call(this, body instanceof Blob ? body.slice(0, body.size * 0.6) : body);
-    };
-  });
   let release = () => {};
   const released = new Promise<void>((resolve) => {
     release = resolve;
@@ -177,6 +170,16 @@ test("resumes an upload after a reload and sends its message", async () => {
       await released;
     }
     await route.continue();
+  });
+  // If the service worker already controls the page, the route applies only after a navigation.
+  await page.reload();
+  await composer(page).waitFor();
+  // The first request carries 60 % of the file, and the following ones are held back.
+  await page.evaluate(() => {
+    const { send } = XMLHttpRequest.prototype;
+    XMLHttpRequest.prototype.send = function (body) {
+      send.call(this, body instanceof Blob ? body.slice(0, body.size * 0.6) : body);
+    };
   });
   await addVideo(page);
   await sendMessage(page, "From the park");
