@@ -5,6 +5,13 @@ import type { Page } from "playwright-core";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
+/** Disables the rules whose violations are never reported. */
+const SKIP_MILD_RULES = `axe.configure({
+  rules: axe._audit.rules
+    .filter(({ impact }) => impact === "minor" || impact === "moderate")
+    .map(({ id }) => ({ id, enabled: false })),
+})`;
+
 /** A theme changes only colors, so the dark one needs only the rules that read colors. */
 const RULES = { dark: { runOnly: ["color-contrast", "link-in-text-block"] }, light: {} };
 
@@ -12,6 +19,7 @@ const RULES = { dark: { runOnly: ["color-contrast", "link-in-text-block"] }, lig
 export async function violations(page: Page, screen: string): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) {
     await page.evaluate(AXE);
+    await page.evaluate(SKIP_MILD_RULES);
   }
   const found: string[] = [];
   for (const colorScheme of ["dark", "light"] as const) {

@@ -1,15 +1,18 @@
-import type { Browser, BrowserContextOptions, Locator, Page } from "playwright-core";
-import { watchForBareText } from "../../app/test/bare-text.js";
+import type { Browser, Locator, Page } from "playwright-core";
 import { PASSWORD } from "./accounts.js";
-import { sharedBrowser, TIMEOUT_MS } from "./chromium.js";
+import { sharedBrowser } from "./chromium.js";
+import { BLANK_PATH, type ContextOptions, openPage } from "./contexts.js";
 import { type Credentials, createSession, storeSession } from "./sessions.js";
+
+/** Context options for tests that need an empty HTTP cache, go offline or control the clock. */
+export const NEW_CONTEXT = { isNew: true } as const;
 
 /**
  * Context options for tests of offline use, notifications and requests that pass through the service
  * worker. It is blocked otherwise, because it downloads the whole app into each new context, and
  * Playwright cannot intercept its requests.
  */
-export const WITH_SERVICE_WORKER = { serviceWorkers: "allow" } as const;
+export const WITH_SERVICE_WORKER = { ...NEW_CONTEXT, serviceWorkers: "allow" } as const;
 
 /** One user's browser context, with isolated storage. */
 export class Visitor {
@@ -32,30 +35,32 @@ export class Visitor {
     this.#url = url;
   }
 
-  /** Opens a context in the shared browser. It is closed after the test. */
-  static async open(url: string, options: BrowserContextOptions = {}): Promise<Visitor> {
-    return Visitor.openIn(await sharedBrowser(), url, options);
+  /** Opens a page with empty storage in a shared browser. It is closed after the test. */
+  static async open(
+    url: string,
+    options: ContextOptions = {},
+    browserArgs: readonly string[] = [],
+  ): Promise<Visitor> {
+    return Visitor.#watch(await openPage(await sharedBrowser(browserArgs), url, options), url);
   }
 
+  /** Opens a new context in any browser. */
   static async openIn(
     browser: Browser,
     url: string,
-    options: BrowserContextOptions = {},
+    options: ContextOptions = {},
   ): Promise<Visitor> {
-    const context = await browser.newContext({
-      baseURL: url,
-      locale: "en-GB",
-      timezoneId: "Asia/Tokyo",
-      viewport: { width: 1280, height: 800 },
-      reducedMotion: "reduce",
-      serviceWorkers: "block",
-      ...options,
-    });
-    context.setDefaultTimeout(TIMEOUT_MS);
-    await context.addInitScript(watchForBareText, true);
+    return Visitor.#watch(await openPage(browser, url, { ...options, ...NEW_CONTEXT }), url);
+  }
+
+  static #watch(page: Page, url: string): Visitor {
+    const context = page.context();
     const requested: string[] = [];
     context.on("request", (request) => requested.push(request.url()));
-    context.on("page", (page) => page.on("websocket", (socket) => requested.push(socket.url())));
+    const watchSockets = (tab: Page) =>
+      tab.on("websocket", (socket) => requested.push(socket.url()));
+    watchSockets(page);
+    context.on("page", watchSockets);
     const errors: string[] = [];
     context.on("weberror", (error) => errors.push(String(error.error())));
     context.on("console", (line) => {
@@ -64,7 +69,7 @@ export class Visitor {
         errors.push(line.text());
       }
     });
-    return new Visitor(await context.newPage(), url, requested, errors);
+    return new Visitor(page, url, requested, errors);
   }
 
   /** Opens another tab in the same context. */
@@ -110,10 +115,9 @@ export class Visitor {
 
   /** Stores a session in this context for the next navigation. */
   async storeSession(account: Credentials): Promise<void> {
-    // Any file on the server works, because storage is per origin.
     const [signIn] = await Promise.all([
       createSession(this.#url, account),
-      this.page.goto("/boot.js"),
+      this.page.url().endsWith(BLANK_PATH) || this.page.goto(BLANK_PATH),
     ]);
     await this.page.evaluate(storeSession, signIn);
   }

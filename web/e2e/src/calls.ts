@@ -48,9 +48,9 @@ export async function openCaller(
   user: Credentials,
   roomId: string,
 ): Promise<Visitor> {
-  const visitor = await Visitor.openIn(browser, url);
-  await visitor.page.context().addInitScript(installProbe);
-  await visitor.page.context().addInitScript(lowerMediaQuality);
+  const visitor = await Visitor.openIn(browser, url, {
+    initScripts: [installProbe, lowerMediaQuality],
+  });
   await visitor.openSignedIn(user, `/r/${roomId}`);
   return visitor;
 }

@@ -42,12 +42,21 @@ const DISABLED_FEATURES = [
   "PartitionAllocSchedulerLoopQuarantine",
 ];
 
-/** The flags for tests. A page lives for seconds, too short for V8's optimizing compilers to pay off. */
+const V8_FLAGS = [
+  // A page lives for seconds, too short for the compilers to pay off.
+  "--no-sparkplug --no-maglev --no-turbofan",
+  // Otherwise, a function is parsed again for each stack trace, and after it was unused for a while.
+  "--no-enable-lazy-source-positions --no-flush-bytecode",
+  // Fewer garbage collections.
+  "--no-memory-reducer --min-semi-space-size=16 --initial-old-space-size=256 --single-threaded-gc",
+];
+
+/** The flags for tests. */
 export const ARGS = [
   ...BASE_ARGS,
   "--disable-software-rasterizer",
   `--disable-features=${DISABLED_FEATURES.join()}`,
-  "--js-flags=--no-maglev --no-turbofan --no-memory-reducer --min-semi-space-size=16",
+  `--js-flags=${V8_FLAGS.join(" ")}`,
 ];
 
 /** The timeout of every wait. It only ends tests that hang. */
@@ -76,10 +85,9 @@ export function sharedFullBrowser(extraArgs: readonly string[] = []): Promise<Br
   return sharedBrowser(extraArgs, chromiumPath());
 }
 
-/** Closes all pages of the shared browsers and discards their storage. */
-export async function closeContexts(): Promise<void> {
-  const contexts = (await Promise.all(shared.values())).flatMap((browser) => browser.contexts());
-  await Promise.all(contexts.map((context) => context.close()));
+/** Returns the open contexts of the shared browsers. */
+export async function sharedContexts(): Promise<BrowserContext[]> {
+  return (await Promise.all(shared.values())).flatMap((browser) => browser.contexts());
 }
 
 /** Starts the full Chromium for benchmarks and screenshots. The caller closes it. */

@@ -39,19 +39,23 @@ export function overflowing(page: Page): Promise<readonly string[]> {
 export async function checkScreen(page: Page, name: string): Promise<void> {
   const folder = process.env["PICTURES"];
   expect(await violations(page, name)).toEqual([]);
-  for (const width of [390, 1280]) {
+  // Each step changes only the width or only the language.
+  for (const [width, language] of [
+    [390, "en"],
+    [390, "ja"],
+    [1280, "ja"],
+    [1280, "en"],
+  ] as const) {
     await page.setViewportSize({ width, height: 800 });
-    for (const language of ["ja", "en"]) {
-      await page.evaluate(
-        (newValue) =>
-          dispatchEvent(new StorageEvent("storage", { key: "kodama.language", newValue })),
-        language,
-      );
-      await page.locator(`html[lang=${language}]`).waitFor({ state: "attached" });
-      await expect.poll(() => overflowing(page), { message: name }).toEqual([]);
-      if (folder) {
-        await page.screenshot({ path: join(folder, `${name}-${width}-${language}.png`) });
-      }
+    await page.evaluate(
+      (newValue) =>
+        dispatchEvent(new StorageEvent("storage", { key: "kodama.language", newValue })),
+      language,
+    );
+    await page.locator(`html[lang=${language}]`).waitFor({ state: "attached" });
+    await expect.poll(() => overflowing(page), { message: name }).toEqual([]);
+    if (folder) {
+      await page.screenshot({ path: join(folder, `${name}-${width}-${language}.png`) });
     }
   }
 }

@@ -1,5 +1,5 @@
 import { afterEach } from "vitest";
-import { closeContexts } from "./chromium.js";
+import { releaseContexts } from "./contexts.js";
 
 // A page that stays open keeps rendering and reconnecting during later tests.
-afterEach(closeContexts);
+afterEach(releaseContexts);

@@ -1,4 +1,4 @@
-import type { BrowserContextOptions, Request } from "playwright-core";
+import type { Request } from "playwright-core";
 import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
@@ -6,18 +6,20 @@ import {
   delivery,
   message,
   messageToolsReady,
+  NEW_CONTEXT,
   sendMessage,
   sidebar,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import type { ContextOptions } from "../src/contexts.js";
 
 const url = inject("url");
 /** The budget of compressed JavaScript before the first conversation is usable. */
 const MAX_SCRIPT_BYTES = 180_000;
 
 /** Opens a conversation with one message. */
-async function conversation(options: BrowserContextOptions = WITH_SERVICE_WORKER) {
+async function conversation(options: ContextOptions = WITH_SERVICE_WORKER) {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -33,7 +35,7 @@ test.each(["en", "ja"])(
   "loads at most 180 KB of scripts until a conversation is usable (%s)",
   async (language) => {
     // Load everything over the network, without the HTTP cache or the service worker.
-    const { visitor, path } = await conversation({ serviceWorkers: "block" });
+    const { visitor, path } = await conversation(NEW_CONTEXT);
     const page = await visitor.page.context().newPage();
     await page.addInitScript((value) => localStorage.setItem("kodama.language", value), language);
     const devtools = await page.context().newCDPSession(page);
@@ -72,7 +74,7 @@ test.each(["en", "ja"])(
 
 test("repeats no request before it is connected", async () => {
   // The scripts are cached, so they all run before the session is restored.
-  const { page } = await conversation({ serviceWorkers: "block" });
+  const { page } = await conversation(NEW_CONTEXT);
   const requested: string[] = [];
   const note = (request: Request) => {
     if (request.url().includes("/api/")) {

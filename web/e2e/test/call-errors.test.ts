@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { button, composer, Visitor } from "../src/browser.js";
+import { button, composer, NEW_CONTEXT, Visitor } from "../src/browser.js";
 import { answerCall, callBar, callers, startCall, turnOnCamera } from "../src/calls.js";
 import { sharedBrowser } from "../src/chromium.js";
 import { checkScreen } from "../src/screens.js";
@@ -71,7 +71,7 @@ test("a missing microphone prevents a call, but a busy camera does not end one",
 
 test("a failed connection names the participant", async () => {
   const { ann, ken, path } = await directRoom();
-  const [caller, callee] = await Promise.all([open(ann, path), open(ken, path)]);
+  const [caller, callee] = await Promise.all([open(ann, path, NEW_CONTEXT), open(ken, path)]);
   // A browser that may use only a relay, and has none, finds no route.
   await caller.route("**/call", async (route) => {
     const call = await (await route.fetch()).json();

@@ -63,7 +63,6 @@ for (const lost of ["send", "ack"] as const) {
     }
     expect(await shown(visitor)).toEqual(texts);
     expect(await stored(ann, roomId)).toEqual(texts);
-    await page.context().close();
   });
 }
 

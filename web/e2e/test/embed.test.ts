@@ -7,7 +7,7 @@ import { StreamWriter } from "@kodama/client";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, registeredInBrowser } from "../src/accounts.js";
 import { botRoom } from "../src/bot-room.js";
-import { Visitor } from "../src/browser.js";
+import { NEW_CONTEXT, Visitor } from "../src/browser.js";
 import { API_KEY } from "../src/server.js";
 
 const ROOT = join(import.meta.dirname, "../../..");
@@ -30,7 +30,7 @@ afterAll(async () => {
 });
 
 async function openWidget(roomId: string, token: string) {
-  const { page } = await Visitor.open(url);
+  const { page } = await Visitor.open(url, NEW_CONTEXT);
   await page.route("**/chat-token", (route) => route.fulfill({ body: token }));
   await page.goto("/");
   await page.setContent(
@@ -41,7 +41,10 @@ async function openWidget(roomId: string, token: string) {
 }
 
 test("two users chat in a widget embedded in another application", async () => {
-  const [seller, customer] = await Promise.all([Visitor.open(url), Visitor.open(url)]);
+  const [seller, customer] = await Promise.all([
+    Visitor.open(url, NEW_CONTEXT),
+    Visitor.open(url, NEW_CONTEXT),
+  ]);
   await Promise.all([seller.page.goto("/seller"), customer.page.goto("/customer")]);
   const room = seller.page.frameLocator("iframe.kodama-room");
 
@@ -69,7 +72,10 @@ test("two users chat in a widget embedded in another application", async () => {
 });
 
 test("the widget reports a message, and blocks and unblocks its author", async () => {
-  const [seller, customer] = await Promise.all([Visitor.open(url), Visitor.open(url)]);
+  const [seller, customer] = await Promise.all([
+    Visitor.open(url, NEW_CONTEXT),
+    Visitor.open(url, NEW_CONTEXT),
+  ]);
   const { page } = seller;
   await Promise.all([page.goto("/seller"), customer.page.goto("/customer")]);
   const room = page.frameLocator("iframe.kodama-room");

@@ -15,10 +15,7 @@ async function openRoom(): Promise<Page> {
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   // The composer takes the focus after it has installed its drop listener.
   await composer(visitor.page).and(visitor.page.locator(":focus")).waitFor();
-  onTestFinished(async () => {
-    await visitor.page.context().close();
-    expect(visitor.consoleErrors).toEqual([]);
-  });
+  onTestFinished(() => expect(visitor.consoleErrors).toEqual([]));
   return visitor.page;
 }
 

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
-import { message, messages, Visitor } from "../src/browser.js";
+import { message, messages, NEW_CONTEXT, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
 
 /** The number of messages that are already read. */
@@ -125,7 +125,7 @@ for (const [unread, network] of [
 ] as const) {
   test(`should open at the first of ${unread} unread messages on a ${network} network`, async () => {
     const roomId = await roomWith(unread);
-    const visitor = await Visitor.open(url);
+    const visitor = await Visitor.open(url, NEW_CONTEXT);
     const { page } = visitor;
     await visitor.openSignedIn(ken);
     await page.addInitScript(watchUnreadDivider);
@@ -157,7 +157,7 @@ for (const [unread, network] of [
 
 test("keeps the first unread message in place through layout changes", async () => {
   const roomId = await roomWith(300);
-  const visitor = await Visitor.open(url);
+  const visitor = await Visitor.open(url, NEW_CONTEXT);
   const { page } = visitor;
   await visitor.openSignedIn(ken);
   await page.addInitScript(watchUnreadDivider);
@@ -185,7 +185,10 @@ test("keeps the first unread message in place through layout changes", async () 
 
 test("opens with the first unread message at the top on a phone", async () => {
   const roomId = await roomWith(30);
-  const visitor = await Visitor.open(url, { viewport: { width: 390, height: 780 } });
+  const visitor = await Visitor.open(url, {
+    ...NEW_CONTEXT,
+    viewport: { width: 390, height: 780 },
+  });
   const { page } = visitor;
   await visitor.openSignedIn(ken);
   await page.addInitScript(watchUnreadDivider);
@@ -198,7 +201,7 @@ test("opens with the first unread message at the top on a phone", async () => {
 
 test("marks messages as read only in a focused window, and keeps the divider", async () => {
   const roomId = await roomWith(30);
-  const visitor = await Visitor.open(url);
+  const visitor = await Visitor.open(url, NEW_CONTEXT);
   const { page } = visitor;
   await visitor.openSignedIn(ken);
   await page.addInitScript(() => {

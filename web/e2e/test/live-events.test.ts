@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Page } from "playwright-core";
 import { afterEach, expect, inject, test } from "vitest";
-import { Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
+import { NEW_CONTEXT, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { skipIfMissing } from "../src/executables.js";
 import { API_KEY } from "../src/server.js";
 
@@ -116,7 +116,7 @@ test("keeps a document's emoji intact and compacts its old changes", async () =>
   });
   await pinned;
 
-  const { page: late } = await Visitor.open(page.url());
+  const { page: late } = await Visitor.open(page.url(), NEW_CONTEXT);
   const requested = late.waitForRequest(/\/messages\?/);
   await late.goto("/");
   expect(Number(new URL((await requested).url()).searchParams.get("after_seq"))).toBeGreaterThan(

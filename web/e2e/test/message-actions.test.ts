@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { BrowserContextOptions, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
 import {
@@ -7,9 +7,11 @@ import {
   message,
   messages,
   messageToolsReady,
+  NEW_CONTEXT,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import type { ContextOptions } from "../src/contexts.js";
 
 const url = inject("url");
 let ann: Account;
@@ -34,11 +36,7 @@ async function openConversation(
   return roomId;
 }
 
-async function open(
-  user: Account,
-  roomId: string,
-  options: BrowserContextOptions = {},
-): Promise<Page> {
+async function open(user: Account, roomId: string, options: ContextOptions = {}): Promise<Page> {
   const visitor = await Visitor.open(url, options);
   await visitor.openSignedIn(user, `/r/${roomId}`);
   await messages(visitor.page).first().waitFor();
@@ -191,7 +189,7 @@ test("shows pinned messages below the title and jumps to them", async () => {
 
 test("supports all message actions by keyboard", async () => {
   const roomId = await openConversation([ken, "By hand"], [ann, "Or by key"]);
-  const [mine, theirs] = await both(roomId);
+  const [mine, theirs] = await Promise.all([open(ann, roomId, NEW_CONTEXT), open(ken, roomId)]);
 
   await message(mine, "By hand").focus();
   await mine.keyboard.press("2");

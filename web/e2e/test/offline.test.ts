@@ -1,4 +1,3 @@
-import type { BrowserContextOptions } from "playwright-core";
 import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
@@ -6,17 +5,19 @@ import {
   delivery,
   details,
   messageToolsReady,
+  NEW_CONTEXT,
   openDetails,
   sidebar,
   signOut,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import type { ContextOptions } from "../src/contexts.js";
 
 const url = inject("url");
 const NOT_LOADED = "This could not be loaded.";
 
-async function conversation(options: BrowserContextOptions = WITH_SERVICE_WORKER) {
+async function conversation(options: ContextOptions = WITH_SERVICE_WORKER) {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
   const visitor = await Visitor.open(url, options);
@@ -38,7 +39,7 @@ test("opens the settings for the first time offline, and signs out", async () =>
 });
 
 test("signs out offline without a service worker", async () => {
-  const { page, context } = await conversation({ serviceWorkers: "block" });
+  const { page, context } = await conversation(NEW_CONTEXT);
   await context.setOffline(true);
 
   await page.getByRole("link", { name: "Settings", exact: true }).click();
@@ -51,7 +52,7 @@ test("signs out offline without a service worker", async () => {
 });
 
 test("explains a panel that cannot be loaded, and shows it when the network returns", async () => {
-  const { page, context } = await conversation({ serviceWorkers: "block" });
+  const { page, context } = await conversation(NEW_CONTEXT);
   const dialog = page.getByRole("dialog", { name: NOT_LOADED });
   await context.setOffline(true);
   await composer(page).fill("Half a thought");
@@ -71,7 +72,7 @@ test("explains a panel that cannot be loaded, and shows it when the network retu
 test("keeps working if the script of the unsent text banner cannot be loaded", async () => {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(url, { serviceWorkers: "block" });
+  const visitor = await Visitor.open(url, NEW_CONTEXT);
   const { page } = visitor;
   const script = /\/assets\/recovery-/;
   await page.route(script, (route) => route.abort());

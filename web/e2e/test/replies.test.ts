@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { BrowserContextOptions, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
 import {
@@ -10,6 +10,7 @@ import {
   sidebar,
   Visitor,
 } from "../src/browser.js";
+import type { ContextOptions } from "../src/contexts.js";
 
 const url = inject("url");
 let ann: Account;
@@ -31,7 +32,7 @@ async function openConversation(...contents: readonly string[]): Promise<string>
   return roomId;
 }
 
-async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
+async function open(path: string, options: ContextOptions = {}): Promise<Page> {
   const visitor = await Visitor.open(url, options);
   await visitor.signIn(ann, path);
   await messages(visitor.page).first().waitFor();

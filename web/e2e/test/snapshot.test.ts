@@ -74,7 +74,6 @@ test.for([
     await message(page, "h81").waitFor();
     await composer(page).pressSequentially("tence");
     expect(await composer(page).inputValue()).toBe("half a sentence");
-    await page.context().close();
   },
 );
 

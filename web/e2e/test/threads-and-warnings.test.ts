@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
-import type { BrowserContextOptions, Locator, Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account, direct, registeredInBrowser } from "../src/accounts.js";
 import { message, sendMessage, sidebar, Visitor } from "../src/browser.js";
+import type { ContextOptions } from "../src/contexts.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };
@@ -39,7 +40,7 @@ async function longThread(): Promise<string> {
   return roomId;
 }
 
-async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
+async function open(path: string, options: ContextOptions = {}): Promise<Page> {
   const visitor = await Visitor.open(url, options);
   await visitor.openSignedIn(ann, path);
   return visitor.page;
