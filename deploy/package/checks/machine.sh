@@ -7,6 +7,7 @@ root=$work/root
 supervisor= # the machine stops when this process exits
 init=       # the host PID of the machine's systemd
 cgroups=()
+java_options=
 
 bootstrap() { # bootstrap ARCHIVE
   # The optional packages are only downloaded: Kodama must work without them.
@@ -103,7 +104,7 @@ remove_machine() {
 
 inside() { # inside COMMAND…: runs as root in the machine
   nsenter --target "$init" --mount --uts --ipc --net --pid --root --wd \
-    env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive "$@" </dev/null
+    env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive ${java_options:+"KODAMA_JAVA_OPTS=$java_options"} "$@" </dev/null
 }
 
 beside() { # beside COMMAND…: runs a host program in the machine's network namespace
