@@ -36,6 +36,8 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
 
   public static final String PASSWORD = "changeit";
 
+  private static KeyPair rsaKey;
+
   static {
     for (String use :
         new String[] {"certPbe", "keyPbe", "mac"}) { // the password protects nothing here
@@ -57,9 +59,7 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
   public static LocalhostCertificate create(Path store, String algorithm, int days)
       throws IOException, GeneralSecurityException {
     boolean isRsa = algorithm.equals("RSA");
-    KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-    generator.initialize(isRsa ? 2048 : 256);
-    KeyPair pair = generator.generateKeyPair();
+    KeyPair pair = isRsa ? rsaKey() : generate("EC", 256);
     Certificate[] chain = {selfSign(pair, isRsa ? "SHA256withRSA" : "SHA256withECDSA", days)};
     KeyStore keys = KeyStore.getInstance("PKCS12");
     keys.load(null, null);
@@ -68,6 +68,20 @@ public record LocalhostCertificate(Path store, KeyStore keys) {
       keys.store(out, PASSWORD.toCharArray());
     }
     return new LocalhostCertificate(store, keys);
+  }
+
+  /** All RSA certificates share one key, because generating it takes seconds. */
+  private static synchronized KeyPair rsaKey() throws GeneralSecurityException {
+    if (rsaKey == null) {
+      rsaKey = generate("RSA", 2048);
+    }
+    return rsaKey;
+  }
+
+  private static KeyPair generate(String algorithm, int bits) throws GeneralSecurityException {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+    generator.initialize(bits);
+    return generator.generateKeyPair();
   }
 
   private static Certificate selfSign(KeyPair pair, String signature, int days)

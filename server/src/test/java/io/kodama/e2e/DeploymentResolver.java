@@ -41,7 +41,8 @@ final class DeploymentResolver implements ParameterResolver {
 
   private static RunningDeployment startEmbedded() {
     try {
-      Path folder = Files.createTempDirectory("kodama-e2e-");
+      // The default directory may be in memory, where a commit does not wait for the disk.
+      Path folder = Files.createTempDirectory(Path.of("/var/tmp"), "kodama-e2e-");
       Deployment deployment = Deployment.embedded(folder);
       Thread atExit = Thread.ofPlatform().unstarted(deployment::close);
       Runtime.getRuntime().addShutdownHook(atExit);

@@ -1,5 +1,6 @@
 package io.kodama.app.api;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -14,6 +15,7 @@ import io.kodama.feature.integrations.incoming.IncomingWebhooksIT;
 import io.kodama.feature.mcp.McpIT;
 import io.kodama.feature.users.AvatarRoutes;
 import io.kodama.model.RoomId;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +120,8 @@ class BadInputIT {
 
   @Test
   void shouldRejectOversizedBody() {
+    Map<Integer, byte[]> largest = new HashMap<>();
+    Map<Integer, byte[]> oversized = new HashMap<>();
     for (Operation operation : operationsWithStatus(413)) {
       boolean administration = operation.path().contains("/admin/");
       int maxBytes =
@@ -127,8 +131,12 @@ class BadInputIT {
                   ? AvatarRoutes.MAX_BODY_BYTES
                   : Endpoint.DEFAULT_MAX_BODY_BYTES;
 
-      TestResponse fits = call(operation, "{\"x\":\"" + "x".repeat(maxBytes - 8) + "\"}");
-      TestResponse tooLarge = call(operation, " ".repeat(maxBytes + 1));
+      largest.computeIfAbsent(
+          maxBytes, size -> ("{\"x\":\"" + "x".repeat(size - 8) + "\"}").getBytes(ISO_8859_1));
+      oversized.computeIfAbsent(maxBytes, size -> " ".repeat(size + 1).getBytes(ISO_8859_1));
+
+      TestResponse fits = call(operation, largest.get(maxBytes));
+      TestResponse tooLarge = call(operation, oversized.get(maxBytes));
 
       assertThat(fits.status()).as(operation.name()).isNotEqualTo(413);
       assertThat(tooLarge.status()).as(operation.name()).isEqualTo(413);

@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class ValidatingApiClient {
 
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Handles responses on its selector thread, which saves several thread switches per request. */
   private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run).build();
 
   private final URI base;
   private final OpenApiValidator description;

@@ -2,8 +2,10 @@ package io.kodama.verify.run;
 
 import io.kodama.local.CassandraNode;
 import io.kodama.local.ClusterComponent;
+import io.kodama.local.KodamaProcess;
 import io.kodama.local.LocalCluster;
 import io.kodama.local.PostgresServer;
+import io.kodama.local.RabbitNode;
 import io.kodama.verify.fault.FaultEnvironment;
 import io.kodama.verify.fault.FaultInjector;
 import io.kodama.verify.fault.FaultKind;
@@ -83,6 +85,10 @@ public final class ClusterRun {
               });
       cluster.up(progress);
       RunResult result = run(new FaultEnvironment(cluster, links, List.of(), clock, disk), key);
+      // The data is not used again, so the nodes that are slow to drain are killed.
+      cluster.components().reversed().stream()
+          .filter(node -> node instanceof KodamaProcess || node instanceof RabbitNode)
+          .forEach(ClusterComponent::kill);
       cluster.down();
       hook.unregister();
       return result;
