@@ -50,12 +50,12 @@
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <errorprone>
-      -Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*
+      -Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*|${errorprone.skipped}
       -XepOpt:NullAway:OnlyNullMarked=true -Xep:UnusedVariable:ERROR -Xep:MissingSummary:OFF -Xep:FutureReturnValueIgnored:OFF
       ${errorprone.unused}
     </errorprone>
-    <!-- The default test tier replaces this compiler argument, to stay within its budget. -->
-    <errorprone.tests>${errorprone} -Xep:NullAway:OFF</errorprone.tests>
+    <!-- A regular expression for files that are not linted. The default test tier skips unchanged packages. -->
+    <errorprone.skipped>none</errorprone.skipped>
     <!-- Disables the most expensive checks for libraries that Kodama does not use: Guava, Truth, Joda-Time, Protocol Buffers, RxJava,
          Flogger, Mockito, Android, AutoValue, JUnit 3 and 4, and Error Prone's own API and annotations. -->
     <errorprone.unused>
@@ -79,6 +79,8 @@
     <!-- Set by scripts/test where the kernel offers transparent huge pages. -->
     <huge.pages/>
     <password.cost/>
+    <!-- scripts/test sets a directory in memory, if there is room. -->
+    <tests.tmpdir>${java.io.tmpdir}</tests.tmpdir>
     <!-- Set by the profile coverage. -->
     <coverage.agent/>
     <!-- The default test tier. The profiles system-tier and long-tier select the others. -->
@@ -91,8 +93,6 @@
     <!-- The server's tests can be skipped separately, so that a second Maven process can run the other modules in parallel. -->
     <skipTests>false</skipTests>
     <skipServerTests>${skipTests}</skipServerTests>
-    <!-- Likewise for the fault injection tests, which need the machine to themselves. -->
-    <skipVerifyTests>${skipTests}</skipVerifyTests>
   </properties>
 
   <dependencyManagement>
@@ -261,11 +261,14 @@
             <forkCount>1</forkCount>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <!-- With the default sizes, loading and compiling classes causes full collections. -->
-            <argLine>@{coverage.agent} -Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${short.jvm} ${password.cost} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>@{coverage.agent} -Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${short.jvm} ${password.cost} "-Djava.io.tmpdir=${tests.tmpdir}" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <!-- JVM options for the servers that tests start. -->
             <environmentVariables>
               <KODAMA_JAVA_OPTS>${short.jvm} ${password.cost}</KODAMA_JAVA_OPTS>
             </environmentVariables>
+            <!-- Otherwise the report of each class repeats the class path and the output file. -->
+            <enablePropertiesElement>false</enablePropertiesElement>
+            <enableOutErrElements>false</enableOutErrElements>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -447,7 +450,7 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>${errorprone.tests}</arg>
+                    <arg>${errorprone} -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

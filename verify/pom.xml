@@ -80,7 +80,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <skipTests>${skipVerifyTests}</skipTests>
           <systemPropertyVariables>
             <kodama.cassandra.lib>${project.basedir}/../deploy/cassandra/target/lib</kodama.cassandra.lib>
           </systemPropertyVariables>

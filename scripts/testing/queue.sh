@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154  # $logs belongs to the caller
-# A queue of steps that run in two slots. A free slot takes the first step that is ready.
+# A queue of steps that run in two or three slots. A free slot takes the first step that is ready.
 #
 # Writes these files to the directory $logs, for TestSummary and Watchdog:
 #   NAME.log    the step's output
@@ -7,6 +7,9 @@
 #   steps.txt   one line for each step that ran: name, exit status, elapsed, user and system seconds, CPU budget
 
 step_names=() step_needs=() step_locks=() step_budgets=() step_commands=()
+
+# If set, a third slot opens when this step has ended.
+third_slot_after=''
 
 # enqueue NAME NEEDS LOCK BUDGET COMMAND…
 #   NEEDS   earlier steps that must pass first, separated by commas, or -. If one fails, this step does not run.
@@ -71,6 +74,10 @@ run_queue() { # fails unless every step passes
   local name
   run_slot &
   run_slot &
+  if [ -n "$third_slot_after" ]; then
+    until has_ended "$third_slot_after"; do sleep 0.5; done
+    run_slot &
+  fi
   wait
   for name in "${step_names[@]}"; do has_passed "$name" || return 1; done
 }

@@ -6,25 +6,57 @@ optimizing_jit='-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCod
 optimizing_jit+=' -XX:-DoEscapeAnalysis -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000'
 optimizing_jit+=' -XX:Tier4CompileThreshold=80000 -XX:Tier4BackEdgeThreshold=200000'
 
+data_template=$PWD/target/data-template
+
+# Tests copy, sync and delete hundreds of data directories, which is much cheaper in memory.
+create_scratch_directory() {
+  local parent=${TMPDIR:-/tmp} free directory
+  free=$(findmnt --noheadings --bytes --first-only --options +rw,nonoexec --output AVAIL /dev/shm 2>/dev/null) || true
+  if [ -z "${TMPDIR:-}" ] && [ "${free:-0}" -gt $((6 << 30)) ]; then parent=/dev/shm; fi
+  directory=$(mktemp -d "$parent/kodama.XXXX")
+  chmod 711 "$directory" # when root starts a service, it runs as another user
+  echo "$directory"
+}
+
+temporary_directory() { # temporary_directory STEP: clusters, fault injection and benchmarks use the disk
+  case $1 in
+    server-integration* | server-system* | browser-journeys* | browser-system*) echo "$scratch" ;;
+    *) echo "${TMPDIR:-/tmp}" ;;
+  esac
+}
+
 build_java() { # build_java MAVEN_ARGUMENT…
   "${maven[@]}" -P'!gates' -DskipTests "$@" package
 }
 
-# build_and_lint_java DIRECTORIES MAVEN_ARGUMENT…: compiles with the linters. DIRECTORIES is "classes" or "classes test-classes".
-build_and_lint_java() {
-  local name directory
-  # Maven would consider the output of a build without linters up to date.
-  for name in $1; do
-    for directory in {*,*/*}/target/"$name"; do
-      [ -d "$directory" ] || continue
-      if [ ! -e "target/$name.linted" ] || [ -n "$(find "$directory" -name '*.class' -newer "target/$name.linted")" ]; then
-        find "$directory" -name '*.class' -delete
-      fi
-    done
-  done
-  MAVEN_OPTS="$optimizing_jit $MAVEN_OPTS" "${maven[@]}" --fail-at-end -Dspotless.check.skip -DskipTests "${@:2}" package || return
-  for name in $1; do touch "target/$name.linted"; done
+# Prints a regular expression for the files of the Java packages that differ, or do not differ, from origin's default branch.
+# Fails if there is no such branch, or if the linters' configuration may have changed.
+java_packages() { # java_packages changed|unchanged
+  local base packages
+  base=$(git merge-base HEAD origin/HEAD 2>/dev/null) && git diff --quiet "$base" -- '*pom.xml' .mvn || return 1
+  packages=$({ git diff --name-only "$base" -- '*.java' && git ls-files --others --exclude-standard -- '*.java'; } | directories)
+  [ "$1" = changed ] || packages=$(git ls-files -- '*.java' | directories | comm -23 - <(echo "$packages"))
+  echo ".*/(${packages//$'\n'/|})/[^/]*"
 }
+
+directories() { sed 's|/[^/]*$||' | sort -u; }
+
+# build_and_lint_java SKIPPED MAVEN_ARGUMENT…: compiles, and runs Error Prone except on the files that match a regular expression.
+# Leaves out the web app, so that both can be built at once.
+build_and_lint_java() {
+  local directory
+  # Maven would consider the output of a build with less linting up to date.
+  for directory in {*,*/*}/target/{,test-}classes; do
+    [ -d "$directory" ] || continue
+    if ! grep -qsxF -e "$1" -e none target/linted || [ -n "$(find "$directory" -name '*.class' -newer target/linted)" ]; then
+      find "$directory" -name '*.class' -delete
+    fi
+  done
+  MAVEN_OPTS="$optimizing_jit $MAVEN_OPTS" "${maven[@]}" --fail-at-end -P'!web,!no-web' "-Derrorprone.skipped=$1" \
+    -Dspotless.check.skip -DskipTests "${@:2}" package && echo "$1" >target/linted
+}
+
+add_web_app() { "${maven[@]}" -P'!gates' -pl server -am -Dmaven.main.skip -Dmdep.skip process-classes; }
 
 lint_shell() {
   find kodama .ci scripts deploy examples \( -name node_modules -o -name target \) -prune -o \
@@ -34,9 +66,10 @@ lint_shell() {
 lint_workflows() { "$(scripts/programs path actionlint)" .github/workflows/*.yml; }
 
 # The JVM archives the classes of a server run when it ends. Servers that tests start then need half the time.
+# The data directory of that run becomes the template for the servers of the browser tests.
 archive_classes() {
   local data server
-  [ server/target/kodama.jar -nt server/target/kodama.jsa ] || return 0
+  [ server/target/kodama.jar -nt server/target/kodama.jsa ] || [ server/target/kodama.jar -nt "$data_template" ] || return 0
   data=$(mktemp -d)
   KODAMA_JAVA_OPTS=-XX:TieredStopAtLevel=1 ./kodama run --data "$data/data" --host 127.0.0.1 --port 0 >"$data/log" 2>&1 &
   server=$!
@@ -44,6 +77,8 @@ archive_classes() {
   kill "$server" 2>/dev/null || true
   wait "$server" || true
   cat "$data/log"
+  rm -rf "$data_template"
+  mv "$data/data" "$data_template"
   rm -rf "$data"
 }
 
@@ -63,14 +98,15 @@ suite() {
 }
 
 java_tests() { # java_tests STEP MAVEN_ARGUMENT…
-  "${maven[@]}" --fail-at-end -P'prebuilt,!gates' "-Dsurefire.reportNameSuffix=$1" "-DtempDir=surefire-$1" "${@:2}" compile surefire:test &&
+  "${maven[@]}" --fail-at-end -P'prebuilt,!gates' "-Dsurefire.reportNameSuffix=$1" "-DtempDir=surefire-$1" \
+    "-Dtests.tmpdir=$(temporary_directory "$1")" "${@:2}" compile surefire:test &&
     ! grep -aq '^\[ERROR\] Tests run:' "$logs/$1.log" # Maven ignores failed tests, so that later modules run
 }
 
 server_tests() { java_tests "$@" -pl server -am -DskipTests -DskipServerTests=false; }
 
 web_tests() { # web_tests STEP VITEST_ARGUMENT…
-  cd web && node_modules/.bin/vitest run "--outputFile.junit=target/surefire-reports/TEST-$1.xml" "${@:2}"
+  cd web && TMPDIR=$(temporary_directory "$1") node_modules/.bin/vitest run "--outputFile.junit=target/surefire-reports/TEST-$1.xml" "${@:2}"
 }
 
-browser_tests() { web_tests "$@" --project=browser; }
+browser_tests() { TEST_DATA_TEMPLATE=$data_template web_tests "$@" --project=browser; }

@@ -7,19 +7,20 @@ core=server,deploy/check
 
 queue_builds_and_linters() {
   enqueue web-build - - 70 ./kodama build web
-  if has_tier default; then
-    ! has actionlint || enqueue workflow-lint - - 5 lint_workflows
-    ! has shellcheck || enqueue shell-lint - - 20 lint_shell
-  fi
   if has_tier system; then
+    enqueue java-build - - 450 build_and_lint_java none -T 2
     enqueue java-format - - 100 "${maven[@]}" spotless:check
-    enqueue java-build web-build - 450 build_and_lint_java 'classes test-classes' -T 2
   else
-    enqueue java-format - - 90 "${maven[@]}" -pl "$core" -am spotless:check
-    enqueue java-build web-build - 250 build_and_lint_java classes -pl "$core" -am -Derrorprone.tests=-proc:none
+    # CI has already linted the unchanged packages.
+    enqueue java-build - - 250 build_and_lint_java "$(java_packages unchanged || echo '.*/src/test/.*')" -pl "$core" -am
+    enqueue java-format - - 90 "${maven[@]}" "-DspotlessFiles=$(java_packages changed || echo '.*')" spotless:check
   fi
-  enqueue class-archive java-build - 30 archive_classes
-  if has_tier default && has node; then enqueue web-lint web-build - 40 npm run --prefix web check; fi
+  enqueue server-jar java-build,web-build - 15 add_web_app
+  enqueue class-archive server-jar - 30 archive_classes
+  has_tier default || return 0
+  ! has actionlint || enqueue workflow-lint - - 5 lint_workflows
+  ! has shellcheck || enqueue shell-lint - - 20 lint_shell
+  ! has node || enqueue web-lint web-build - 40 npm run --prefix web check
 }
 
 queue_default_tier() {
@@ -30,19 +31,22 @@ queue_default_tier() {
   suite web-unit web-build - 100 web_tests '--project=!browser' '--tagsFilter=!long'
   # shellcheck disable=SC2086  # no path contains a space
   suite browser-journeys class-archive - 80 browser_tests $journeys --tagsFilter=journey
-  suite other-java java-build - 70 java_tests -pl "$core" -am -DskipServerTests
+  suite other-java server-jar - 70 java_tests -pl "$core" -am -DskipServerTests
 }
 
 queue_system_tier() {
   local tags=('--tagsFilter=!journey' '--tagsFilter=!long')
+  # System tests often wait for a process or a timeout, so three run at a time. The first suite runs two of them.
+  # shellcheck disable=SC2034  # read by run_queue
+  ! has node || ! has chromium || [ "$repeat" != 1 ] || third_slot_after=browser-system
   suite browser-system class-archive - 900 browser_tests "${tags[@]}" --maxWorkers=2 '--exclude=**/cluster.test.ts'
+  suite other-system class-archive cluster 500 java_tests -Psystem-tier -DskipServerTests '-Dtests.excluded=long | faults'
   suite server-system class-archive - 700 server_tests -Psystem-tier '-Dtests.included=system & !cluster'
-  suite server-cluster class-archive cluster 500 server_tests -Psystem-tier '-Dtests.included=system & cluster'
   queue_package_check
-  suite other-system class-archive cluster 500 java_tests -Psystem-tier -DskipServerTests -DskipVerifyTests
+  suite server-cluster class-archive cluster 500 server_tests -Psystem-tier '-Dtests.included=system & cluster'
   suite browser-cluster class-archive cluster 100 browser_tests e2e/test/cluster.test.ts "${tags[@]}"
   # The run has a fixed length. On a busy machine, it would have time for fewer faults.
-  suite fault-injection class-archive alone 200 java_tests -Psystem-tier -pl verify -am -DskipTests -DskipVerifyTests=false
+  suite fault-injection class-archive alone 200 java_tests -Psystem-tier -pl verify -am -Dtest=VerifyIT -Dsurefire.failIfNoSpecifiedTests=false
 }
 
 queue_package_check() {

@@ -32,6 +32,23 @@ class TestScriptsIT {
   }
 
   @Test
+  void shouldOpenAThirdSlotAfterAStep() throws Exception {
+    List<String> output =
+        run(
+            """
+            mkfifo left right
+            third_slot_after=build
+            enqueue build - - 0 true
+            enqueue first - - 0 cat left
+            enqueue second - - 0 cat right
+            enqueue third - - 0 eval 'tee left right </dev/null && has_passed build'
+            run_queue && echo passed
+            """);
+
+    assertThat(output).endsWith("passed");
+  }
+
+  @Test
   void shouldSkipOnlyTheStepsThatNeedAFailedStep() throws Exception {
     List<String> output =
         run(
@@ -74,6 +91,27 @@ class TestScriptsIT {
             "server/src/test/java/LinkPreviewTest.java",
             "web/e2e/test/link-preview.test.ts",
             "web/e2e/test/embeds.test.ts");
+  }
+
+  @Test
+  void shouldFindThePackagesThatDifferFromUpstream() throws Exception {
+    List<String> output =
+        run(
+            """
+            export GIT_CONFIG_GLOBAL=/dev/null
+            commit() { git add . && git -c user.name=Test -c user.email=test@example.com commit -qm test; }
+            git init -q -b main && mkdir a b c && touch {a,b,c}/Old.java pom.xml && commit
+            java_packages changed || echo no upstream
+            git clone -q . clone && cd clone
+            mkdir d && touch d/Committed.java && commit
+            echo >a/Old.java && touch b/New.java
+            java_packages changed && java_packages unchanged
+            echo >pom.xml
+            java_packages changed || echo new configuration
+            """);
+
+    assertThat(output)
+        .containsExactly("no upstream", ".*/(a|b|d)/[^/]*", ".*/(c)/[^/]*", "new configuration");
   }
 
   private List<String> run(String script) throws Exception {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of every test run; the others are tagged as long.
  */
 @Tag("system")
+@Tag("faults")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class VerifyIT {
 
