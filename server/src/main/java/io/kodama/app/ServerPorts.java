@@ -53,6 +53,7 @@ interface ServerPorts extends Adapters, AutoCloseable {
         stores().profiles(),
         stores().visibility(),
         stores().sendingRules(),
+        stores().database().commits(),
         calls(),
         callDirectory);
   }

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides whether a signed credential is still valid. It knows revoked sessions, tokens and API
  * keys, and the {@link AccountStatus} of every user whose status ever changed. Tokens are verified
- * without a database query, so each process polls for changes twice a second. While the database is
- * unavailable, no new revocations are found and a token lasts until it expires.
+ * without a database query, so each process polls for changes up to twice a second. While the
+ * database is unavailable, no new revocations are found and a token lasts until it expires.
  *
  * <p>Thread-safe; only {@link #start} creates a thread, a virtual one.
  */
@@ -125,7 +125,9 @@ public final class RevocationCache implements AutoCloseable {
     Poller started = new Poller(tokens, users);
     poller = started;
     refresh();
-    PeriodicTask task = new PeriodicTask("revocations", POLL_INTERVAL, started::poll);
+    PeriodicTask task =
+        PeriodicTask.onChange(
+            "revocations", POLL_INTERVAL, tokens.database().commits(), started::poll);
     pollTask = task;
     task.startDelayed();
   }

@@ -148,9 +148,11 @@ public final class Gateway implements AutoCloseable {
             ports.messages(),
             periods.reconcile());
     removalPoller =
-        new MemberRemovalPoller(connections, changes, ports.rooms(), clock, periods.departures());
+        new MemberRemovalPoller(
+            connections, changes, ports.rooms(), ports.commits(), clock, periods.departures());
     profilePoller =
-        new ProfileChangePoller(connections, ports.profiles(), guests, periods.appearances());
+        new ProfileChangePoller(
+            connections, ports.profiles(), ports.commits(), guests, periods.appearances());
     tokens.onBecameGuest(
         user -> connections.ofUser(user).forEach(GatewayConnection::recheckWatchedChannels));
     tokens.onDeactivated(connections::disconnectUser);

@@ -14,6 +14,7 @@ import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.UserVisibility;
+import io.kodama.platform.runtime.ChangeSignal;
 
 /** The gateway's dependencies. */
 public record GatewayPorts(
@@ -29,5 +30,6 @@ public record GatewayPorts(
     ProfileStore profiles,
     UserVisibility visibility,
     SendingRules rules,
+    ChangeSignal commits,
     CallBus calls,
     CallDirectory callDirectory) {}

@@ -2,6 +2,7 @@ package io.kodama.core.gateway;
 
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Departure;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.runtime.PeriodicTask;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -11,7 +12,7 @@ import java.util.Set;
 /**
  * Polls the store for users who recently left a room and unsubscribes their connections. A removal
  * hint can be lost undetectably, if the publishing server is cut off from the bus or crashes
- * between its commit and the publish. Runs one small query per second on a virtual thread.
+ * between its commit and the publish. Runs at most one small query per second on a virtual thread.
  */
 final class MemberRemovalPoller implements AutoCloseable {
 
@@ -31,13 +32,14 @@ final class MemberRemovalPoller implements AutoCloseable {
       ConnectionRegistry connections,
       RoomChangeApplier changes,
       RoomStore rooms,
+      ChangeSignal commits,
       InstantSource clock,
       Duration period) {
     this.connections = connections;
     this.changes = changes;
     this.rooms = rooms;
     this.clock = clock;
-    this.pollTask = new PeriodicTask("departures", period, this::poll);
+    this.pollTask = PeriodicTask.onChange("departures", period, commits, this::poll);
   }
 
   void start() {

@@ -5,6 +5,7 @@ import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.ProfileChange;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.model.UserId;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.runtime.PeriodicTask;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,8 @@ import java.util.stream.Collectors;
 
 /**
  * Notifies subscribed connections when a user's name, avatar or status changes on any server. Each
- * gateway polls the store twice a second on a virtual thread and sends the changes in batches.
+ * gateway polls the store up to twice a second on a virtual thread and sends the changes in
+ * batches.
  */
 final class ProfileChangePoller implements AutoCloseable {
 
@@ -33,11 +35,15 @@ final class ProfileChangePoller implements AutoCloseable {
   private long lastPollNanos = System.nanoTime();
 
   ProfileChangePoller(
-      ConnectionRegistry connections, ProfileStore profiles, GuestFilter guests, Duration period) {
+      ConnectionRegistry connections,
+      ProfileStore profiles,
+      ChangeSignal commits,
+      GuestFilter guests,
+      Duration period) {
     this.connections = connections;
     this.profiles = profiles;
     this.guests = guests;
-    this.pollTask = new PeriodicTask("appearances", period, this::poll);
+    this.pollTask = PeriodicTask.onChange("appearances", period, commits, this::poll);
   }
 
   void start() {

@@ -59,7 +59,8 @@ public final class SendingRules implements AutoCloseable {
   /** Loads the rules and starts polling. Call before this process accepts messages. */
   public void start() {
     poll();
-    PeriodicTask task = new PeriodicTask("sending-rules", POLL_INTERVAL, this::poll);
+    PeriodicTask task =
+        new PeriodicTask("sending-rules", POLL_INTERVAL, store.database().commits(), this::poll);
     pollTask = task;
     task.startDelayed();
   }
@@ -127,6 +128,7 @@ public final class SendingRules implements AutoCloseable {
       PeriodicTask task = pollTask;
       if (task != null) {
         task.failed(e);
+        store.database().commits().signal(); // only a poll resets storeAvailable
       }
     }
   }
@@ -145,7 +147,8 @@ public final class SendingRules implements AutoCloseable {
         : rooms.containsKey(change.roomId());
   }
 
-  private synchronized void poll() {
+  /** Returns whether the next poll is needed even without a commit. */
+  private synchronized boolean poll() {
     try {
       Version current = store.findVersion();
       if (current.rules() != loaded.rules()) {
@@ -165,6 +168,7 @@ public final class SendingRules implements AutoCloseable {
         upgradeChecksLeft = upgrading ? UPGRADE_CHECKS : upgradeChecksLeft - 1;
       }
       storeAvailable = true;
+      return upgradeChecksLeft > 0;
     } catch (StoreUnavailableException e) {
       storeAvailable = false;
       throw e;

@@ -36,7 +36,8 @@ final class CallExpiry {
     return foundCalls;
   }
 
-  void runOnce() {
+  /** Returns whether any call is stored. */
+  boolean runOnce() {
     foundCalls = store.hasCalls();
     List<CallStore.Outdated> due = foundCalls ? store.listOutdated() : List.of();
     recordProgress();
@@ -47,6 +48,7 @@ final class CallExpiry {
         recordProgress();
       }
     }
+    return foundCalls;
   }
 
   private void recordProgress() {

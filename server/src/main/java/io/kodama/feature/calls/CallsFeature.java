@@ -29,16 +29,18 @@ public record CallsFeature(CoreServices core) implements Feature {
   public void start() throws StartupException {
     if (core.hasRole(ServerRole.API)) {
       CallExpiry expiry = new CallExpiry(store(), service(), core.clock());
-      startJob("call-expiry", EXPIRY_INTERVAL, expiry::runOnce);
-      CallMessageOutbox outbox = outbox();
       startJob(
-          "call-messages",
-          OUTBOX_INTERVAL,
+          "call expiry",
+          new PeriodicTask(
+              "call-expiry", EXPIRY_INTERVAL, core.database().commits(), expiry::runOnce));
+      CallMessageOutbox outbox = outbox();
+      Runnable sendMessages =
           () -> {
             if (expiry.foundCalls()) {
               outbox.runOnce();
             }
-          });
+          };
+      startJob("call messages", new PeriodicTask("call-messages", OUTBOX_INTERVAL, sendMessages));
     }
   }
 
@@ -56,8 +58,7 @@ public record CallsFeature(CoreServices core) implements Feature {
             core.clock()));
   }
 
-  private void startJob(String name, Duration interval, Runnable job) {
-    PeriodicTask task = new PeriodicTask(name, interval, job);
+  private void startJob(String name, PeriodicTask task) {
     core.lifecycle().onStop(name, task::close);
     task.startDelayed();
   }

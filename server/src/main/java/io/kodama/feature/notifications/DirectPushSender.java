@@ -9,6 +9,7 @@ import io.kodama.feature.notifications.store.DirectPushStore.DirectPush;
 import io.kodama.feature.notifications.store.PushResult;
 import io.kodama.platform.outbound.PushOutcome;
 import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -77,9 +78,15 @@ final class DirectPushSender implements AutoCloseable {
     this.metrics = metrics;
   }
 
-  /** Passes the due notifications to the executor. Call it from one thread. */
-  void sendDue(Executor executor) throws InterruptedException {
+  /**
+   * Passes the due notifications to the executor. Returns false if none is due soon. Call it from
+   * one thread.
+   */
+  boolean sendDue(Executor executor) throws InterruptedException {
     Instant now = clock.instant();
+    if (!store.hasDue(now.plus(ChangeSignal.LOOKAHEAD))) {
+      return false;
+    }
     List<DirectPush> due = store.leaseDue(now, now.plus(LEASE), permits.availablePermits());
     for (DirectPush push : due) {
       permits.acquire();
@@ -96,6 +103,7 @@ final class DirectPushSender implements AutoCloseable {
             }
           });
     }
+    return true;
   }
 
   private void send(DirectPush push, Instant leasedAt) throws InterruptedException {

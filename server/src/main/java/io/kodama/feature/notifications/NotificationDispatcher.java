@@ -7,6 +7,7 @@ import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.feature.notifications.store.PendingNotificationStore.LeaseResult;
 import io.kodama.model.PushKind;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,11 @@ final class NotificationDispatcher {
     this.metrics = metrics;
   }
 
-  void dispatch() throws InterruptedException {
+  /** Returns false if no notification is due soon. */
+  boolean dispatch() throws InterruptedException {
+    if (!store.hasDue(clock.instant().plus(ChangeSignal.LOOKAHEAD))) {
+      return false;
+    }
     List<Lease> due;
     boolean hasCapacity = true;
     do {
@@ -59,6 +64,7 @@ final class NotificationDispatcher {
         hasCapacity &= enqueue(ofKind.getKey(), ofKind.getValue(), now);
       }
     } while (due.size() == BATCH_SIZE && hasCapacity);
+    return true;
   }
 
   private boolean enqueue(PushKind kind, List<Lease> notifications, Instant now)

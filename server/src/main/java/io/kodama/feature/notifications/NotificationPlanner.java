@@ -106,15 +106,16 @@ final class NotificationPlanner {
 
   /**
    * Processes new messages: immediately for users without a connected device, and after the grace
-   * period for the others.
+   * period for the others. Returns whether there were any.
    */
-  void plan() throws InterruptedException {
+  boolean plan() throws InterruptedException {
     List<Backlog> behind = consumer.listBacklogs();
     lag = behind.stream().mapToLong(Backlog::remaining).sum();
     List<PendingRoom> pendingRooms = firstSeen.update(behind, nanoTime.getAsLong());
     for (int from = 0; from < pendingRooms.size(); from += ROOM_BATCH_SIZE) {
       plan(pendingRooms.subList(from, Math.min(from + ROOM_BATCH_SIZE, pendingRooms.size())));
     }
+    return !behind.isEmpty();
   }
 
   private void plan(List<PendingRoom> pendingRooms) throws InterruptedException {
@@ -139,6 +140,7 @@ final class NotificationPlanner {
     store.upsert(createNotifications(page, newMessages, decided, now.minus(expiry)));
     store.upsertForEditedMentions(edits(leasedRooms), now);
     consumer.advance(checkpoints(leasedRooms, decided));
+    store.database().commits().signal(); // wakes the dispatcher without delay
   }
 
   private static List<Edits> edits(List<PendingRoom> pendingRooms) {

@@ -13,8 +13,10 @@ import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.MessageConsumer;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.PushKind;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -47,6 +49,7 @@ final class PushNotifier implements AutoCloseable {
   private final NotificationPlanner planner;
   private final NotificationDispatcher dispatcher;
   private final DirectPushSender directSender;
+  private final Database database;
   private final Thread plannerThread;
   private final Thread dispatcherThread;
   private final Thread directThread;
@@ -84,6 +87,7 @@ final class PushNotifier implements AutoCloseable {
       LongSupplier nanoTime,
       Metrics metrics) {
     this.queue = ports.queue();
+    this.database = ports.notices().database();
     this.services = List.copyOf(services);
     this.planner =
         new NotificationPlanner(
@@ -131,7 +135,9 @@ final class PushNotifier implements AutoCloseable {
   }
 
   private interface Step {
-    void run() throws InterruptedException;
+
+    /** Returns false if the step has no work until the next commit. */
+    boolean run() throws InterruptedException;
   }
 
   private Thread thread(String name, Step step) {
@@ -144,13 +150,17 @@ final class PushNotifier implements AutoCloseable {
         new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10), RandomGenerator.getDefault());
     try {
       while (closing.getCount() > 0) {
+        ChangeSignal.Change commit = database.commits().next();
         long startNanos = System.nanoTime();
         try {
-          step.run();
+          boolean idle = !step.run();
           backoff.reset();
           Duration scaledPause =
               Duration.ofNanos(System.nanoTime() - startNanos).multipliedBy(PAUSE_RATIO);
           pause(scaledPause.compareTo(POLL_INTERVAL) > 0 ? scaledPause : POLL_INTERVAL);
+          if (idle && closing.getCount() > 0) {
+            commit.await();
+          }
         } catch (RuntimeException | Error e) {
           job.failed(e);
           pause(backoff.next());
@@ -170,6 +180,7 @@ final class PushNotifier implements AutoCloseable {
   @Override
   public void close() {
     closing.countDown();
+    database.commits().signal();
     try {
       for (Thread thread : List.of(plannerThread, dispatcherThread, directThread)) {
         if (thread.getState() != Thread.State.NEW && !thread.join(STOP_TIMEOUT)) {

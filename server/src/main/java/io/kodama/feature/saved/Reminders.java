@@ -8,6 +8,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Meter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -34,14 +36,20 @@ record Reminders(
           "kodama.reminder.delay",
           "Time from when a reminder is due until its notification is queued");
 
-  private static final Sql FIND_DUE = Sql.of("find_due_reminder");
+  private static final Sql FIND_NEXT = Sql.of("find_next_reminder");
   private static final Sql TAKE_DUE = Sql.of("take_due_reminders");
   private static final int BATCH_SIZE = 200;
 
   private record Reminder(UserId user, RoomId room, long seq, Instant dueAt) {}
 
-  void runOnce() {
-    boolean more = database.query(FIND_DUE).exists();
+  /** Returns false if no reminder is due soon. */
+  boolean runOnce() {
+    Optional<Boolean> nextIsDue =
+        database
+            .query(FIND_NEXT)
+            .set("seconds", ChangeSignal.LOOKAHEAD.toSeconds())
+            .one(row -> row.getBoolean(1));
+    boolean more = nextIsDue.orElse(false);
     while (more) {
       List<Reminder> sent = database.transact("send reminders", this::sendBatch);
       sent.forEach(reminder -> delays.accept(Duration.between(reminder.dueAt(), clock.instant())));
@@ -51,6 +59,7 @@ record Reminders(
       }
       more = sent.size() == BATCH_SIZE;
     }
+    return nextIsDue.isPresent();
   }
 
   private List<Reminder> sendBatch(Connection connection) throws SQLException {

@@ -1,5 +1,5 @@
--- name: find_due_reminder
-SELECT 1 FROM saved_messages WHERE remind_at <= now() ORDER BY remind_at LIMIT 1
+-- name: find_next_reminder
+SELECT remind_at <= now() FROM saved_messages WHERE remind_at <= now() + :seconds * interval '1 s' ORDER BY remind_at LIMIT 1
 
 -- name: take_due_reminders
 -- Removes due reminders and moves their messages to the top of the list.

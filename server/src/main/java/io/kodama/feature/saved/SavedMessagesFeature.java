@@ -31,7 +31,9 @@ public record SavedMessagesFeature(CoreServices core) implements Feature {
       Reminders reminders =
           new Reminders(
               core.database(), publisher, core.clock(), core.metrics().register(Reminders.DELAY));
-      PeriodicTask task = new PeriodicTask("reminders", REMINDER_INTERVAL, reminders::runOnce);
+      PeriodicTask task =
+          new PeriodicTask(
+              "reminders", REMINDER_INTERVAL, core.database().commits(), reminders::runOnce);
       core.lifecycle().onStop("reminders", task::close);
       task.startDelayed();
     }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 record DueMessageStore(Database database) {
 
   private static final Sql LIST_DUE = Sql.of("list_due_messages");
+  private static final Sql HAS_DUE = Sql.of("has_due_message");
   private static final Sql APPLY = Sql.of("apply_transitions");
 
   /**
@@ -70,6 +71,10 @@ record DueMessageStore(Database database) {
       @Nullable Draft draft,
       long appends,
       Duration retryAfter) {}
+
+  boolean hasDueWithin(Duration time) {
+    return database.query(HAS_DUE).set("seconds", time.toSeconds()).exists();
+  }
 
   /** Lists due messages in sending order: by time, and then in the order of scheduling. */
   List<DueMessage> list(int limit) {

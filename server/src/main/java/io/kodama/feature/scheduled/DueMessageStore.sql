@@ -1,3 +1,6 @@
+-- name: has_due_message
+SELECT FROM scheduled_messages WHERE due_at <= now() + :seconds * interval '1 s' ORDER BY due_at LIMIT 1
+
 -- name: list_due_messages
 SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason, draft, appends,
   (SELECT left_at FROM room_members m WHERE m.room_id = s.room_id AND m.user_id = s.user_id),

@@ -34,7 +34,9 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
               core.adapters().ingest(),
               new ScheduledMessageMetrics(core.metrics(), core.clock()),
               changeNotifier());
-      PeriodicTask task = new PeriodicTask("scheduled-messages", POLL_INTERVAL, sender::runOnce);
+      PeriodicTask task =
+          new PeriodicTask(
+              "scheduled-messages", POLL_INTERVAL, core.database().commits(), sender::runOnce);
       core.lifecycle().onStop("scheduled messages", task::close);
       task.startDelayed();
     }

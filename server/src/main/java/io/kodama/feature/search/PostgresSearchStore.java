@@ -12,6 +12,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -39,6 +40,11 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
 
   /** Must match the limit in the SQL statements. */
   private static final int MAX_MESSAGES_PER_RANGE = 10_000;
+
+  @Override
+  public ChangeSignal changes() {
+    return database.commits();
+  }
 
   @Override
   public long indexGeneration() {

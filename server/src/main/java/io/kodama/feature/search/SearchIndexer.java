@@ -65,7 +65,7 @@ final class SearchIndexer implements AutoCloseable {
   private final IndexCheckpoints positions;
   private final IndexThrottle throttle;
   private final Duration searchTimeout;
-  private final PeriodicTask task = new PeriodicTask("search index", POLL_INTERVAL, this::runOnce);
+  private final PeriodicTask task;
   private final Map<RoomId, RoomHead> pendingRooms = new LinkedHashMap<>();
   private @Nullable String pollCursor;
   private long nextPollNanos = System.nanoTime();
@@ -102,6 +102,7 @@ final class SearchIndexer implements AutoCloseable {
     this.index = index;
     this.positions = index.checkpoints();
     this.throttle = throttle;
+    this.task = new PeriodicTask("search index", POLL_INTERVAL, store.changes(), this::runOnce);
   }
 
   void start() {
@@ -115,6 +116,7 @@ final class SearchIndexer implements AutoCloseable {
   void onSearch() {
     if (!isPrioritized()) {
       awaitedPass = passesStarted + 1;
+      store.changes().signal();
     }
     long now = System.nanoTime();
     lastSearch = now;
@@ -145,10 +147,13 @@ final class SearchIndexer implements AutoCloseable {
     return caughtUp;
   }
 
-  /** Indexes everything that was in the store when the pass started. */
-  synchronized void runOnce() {
+  /**
+   * Indexes everything that was in the store when the pass started. Returns whether another pass is
+   * needed even if the store does not change.
+   */
+  synchronized boolean runOnce() {
     if (closing || System.nanoTime() - nextPollNanos < 0) {
-      return;
+      return true;
     }
     long pass = passesStarted + 1;
     passesStarted = pass;
@@ -170,6 +175,7 @@ final class SearchIndexer implements AutoCloseable {
       updateCaughtUp(passSize);
       ended = pass;
       commitIfDue();
+      return !caughtUp || backlog > 0;
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to write the search index", e);
     }

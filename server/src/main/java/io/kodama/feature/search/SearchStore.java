@@ -5,6 +5,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The queries that search needs: new activity for indexing, and access checks for results. */
 public interface SearchStore {
+
+  /** Returns a signal that follows every change of the store. */
+  ChangeSignal changes();
 
   /**
    * Returns the index generation that all servers must have. It increases when a rebuild is

@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.runtime.HostResolver;
 import io.kodama.platform.telemetry.Metrics;
 import java.sql.Connection;
@@ -37,6 +38,7 @@ public class Database implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
   private static final Sql GET_WAL_POSITION = Sql.of("get_wal_position");
+  private static final Sql GET_SNAPSHOT = Sql.of("get_snapshot");
   private static final int MAX_ATTEMPTS = 5;
 
   /**
@@ -53,6 +55,7 @@ public class Database implements AutoCloseable {
   private final RetryingDataSource dataSource;
   private final HikariDataSource pool;
   private final ReadinessProbe probe;
+  private final CommitMonitor commitMonitor;
 
   private volatile @Nullable Standby standby;
 
@@ -62,6 +65,7 @@ public class Database implements AutoCloseable {
     this.config = config;
     dataSource = new RetryingDataSource(config, "db.url");
     pool = new HikariDataSource(poolConfig(config, dataSource, "kodama"));
+    commitMonitor = new CommitMonitor(this::currentSnapshot, CommitMonitor.INTERVAL);
     probe = new ReadinessProbe(this::isHealthy);
   }
 
@@ -178,6 +182,16 @@ public class Database implements AutoCloseable {
     return probe.isReady();
   }
 
+  /** Returns a signal that follows a commit of any process within 200 ms. */
+  public ChangeSignal commits() {
+    commitMonitor.start();
+    return commitMonitor.commits();
+  }
+
+  String currentSnapshot() {
+    return query(GET_SNAPSHOT).single(row -> row.getString(1));
+  }
+
   public boolean isClosed() {
     return pool.isClosed();
   }
@@ -190,6 +204,7 @@ public class Database implements AutoCloseable {
       currentStandby.close();
     }
 
+    commitMonitor.close();
     probe.close();
     pool.close();
   }

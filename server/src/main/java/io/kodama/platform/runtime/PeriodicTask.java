@@ -3,6 +3,7 @@ package io.kodama.platform.runtime;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs a task repeatedly on a dedicated virtual thread, as a {@link BackgroundJob}. A task that
@@ -12,8 +13,10 @@ public final class PeriodicTask implements AutoCloseable {
 
   private final BackgroundJob job;
   private final Duration period;
-  private final Runnable task;
+  private final ChangeSignal changes;
+  private final BooleanSupplier task;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private boolean idle;
 
   /**
    * @param period from the end of one run to the start of the next
@@ -24,9 +27,46 @@ public final class PeriodicTask implements AutoCloseable {
 
   /** Creates a task for an existing job. */
   public PeriodicTask(BackgroundJob job, Duration period, Runnable task) {
+    this(
+        job,
+        period,
+        new ChangeSignal(),
+        () -> {
+          task.run();
+          return true;
+        });
+  }
+
+  /**
+   * Creates a task that stops polling while it is idle. It then runs after each change, and twice a
+   * minute.
+   *
+   * @param task returns false if it is idle: nothing becomes due within {@link
+   *     ChangeSignal#LOOKAHEAD} unless the data changes
+   */
+  public PeriodicTask(String name, Duration period, ChangeSignal changes, BooleanSupplier task) {
+    this(new BackgroundJob(name), period, changes, task);
+  }
+
+  private PeriodicTask(
+      BackgroundJob job, Duration period, ChangeSignal changes, BooleanSupplier task) {
     this.job = job;
     this.period = period;
+    this.changes = changes;
     this.task = task;
+  }
+
+  /** Creates a task that is idle after each successful run, because only a change gives it work. */
+  public static PeriodicTask onChange(
+      String name, Duration period, ChangeSignal changes, Runnable task) {
+    return new PeriodicTask(
+        name,
+        period,
+        changes,
+        () -> {
+          task.run();
+          return false;
+        });
   }
 
   /** Starts the task, running it immediately. */
@@ -40,11 +80,15 @@ public final class PeriodicTask implements AutoCloseable {
   }
 
   private void repeat(Duration initialDelay) {
-    Duration pause = initialDelay;
     try {
-      while (!closed.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+      closed.await(initialDelay.toMillis(), TimeUnit.MILLISECONDS);
+      while (closed.getCount() > 0) {
+        ChangeSignal.Change change = changes.next();
+        idle = false;
         job.run(this::runOnce);
-        pause = period;
+        if (!closed.await(period.toMillis(), TimeUnit.MILLISECONDS) && idle) {
+          change.await();
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -53,7 +97,7 @@ public final class PeriodicTask implements AutoCloseable {
 
   private void runOnce() {
     try {
-      task.run();
+      idle = !task.getAsBoolean();
     } catch (RuntimeException e) {
       failed(e);
     }
@@ -72,5 +116,6 @@ public final class PeriodicTask implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
+    changes.signal();
   }
 }

@@ -195,6 +195,7 @@ final class GatewayFixture implements AutoCloseable {
                 new ProfileStore(database),
                 new UserVisibility(database),
                 rules,
+                database.commits(),
                 calls.bus,
                 calls),
             tokens,

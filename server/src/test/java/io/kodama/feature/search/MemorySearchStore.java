@@ -7,6 +7,7 @@ import io.kodama.model.MessageId;
 import io.kodama.model.Revision;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +28,7 @@ final class MemorySearchStore implements SearchStore {
 
   final Map<RoomId, TreeMap<Long, Message>> rooms = new HashMap<>();
   private final Map<RoomId, Long> revs = new HashMap<>();
+  private final ChangeSignal changes = new ChangeSignal();
 
   /** The number of candidates that searches have loaded. */
   int loaded;
@@ -56,6 +58,7 @@ final class MemorySearchStore implements SearchStore {
             "text",
             text,
             Instant.EPOCH));
+    changes.signal();
   }
 
   NavigableMap<Long, Message> room(RoomId room) {
@@ -69,11 +72,18 @@ final class MemorySearchStore implements SearchStore {
   void edit(RoomId room, long seq, String text) {
     Message message = at(room, seq).edited(text, List.of(), Instant.EPOCH);
     room(room).put(seq, message.withRev(revs.merge(room, 1L, Long::sum)));
+    changes.signal();
   }
 
   void delete(RoomId room, long seq) {
     Message message = at(room, seq).deleted();
     room(room).put(seq, message.withRev(revs.merge(room, 1L, Long::sum)));
+    changes.signal();
+  }
+
+  @Override
+  public ChangeSignal changes() {
+    return changes;
   }
 
   @Override

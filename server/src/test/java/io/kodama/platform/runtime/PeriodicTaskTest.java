@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class PeriodicTaskTest {
@@ -29,6 +30,54 @@ class PeriodicTaskTest {
     task.close();
 
     assertThat(thread.join().join(Duration.ofSeconds(60))).as("the thread has ended").isTrue();
+  }
+
+  @Test
+  void shouldRunOncePerChangeWhileIdle() throws InterruptedException {
+    ChangeSignal changes = new ChangeSignal();
+    Runnable step =
+        () -> {
+          thread.complete(Thread.currentThread());
+          runs.incrementAndGet();
+        };
+    try (PeriodicTask task = PeriodicTask.onChange("idle", Duration.ZERO, changes, step)) {
+      task.start();
+      awaitIdle();
+      assertThat(runs).hasValue(1);
+
+      changes.signal();
+      await().until(() -> runs.get() > 1);
+      awaitIdle();
+    }
+
+    assertThat(thread.join().join(Duration.ofSeconds(60))).as("the thread has ended").isTrue();
+    assertThat(runs).hasValue(2);
+  }
+
+  @Test
+  void shouldNotBecomeIdleAfterFailurePendingWorkOrChangeDuringRun() {
+    ChangeSignal changes = new ChangeSignal();
+    BooleanSupplier step =
+        () -> {
+          thread.complete(Thread.currentThread());
+          switch (runs.incrementAndGet()) {
+            case 1 -> changes.signal();
+            case 2 -> throw new IllegalStateException("the store is unavailable");
+            default -> {}
+          }
+          return runs.get() == 3;
+        };
+    try (PeriodicTask task = new PeriodicTask("busy", Duration.ZERO, changes, step)) {
+      task.start();
+      awaitIdle();
+
+      assertThat(runs).hasValue(4);
+    }
+  }
+
+  /** With a period of zero, the thread's only timed wait is for a change. */
+  private void awaitIdle() {
+    await().until(() -> thread.join().getState() == Thread.State.TIMED_WAITING);
   }
 
   @Test

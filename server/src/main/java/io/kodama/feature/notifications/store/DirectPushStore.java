@@ -102,12 +102,16 @@ public record DirectPushStore(Database database) {
         .toMap(row -> new DeviceId(row.getString(1)), row -> PushResult.read(row, 2));
   }
 
+  public boolean hasDue(Instant at) {
+    return database.query(HAS_DUE).set("now", at).exists();
+  }
+
   /**
    * Leases due notifications. They become due again at {@code until}, in case the caller crashes.
    */
   public List<DirectPush> leaseDue(Instant now, Instant until, int limit) {
     // Most polls find nothing, and this statement is much cheaper to plan.
-    if (!database.query(HAS_DUE).set("now", now).exists()) {
+    if (!hasDue(now)) {
       return List.of();
     }
     return database

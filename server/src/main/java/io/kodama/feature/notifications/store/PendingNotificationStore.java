@@ -207,10 +207,14 @@ public record PendingNotificationStore(ChatDatabase database) {
         .update();
   }
 
+  public boolean hasDue(Instant at) {
+    return database.query(HAS_DUE).set("now", at).exists();
+  }
+
   /** Leases due notifications, longest waiting first. */
   public List<Lease> leaseDue(Instant now, Instant until, int limit) {
     // Most polls find nothing, and this statement is much cheaper than the transaction.
-    if (!database.query(HAS_DUE).set("now", now).exists()) {
+    if (!hasDue(now)) {
       return List.of();
     }
     return database.transact(

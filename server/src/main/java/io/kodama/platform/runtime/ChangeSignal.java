@@ -1,0 +1,42 @@
+package io.kodama.platform.runtime;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Wakes idle background jobs when the data that they poll may have changed. Thread-safe. */
+public final class ChangeSignal {
+
+  /** A job must keep polling while any of its work becomes due within this time. */
+  public static final Duration LOOKAHEAD = Duration.ofMinutes(1);
+
+  private static final Duration MAX_IDLE_TIME = LOOKAHEAD.dividedBy(2);
+
+  private Change next = new Change();
+
+  /** One occurrence of the signal. */
+  public static final class Change {
+    private final CountDownLatch occurred = new CountDownLatch(1);
+
+    private Change() {}
+
+    public boolean hasOccurred() {
+      return occurred.getCount() == 0;
+    }
+
+    /** Waits for the change, but at most for half of {@link #LOOKAHEAD}. */
+    public void await() throws InterruptedException {
+      occurred.await(MAX_IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Returns the next change. Call it before reading the data, so that no change is missed. */
+  public synchronized Change next() {
+    return next;
+  }
+
+  public synchronized void signal() {
+    next.occurred.countDown();
+    next = new Change();
+  }
+}

@@ -1,0 +1,82 @@
+package io.kodama.platform.db;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.platform.runtime.ChangeSignal.Change;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class CommitMonitorIT {
+
+  private static final Duration NEVER = Duration.ofDays(1);
+
+  private Optional<String> snapshot = Optional.of("7:7:");
+  private final CommitMonitor monitor = new CommitMonitor(() -> snapshot.orElseThrow(), NEVER);
+
+  private static boolean signals(CommitMonitor polled) {
+    Change change = polled.commits().next();
+    polled.poll();
+    return change.hasOccurred();
+  }
+
+  @Test
+  void shouldSignalOnlyWhenSnapshotChanges() {
+    assertThat(signals(monitor)).isTrue();
+    assertThat(signals(monitor)).isFalse();
+
+    snapshot = Optional.of("8:8:");
+
+    assertThat(signals(monitor)).isTrue();
+    assertThat(signals(monitor)).isFalse();
+  }
+
+  @Test
+  void shouldSignalEveryFailureAndTheRecovery() {
+    monitor.poll();
+    snapshot = Optional.empty();
+    for (int i = 0; i < 2; i++) {
+      Change change = monitor.commits().next();
+      assertThatThrownBy(monitor::poll).isInstanceOf(RuntimeException.class);
+      assertThat(change.hasOccurred()).isTrue();
+    }
+
+    snapshot = Optional.of("7:7:");
+
+    assertThat(signals(monitor)).isTrue();
+  }
+
+  @Test
+  void shouldKeepSignalingWhileQueryHangs() {
+    CompletableFuture<String> response = new CompletableFuture<>();
+    try (CommitMonitor hanging = new CommitMonitor(response::join, Duration.ofMillis(1))) {
+      hanging.start();
+
+      await().until(hanging.commits().next()::hasOccurred);
+      await().until(hanging.commits().next()::hasOccurred);
+    } finally {
+      response.complete("7:7:");
+    }
+  }
+
+  @Test
+  void shouldSignalTransactionThatCommitsAfterNewerOne() {
+    try (Database database = new Database(TestPostgres.emptyDatabase())) {
+      CommitMonitor real = new CommitMonitor(database::currentSnapshot, NEVER);
+
+      database.transact(
+          "commit last",
+          connection -> {
+            Sql.parse("CREATE TABLE older ()").on(connection).update();
+            database.write(Sql.parse("CREATE TABLE newer ()")).update();
+            return signals(real);
+          });
+
+      assertThat(signals(real)).isTrue();
+    }
+  }
+}
