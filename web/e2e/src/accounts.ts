@@ -87,3 +87,8 @@ export function sendMany(
     socket.once("close", () => reject(new Error("the connection ended early")));
   });
 }
+
+/** Returns the texts of the newest messages that the server has stored in a room. */
+export async function stored(reader: Account, roomId: string): Promise<readonly string[]> {
+  return (await reader.api.messages(roomId)).messages.map((message) => message.content);
+}

@@ -243,3 +243,9 @@ export async function closeDialog(page: Page, name = "Close"): Promise<void> {
   await dialog.waitFor({ state: "detached" });
   await page.waitForFunction(() => !history.state?.layers);
 }
+
+/** Returns the visible messages of the form `m12`, from top to bottom. */
+export async function numberedMessages(visitor: Visitor): Promise<readonly string[]> {
+  const texts = await messages(visitor.page).allInnerTexts();
+  return texts.flatMap((text) => /\bm\d+\b/.exec(text)?.[0] ?? []);
+}

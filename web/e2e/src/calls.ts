@@ -119,3 +119,13 @@ export function liveTracks(page: Page): Promise<string[]> {
     webrtcProbe.tracks.filter((track) => track.readyState === "live").map((track) => track.label),
   );
 }
+
+export async function expectAudioBetween(...pages: Page[]): Promise<void> {
+  await Promise.all(pages.map((page) => expectMedia(page, "audioEnergy", pages.length - 1)));
+}
+
+export async function connectCall(caller: Page, callee: Page): Promise<void> {
+  await startCall(caller);
+  await answerCall(callee);
+  await expectAudioBetween(caller, callee);
+}

@@ -1,11 +1,12 @@
 import type { Page } from "playwright-core";
-import { expect, inject, onTestFinished, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { button, connectNow, WITH_SERVICE_WORKER } from "../src/browser.js";
+import { button, WITH_SERVICE_WORKER } from "../src/browser.js";
 import {
-  answerCall,
   callBar,
   callers,
+  connectCall,
+  expectAudioBetween,
   expectMedia,
   joinCall,
   leaveCall,
@@ -16,28 +17,15 @@ import {
   startCall,
   turnOnCamera,
 } from "../src/calls.js";
-import { KodamaServer } from "../src/server.js";
 
 const url = inject("url");
-// The browser logs each connection attempt while the server is down.
-const open = callers({ expectedErrors: /^WebSocket connection to .* failed/ });
+const open = callers();
 const openInFullQuality = callers({ fullQuality: true });
 
-async function openDirectRoom(baseURL = url, openAnn = open): Promise<[Page, Page]> {
-  const [ann, ken] = await Promise.all([account(baseURL, "Ann"), account(baseURL, "Ken")]);
+async function openDirectRoom(openAnn = open): Promise<[Page, Page]> {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const path = `/r/${(await direct(ann, ken)).roomId}`;
-  const options = { baseURL };
-  return Promise.all([openAnn(ann, path, options), open(ken, path, options)]);
-}
-
-async function expectAudioBetween(...pages: Page[]): Promise<void> {
-  await Promise.all(pages.map((page) => expectMedia(page, "audioEnergy", pages.length - 1)));
-}
-
-async function connect(caller: Page, callee: Page): Promise<void> {
-  await startCall(caller);
-  await answerCall(callee);
-  await expectAudioBetween(caller, callee);
+  return Promise.all([openAnn(ann, path), open(ken, path)]);
 }
 
 /** Returns the microphone and the camera's bitrate limit of each open connection. */
@@ -64,8 +52,8 @@ function endNewestTrack(page: Page): Promise<void> {
 }
 
 test("a direct call carries audio, video and a screen, and releases the devices", async () => {
-  const [ann, ken] = await openDirectRoom(url, openInFullQuality);
-  await connect(ann, ken);
+  const [ann, ken] = await openDirectRoom(openInFullQuality);
+  await connectCall(ann, ken);
   // An address is peer-reflexive if its first packet arrives before its candidate.
   const notRelayed = expect.stringMatching(/^(host|prflx)$/);
   expect(await peerStats(ken)).toMatchObject([{ localType: notRelayed, remoteType: notRelayed }]);
@@ -100,7 +88,7 @@ test("a direct call carries audio, video and a screen, and releases the devices"
 
 test("a participant mutes, switches the microphone and loses the camera", async () => {
   const [ann, ken] = await openDirectRoom();
-  await connect(ann, ken);
+  await connectCall(ann, ken);
   await participant(ken, "Ann").getByRole("img", { name: "Speaking" }).waitFor();
 
   await button(callBar(ann), "Mute").click();
@@ -147,7 +135,7 @@ test("a third participant joins, shares the bitrate, and leaves by closing the p
     open(users[1], path),
     open(users[2], path, WITH_SERVICE_WORKER),
   ]);
-  await connect(ann, ken);
+  await connectCall(ann, ken);
   await turnOnCamera(ann);
 
   await joinCall(mia);
@@ -157,28 +145,4 @@ test("a third participant joins, shares the bitrate, and leaves by closing the p
   await mia.goto("about:blank");
   await expect.poll(() => sending(ann)).toMatchObject([{ bitrate: 1_500_000 }]);
   await expectAudioBetween(ann, ken);
-});
-
-test("a call survives a server restart, and completes an ICE restart that began during it", async () => {
-  const server = await KodamaServer.start();
-  onTestFinished(() => server.close());
-  const [ann, ken] = await openDirectRoom(server.url);
-  await connect(ann, ken);
-  const [before] = await peerStats(ken);
-
-  await server.kill();
-  await expectAudioBetween(ann, ken);
-  await button(callBar(ken), "Mute").click();
-  for (const page of [ann, ken]) {
-    await page.evaluate(() => dispatchEvent(new Event("online")));
-  }
-  await server.run();
-  await Promise.all([ann, ken].map(connectNow));
-
-  await participant(ann, "Ken").getByRole("img", { name: "Muted" }).waitFor();
-  await expect.poll(async () => (await peerStats(ken))[0]?.iceUfrag).not.toBe(before?.iceUfrag);
-  await expectMedia(ken, "audioEnergy");
-  expect(await peerStats(ken)).toMatchObject([{ index: before?.index }]);
-  await leaveCall(ann);
-  await callBar(ken).waitFor({ state: "detached" });
 });

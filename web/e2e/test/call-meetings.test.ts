@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { account } from "../src/accounts.js";
+import { type Account, account } from "../src/accounts.js";
 import { button, message, openDetails } from "../src/browser.js";
 import {
   answerCall,
@@ -16,11 +16,35 @@ import { KodamaServer } from "../src/server.js";
 
 const open = callers();
 let server: KodamaServer;
+let admin: Account;
 
 beforeAll(async () => {
   server = await KodamaServer.start("--calls.max-participants=2");
+  admin = await account(server.url, "Ada");
 });
 afterAll(() => server?.close());
+
+test("an administrator sets and removes the meeting link template", async () => {
+  const page = await open(admin, "/manage", { baseURL: server.url });
+  const openTab = (name: string) => page.getByRole("radio", { name }).click();
+  const field = page.getByLabel("Meeting link template");
+  const save = async (template: string, response: string) => {
+    await field.fill(template);
+    await field.press("Enter");
+    await page.getByText(response).waitFor();
+  };
+  await openTab("Calls");
+  await save("https://meet.example.com/", "and contains {id}.");
+  await save("https://meet.example.com/{id}", "Meeting links are on.");
+  expect((await admin.api.server()).meetings).toBe(true);
+
+  await openTab("Audit log");
+  await page.getByText("Meeting link template: https://meet.example.com/{id}").waitFor();
+  await openTab("Calls");
+  expect(await field.inputValue()).toBe("https://meet.example.com/{id}");
+  await save("", "Meeting links are off.");
+  expect((await admin.api.server()).meetings).toBeUndefined();
+});
 
 /** Returns the URL of the tab that an action opens. */
 async function openedBy(page: Page, action: () => Promise<void>): Promise<string> {
@@ -35,7 +59,7 @@ test("a group that is too large for a call uses a meeting link", async () => {
   const { url } = server;
   const ann = await account(url, "Ann");
   const [ken, mei] = await Promise.all([account(url, "Ken"), account(url, "Mei")]);
-  await ann.api.admin.changeSettings({ meetingUrlTemplate: `${url}/health/ready?meeting={id}` });
+  await admin.api.admin.changeSettings({ meetingUrlTemplate: `${url}/health/ready?meeting={id}` });
   const { roomId } = await ann.api.createRoom({
     roomType: "group",
     name: "Launch",

@@ -1,37 +1,56 @@
 import { createHmac } from "node:crypto";
 import type { IceServer } from "@kodama/client";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
+import { button, Visitor } from "../src/browser.js";
 import {
-  answerCall,
   callBar,
+  connectCall,
+  expectAudioBetween,
   expectMedia,
   peerStats,
-  startCall,
   turnOnCamera,
 } from "../src/calls.js";
 import { missingPrograms } from "../src/executables.js";
-import { RELAY_ADDRESS, RELAY_FLAGS, startCoturn } from "../src/network/coturn.js";
+import { launchChromium } from "../src/network/browsers.js";
+import {
+  type CoturnOptions,
+  RELAY_ADDRESS,
+  RELAY_FLAGS,
+  RELAY_PORT,
+  startCoturn,
+} from "../src/network/coturn.js";
 import type { Host } from "../src/network/host.js";
 import { Network, PUBLIC_PREFIX } from "../src/network/network.js";
 import { callScenario } from "../src/network/scenario.js";
+import { checkScreen } from "../src/screens.js";
 import { KodamaServer, TURN_SECRET } from "../src/server.js";
+import { visitors } from "../src/visitors.js";
 
-async function call(caller: Page, callee: Page): Promise<void> {
-  await startCall(caller);
-  await answerCall(callee);
-  await expectAudio(caller, callee);
-}
-
-async function expectAudio(...pages: Page[]): Promise<void> {
-  await Promise.all(pages.map((page) => expectMedia(page, "audioEnergy")));
-}
+const visit = visitors();
 
 /** Returns the types of the two candidates that carry the page's call. */
 async function route(page: Page) {
   return (await peerStats(page)).flatMap(({ localType, remoteType }) => [localType, remoteType]);
 }
+
+/** Runs the relay test and expects one result for each pattern. */
+async function expectResults(page: Page, ...patterns: RegExp[]): Promise<void> {
+  await page.getByRole("radio", { name: "Calls" }).click();
+  await button(page, "Test relay").click();
+  const results = page.getByRole("list", { name: "Test results" });
+  await results.waitFor({ timeout: 90_000 });
+  expect(await results.getByRole("listitem").allTextContents()).toEqual(
+    patterns.map((pattern) => expect.stringMatching(pattern)),
+  );
+}
+
+test("without a relay, the test explains how to set one up", async () => {
+  const page = await visit({ username: inject("admin") }, "/manage");
+  await expectResults(page, /No relay is configured.*calls\.turn-urls/);
+  await checkScreen(page, "relay-off");
+});
 
 describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls across NATs", () => {
   let server: KodamaServer;
@@ -50,7 +69,7 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls acros
     const here = await open(ann, (await network.addLan()).computer);
     const there = await open(ken, (await network.addLan()).computer);
 
-    await call(here, there);
+    await connectCall(here, there);
     await turnOnCamera(here);
     await expectMedia(there, "cameraFrames");
 
@@ -65,7 +84,7 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls acros
     const here = await open(ann, office.computer);
     const there = await open(ken, (await network.addLan()).computer);
 
-    await call(here, there);
+    await connectCall(here, there);
 
     await expect
       .poll(() => peerStats(here))
@@ -78,20 +97,66 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls acros
     const { computer } = await network.addLan({ nat: "cone" });
     const here = await open(ann, computer);
     const there = await open(ken, (await network.addLan({ nat: "cone" })).computer);
-    await call(here, there);
+    await connectCall(here, there);
     await expect.poll(() => route(here)).not.toContain("relay");
     const [before] = await peerStats(here);
 
     await network.addLan({ nat: "symmetric", computer });
 
     await expect.poll(() => route(here)).toContain("relay");
-    await expectAudio(here, there);
+    await expectAudioBetween(here, there);
     await turnOnCamera(there);
     await expectMedia(here, "cameraFrames");
     await callBar(here).getByText("Connected", { exact: true }).waitFor();
     const [after] = await peerStats(here);
     expect(after?.index).toBe(before?.index);
     expect(after?.iceUfrag).not.toBe(before?.iceUfrag);
+  });
+
+  describe("the relay test", () => {
+    async function openBehindNat(options: CoturnOptions) {
+      const network = await Network.create();
+      onTestFinished(() => network.close());
+      await network.publish(server.url);
+      const relay = await startCoturn(network, options);
+      const lan = await network.addLan();
+      const browser = await launchChromium(lan.computer);
+      onTestFinished(() => browser.close());
+      const visitor = await Visitor.openIn(browser, server.url);
+      onTestFinished(() => expect(visitor.consoleErrors).toEqual([]));
+      await visitor.openSignedIn(admin, "/manage");
+      return { page: visitor.page, relay, lan };
+    }
+
+    test("passes data through a relay that has only its listening port forwarded", async () => {
+      const { page } = await openBehindNat({ behindNat: true });
+      await expectResults(page, /Data passed/, /Data passed.*=tcp/);
+      await checkScreen(page, "relay-working");
+    });
+
+    test("explains a wrong secret", async () => {
+      const { page } = await openBehindNat({ secret: "another-secret" });
+      const rejected = /rejected the credentials.*401.*calls\.turn-secret.*clocks/;
+      await expectResults(page, rejected, rejected);
+    });
+
+    test("explains an exhausted quota and a refused connection", async () => {
+      const { page, relay } = await openBehindNat({ flags: ["--user-quota=1"] });
+      await relay.run(`nft 'table ip firewall {
+      chain input { type filter hook input priority 0; tcp dport ${RELAY_PORT} reject with tcp reset; }
+    }'`);
+      await expectResults(page, /no capacity left.*486/, /unreachable.*=tcp/);
+    });
+
+    test("distinguishes a blocked listening port from blocked relay ports", async () => {
+      const { page, relay, lan } = await openBehindNat({});
+      await lan.block("udp");
+      await relay.run(`nft 'table ip firewall {
+      chain input { type filter hook input priority 0; udp dport 49152-65535 drop; }
+    }'`);
+      await expectResults(page, /unreachable/, /relay ports are blocked.*=tcp/);
+      await checkScreen(page, "relay-blocked");
+    });
   });
 
   describe("the shipped coturn configuration", () => {

@@ -1,6 +1,6 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
-import { type Account, account, direct } from "../src/accounts.js";
+import { type Account, account, direct, stored } from "../src/accounts.js";
 import { BoltBot } from "../src/bolt.js";
 import { connectNow, delivery, message, messages, sendMessage, Visitor } from "../src/browser.js";
 import {
@@ -94,10 +94,6 @@ class Watched {
     const texts = await messages(this.page).allInnerTexts();
     return texts.flatMap((text) => /\b(ann|ken)\d+\b/.exec(text)?.[0] ?? []);
   }
-}
-
-async function stored(reader: Account, roomId: string): Promise<readonly string[]> {
-  return (await reader.api.messages(roomId)).messages.map((message) => message.content);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, inject, test } from "vitest";
-import { type Account, account, direct } from "../src/accounts.js";
+import { account, direct, stored } from "../src/accounts.js";
 import {
   composer,
   delivery,
@@ -21,10 +21,6 @@ async function conversation() {
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(visitor.page).waitFor();
   return { visitor, page: visitor.page, stored: () => stored(ann, roomId) };
-}
-
-async function stored(reader: Account, roomId: string): Promise<readonly string[]> {
-  return (await reader.api.messages(roomId)).messages.map((message) => message.content);
 }
 
 test("does not send on the Enter that commits an IME composition, but on the next", async () => {

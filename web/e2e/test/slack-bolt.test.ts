@@ -1,50 +1,28 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type Account, account, sendMany } from "../src/accounts.js";
-import { BoltBot, TRANSPORTS, type Transport } from "../src/bolt.js";
+import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
+import { type Account, account, registeredInBrowser, sendMany } from "../src/accounts.js";
+import { BoltBot, TRANSPORTS } from "../src/bolt.js";
 import { button, message } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
-import { KodamaServer } from "../src/server.js";
 import { visitors } from "../src/visitors.js";
 
-const ALLOW_LOOPBACK = "--outbound.allowed-networks=127.0.0.1";
-
+const url = inject("url");
+const admin = await registeredInBrowser(url, inject("admin"));
 const open = visitors();
-let server: KodamaServer;
-let ann: Account;
-const bots: BoltBot[] = [];
-
-beforeAll(async () => {
-  server = await KodamaServer.start(ALLOW_LOOPBACK);
-  ann = await account(server.url, "Ann");
-});
-
-afterAll(async () => {
-  await Promise.all(bots.map((bot) => bot.stop()));
-  await server?.close();
-});
-
-async function createBot(transport: Transport): Promise<BoltBot> {
-  const bot = await BoltBot.create(server.url, ann, transport);
-  bots.push(bot);
-  return bot;
-}
-
-async function mentionInNewRoom(bot: BoltBot) {
-  const room = await bot.roomWith(ann);
-  return { room, threadSeq: await room.mentionBot() };
-}
 
 describe.each(TRANSPORTS)("Bolt for JavaScript over %s", (transport) => {
+  let ann: Account;
   let bot: BoltBot;
 
   beforeAll(async () => {
-    bot = await createBot(transport);
+    ann = await account(url, "Ann");
+    bot = await BoltBot.create(url, admin, transport);
     await bot.start();
   });
   afterAll(() => bot.stop());
 
   test("answers a mention in a thread", async () => {
-    const { room, threadSeq } = await mentionInNewRoom(bot);
+    const room = await bot.roomWith(ann);
+    const threadSeq = await room.mentionBot();
 
     const answer = await room.botMessage({ threadSeq });
 
@@ -76,7 +54,7 @@ describe.each(TRANSPORTS)("Bolt for JavaScript over %s", (transport) => {
   test("acts on a button only after the user accepts its confirmation dialog", async () => {
     const room = await bot.roomWith(ann);
     await ann.api.bots.run(room.id, "deploy", "staging");
-    const page = await open(ann, `/r/${room.id}`, { baseURL: server.url });
+    const page = await open(ann, `/r/${room.id}`);
     const dialog = page.getByRole("dialog", { name: "Start the deployment?" });
 
     await button(page, "Approve").click();
@@ -96,7 +74,7 @@ describe.each(TRANSPORTS)("Bolt for JavaScript over %s", (transport) => {
     const lines = Array.from({ length: 210 }, (_, i) => `line ${i}`);
     // The bot is out of the room meanwhile, so that no events delay the other tests.
     await ann.api.removeMember(room.id, bot.account.userId);
-    await sendMany(server.url, ann, room.id, lines);
+    await sendMany(url, ann, room.id, lines);
     await ann.api.putMember(room.id, bot.account.userId, "member");
 
     await ann.api.bots.run(room.id, "transcript", "");
@@ -116,21 +94,4 @@ describe.each(TRANSPORTS)("Bolt for JavaScript over %s", (transport) => {
     const answer = await room.botMessage({ threadSeq, content: `${numbers}, **done**` });
     expect(answer.editedAt).toBeUndefined();
   });
-});
-
-test("Bolt for JavaScript reconnects after a server crash and misses no mention", async () => {
-  const running = await Promise.all(TRANSPORTS.map(createBot));
-  await Promise.all(running.map((bot) => bot.start()));
-  // These start after the crash, so their mentions are certain to be undelivered until then.
-  const late = await Promise.all(TRANSPORTS.map(createBot));
-  const before = await Promise.all(late.map(mentionInNewRoom));
-
-  await server.kill();
-  await server.run(ALLOW_LOOPBACK);
-  const after = await Promise.all(running.map(mentionInNewRoom));
-  await Promise.all(late.map((bot) => bot.start()));
-
-  for (const { room, threadSeq } of [...before, ...after]) {
-    expect((await room.botMessage({ threadSeq })).content).toBe(`Hello, @${ann.username}`);
-  }
 });

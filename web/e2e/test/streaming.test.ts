@@ -1,14 +1,12 @@
 import { StreamWriter } from "@kodama/client";
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { account } from "../src/accounts.js";
 import { botRoom } from "../src/bot-room.js";
-import { button, connectNow, jump, message, openSettings, sidebar } from "../src/browser.js";
+import { button, jump, message, openSettings, sidebar } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
-import { KodamaServer } from "../src/server.js";
 import { visitors } from "../src/visitors.js";
 
-const open = visitors({ expectedErrors: /^WebSocket connection to/ });
+const open = visitors();
 
 const STEPS = Array.from({ length: 50 }, (_, i) => `- Check server ${i + 1} 🌲\n`).join("");
 
@@ -103,25 +101,4 @@ test("a mention in the final text marks the room", async () => {
   const next = await StreamWriter.start(bot, roomId);
   await next.finish({ content: `Please check, @${ann.username}` });
   await sidebar(page).getByRole("link", { name: "Helper mentioned you" }).waitFor();
-});
-
-test("an abandoned answer is marked, and its bot can finish it across a restart", async (context) => {
-  const server = await KodamaServer.start("--streams.idle-timeout=3s");
-  context.onTestFinished(() => server.close());
-  const { ann, bot, roomId } = await botRoom({}, await account(server.url, "Ada"));
-  const page = await open(ann, `/r/${roomId}`, { baseURL: server.url });
-  const writer = await StreamWriter.start(bot, roomId);
-  writer.append("First, build the");
-  const abandoned = message(page, "The bot did not finish this answer.");
-  await abandoned.waitFor();
-  expect(await abandoned.textContent()).toContain((await bot.bots.stream(roomId, 2)).text);
-  await checkScreen(page, "stream-abandoned");
-
-  await server.kill();
-  writer.append(" package.");
-  await server.run();
-  await writer.finish();
-  await connectNow(page);
-  await message(page, "First, build the package.").waitFor();
-  expect(await abandoned.count()).toBe(0);
 });

@@ -6,49 +6,12 @@ import {
   type Server,
   type Socket,
 } from "node:net";
-import { type PreviousUpload, Upload, type UploadOptions } from "tus-js-client";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Account, account } from "../src/accounts.js";
-import { KodamaServer } from "../src/server.js";
+import type { PreviousUpload } from "tus-js-client";
+import { expect, inject, test } from "vitest";
+import { tusUploader } from "../src/tus.js";
 
-let server: KodamaServer;
-let ann: Account;
-let roomId: string;
-
-beforeAll(async () => {
-  server = await KodamaServer.start();
-  ann = await account(server.url, "Ann");
-  roomId = (await ann.api.createRoom({ roomType: "group", name: "files" })).roomId;
-});
-afterAll(() => server.close());
-
-interface Sent {
-  readonly upload: Upload;
-  /** The ID of the resulting file. */
-  readonly fileId: Promise<string>;
-}
-
-function send(bytes: Buffer, name: string, options: UploadOptions = {}): Sent {
-  let upload: Upload | undefined;
-  const fileId = new Promise<string>((resolve, reject) => {
-    upload = new Upload(bytes, {
-      endpoint: `${server.url}/api/v1/rooms/${roomId}/uploads`,
-      headers: { Authorization: `Bearer ${ann.token}` },
-      metadata: { filename: name, filetype: "application/octet-stream" },
-      retryDelays: Array.from({ length: 500 }, () => 300), // a busy machine is slow to restart the server
-      onError: reject,
-      onSuccess: ({ lastResponse }) => resolve(lastResponse.getHeader("Kodama-File-Id") ?? "none"),
-      ...options,
-    });
-    upload.start();
-  });
-  return { upload: upload as Upload, fileId };
-}
-
-async function expectKept(fileId: string, bytes: Buffer): Promise<void> {
-  const stored = Buffer.from(await (await ann.api.files.get(fileId)).arrayBuffer());
-  expect(stored.equals(bytes)).toBe(true);
-}
+const url = inject("url");
+const { ann, roomId, send, expectKept } = await tusUploader(url);
 
 test.each([
   ["empty.txt", 0],
@@ -89,7 +52,7 @@ test("resumes after a pause, also from another client", async () => {
 async function line(): Promise<{ readonly port: number; cut(): void; close(): void }> {
   const sockets = new Set<Socket>();
   const between: Server = createServer((client) => {
-    const there = dial(Number(new URL(server.url).port), "127.0.0.1");
+    const there = dial(Number(new URL(url).port), "127.0.0.1");
     for (const socket of [client, there]) {
       sockets.add(socket);
       socket.on("error", () => undefined);
@@ -128,26 +91,4 @@ test("resumes after the connection is cut", async () => {
   await expectKept(await fileId, bytes);
   expect(cuts).toBeGreaterThan(1);
   between.close();
-});
-
-test("resumes after a server crash", async () => {
-  const bytes = randomBytes(60_000_000);
-  let restarted: Promise<void> | undefined;
-  const offsets: number[] = [];
-  const { fileId } = send(bytes, "crash.bin", {
-    onProgress: (sent) => {
-      if (sent > 30_000_000 && restarted === undefined) {
-        restarted = server.kill().then(() => server.run());
-      }
-    },
-    onAfterResponse: (request, response) => {
-      if (request.getMethod() === "HEAD" && response.getStatus() === 200) {
-        offsets.push(Number(response.getHeader("Upload-Offset")));
-      }
-    },
-  });
-  await expectKept(await fileId, bytes);
-  await restarted;
-  // Bytes that had arrived were not sent again.
-  expect(offsets[0]).toBeGreaterThan(8_000_000);
 });
