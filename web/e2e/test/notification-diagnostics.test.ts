@@ -105,10 +105,3 @@ test("unsubscribes with the link in an email", async () => {
   }
 });
 
-test("an administrator turns on link previews", async () => {
-  const page = await open(admin, "/manage", { baseURL });
-  await page.getByRole("radio", { name: "Settings" }).click();
-  await page.getByRole("switch", { name: "Link previews", checked: false }).click();
-  await page.getByRole("switch", { name: "Link previews", checked: true }).waitFor();
-  expect((await admin.api.admin.settings()).linkPreviews).toBe(true);
-});

@@ -1,14 +1,7 @@
 import type { Browser } from "playwright-core";
 import { afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import {
-  composer,
-  message,
-  openDetails,
-  openSettings,
-  Visitor,
-  WITH_SERVICE_WORKER,
-} from "../src/browser.js";
+import { composer, message, openSettings, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { sharedFullBrowser } from "../src/chromium.js";
 import { makeRemindersDue } from "../src/database.js";
 import { skipIfMissing } from "../src/executables.js";
@@ -96,22 +89,4 @@ test("shows a notification for a message received in the background, and opens i
   await expect.poll(() => shown(worker)).toHaveLength(1);
   await dispatch(worker, "notificationclick");
   await page.waitForURL(`/r/${roomId}/1`);
-});
-
-test("mutes a room", async () => {
-  const ann = await account(url, "Ann");
-  const ken = await account(url, "Ken");
-  const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.openIn(browser, url);
-  const { page } = visitor;
-  await visitor.openSignedIn(ann, `/r/${roomId}`);
-  await openDetails(page);
-
-  await page.getByRole("radio", { name: "Nothing" }).click();
-  await page.getByRole("button", { name: "Mute for 8 hours" }).click();
-  await page.getByRole("button", { name: /^Muted until/ }).waitFor();
-
-  const settings = await ann.api.roomNotificationSettings(roomId);
-  expect(settings.level).toBe("none");
-  expect(Date.parse(settings.mutedUntil ?? "")).toBeGreaterThan(Date.now() + 7 * 3_600_000);
 });

@@ -1,7 +1,6 @@
-import type { Page } from "playwright-core";
 import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, delivery, message, messages, sendMessage, Visitor } from "../src/browser.js";
+import { composer, delivery, messages, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 
@@ -16,18 +15,6 @@ async function conversation(options = {}) {
   const stored = async () =>
     (await ann.api.messages(roomId)).messages.map((message) => message.content).toReversed();
   return { page: visitor.page, haru, stored };
-}
-
-/** Dispatches a paste event with this clipboard content. */
-async function paste(page: Page, content: { readonly [type: string]: string }): Promise<void> {
-  await composer(page).evaluate((area, given) => {
-    const clipboardData = new DataTransfer();
-    for (const [type, text] of Object.entries(given)) {
-      clipboardData.setData(type, text);
-    }
-    const init = { clipboardData, bubbles: true, cancelable: true };
-    area.dispatchEvent(new ClipboardEvent("paste", init));
-  }, content);
 }
 
 test("copies messages as they were typed", async () => {
@@ -68,42 +55,4 @@ test("autocompletes mentions by part of a name, and emoji by shortcode", async (
   await page.keyboard.press("Control+Enter");
   await delivery(page, "👏", "acked").waitFor();
   expect(await stored()).toEqual([expect.stringContaining(`はい@${haru.username} ok 👏`)]);
-});
-
-test("inserts a line break on Enter on a phone", async () => {
-  const { page, stored } = await conversation({
-    viewport: { width: 390, height: 800 },
-    hasTouch: true,
-    isMobile: true,
-  });
-  await composer(page).tap();
-  await page.keyboard.type("one");
-  await page.keyboard.press("Enter");
-  await page.keyboard.type("two");
-  await page.getByRole("button", { name: "Send" }).tap();
-  await delivery(page, "two", "acked").waitFor();
-  expect(await stored()).toEqual(["one\ntwo"]);
-});
-
-test("sends pasted cells as a table, and collapses a long text", async () => {
-  const { page } = await conversation();
-  await paste(page, {
-    "text/plain": "部材\t数量\n杉\t48\n",
-    "text/html": "<table><tr><td>部材</td></tr></table>",
-  });
-  await page.getByText("Table, 2 × 2").waitFor();
-  await sendMessage(page, "見積です");
-  await delivery(page, "見積です", "acked").waitFor();
-  // The parser loads with the first text that needs it.
-  await message(page, "見積です").locator("td").first().waitFor();
-  expect(await message(page, "見積です").locator("td").allTextContents()).toEqual(["杉", "48"]);
-
-  const log = Array.from({ length: 80 }, (_, i) => `line ${i + 1}`).join("\n");
-  await paste(page, { "text/plain": log });
-  await page.getByText("Text, 80 lines").waitFor();
-  await sendMessage(page, "the log");
-  await delivery(page, "the log", "acked").waitFor();
-  expect(await message(page, "the log").textContent()).not.toContain("line 80");
-  await message(page, "the log").getByRole("button", { name: "Show more" }).click();
-  await page.getByText("line 80").waitFor();
 });

@@ -90,39 +90,3 @@ test("schedules a file for the recipient's working hours, then edits, moves and 
   await closeDialog(page, "Delete");
   expect([await waiting(), await stored()]).toEqual([[], []]);
 });
-
-test("schedules a poll, which survives going back from the time dialog", async () => {
-  const { ann, page, stored } = await conversation();
-  await composer(page).fill("Lunch?");
-  await chooseFromMenu(page, MENU, "Create a poll");
-  await page.getByLabel("Option 1").fill("Soba");
-  await page.getByLabel("Option 2").fill("Udon");
-  const later = page.getByRole("dialog").getByRole("button", { name: "Send later" });
-  await later.press("Enter");
-  await page.locator("input[type=radio]:focus").waitFor();
-  await button(page, "Cancel").click();
-  await later.click();
-  await closeDialog(page, "Schedule");
-
-  expect((await ann.api.scheduled.list()).scheduled).toMatchObject([
-    { content: "Lunch?", poll: { options: ["Soba", "Udon"] } },
-  ]);
-  expect([await composer(page).inputValue(), await stored()]).toEqual(["", []]);
-});
-
-test("sends a poll that asks for confirmation", async () => {
-  const { page, stored } = await conversation();
-  await chooseFromMenu(page, MENU, "Ask for confirmation");
-  await chooseFromMenu(page, MENU, "Create a poll");
-  await page.getByLabel("Question").fill("Lunch?");
-  await page.getByLabel("Option 1").fill("Soba");
-  await page.getByLabel("Option 2").fill("Udon");
-  await closeDialog(page, "Send");
-  await expect.poll(stored).toMatchObject([
-    {
-      content: "Lunch?",
-      confirmations: { count: 0 },
-      poll: { options: [{ text: "Soba" }, { text: "Udon" }] },
-    },
-  ]);
-});

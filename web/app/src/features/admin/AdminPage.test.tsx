@@ -40,6 +40,7 @@ const SETTINGS = {
   retentionDays: 365,
   roomRetention: "admins",
   emailDomains: [],
+  linkPreviews: false,
   fileQuota: 0,
   fileQuotaPerPerson: 0,
   fixed: ["registration"],
@@ -210,6 +211,16 @@ describe("server settings", () => {
     expect(screen.queryByRole("radiogroup", { name: "Who can register" })).toBeNull();
     expect(screen.getByText(/Set in the server configuration/)).toBeVisible();
     expect(screen.getByRole("option", { name: "10 minutes", selected: true })).toBeDefined();
+  });
+
+  it("let an administrator turn on link previews", async () => {
+    const { api } = show();
+    await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
+    await userEvent.click(
+      await screen.findByRole("switch", { name: "Link previews", checked: false }),
+    );
+    await screen.findByRole("switch", { name: "Link previews", checked: true });
+    expect(api.changeSettings).toHaveBeenCalledExactlyOnceWith({ linkPreviews: true });
   });
 
   it("update the team name across the app", async () => {

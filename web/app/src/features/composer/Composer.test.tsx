@@ -1,14 +1,21 @@
-import type { Attachment, OutboxEntry, SendOptions } from "@kodama/client";
-import { OutboxFullError, ProblemError } from "@kodama/client";
+import {
+  type Attachment,
+  type OutboxEntry,
+  OutboxFullError,
+  ProblemError,
+  type SendOptions,
+} from "@kodama/client";
 import { act, createEvent, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
+import { click } from "../../../test/show";
 import { entry, OTHER, room, SELF } from "../../../test/values";
 import { setPreferences } from "../../browser/preferences";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
+import { Markdown } from "../../markdown/Markdown";
 import { Drafts } from "../drafts/drafts";
 import { Composer } from "./Composer";
 import { codePoints } from "./content";
@@ -64,11 +71,27 @@ describe("Composer", () => {
     expect(screen.getByRole("textbox", { name: focused })).toHaveFocus();
   });
 
-  it("inserts a line break on Shift+Enter", async () => {
+  it("inserts a line break on Shift+Enter and sends nothing empty", async () => {
     const { client, box } = setUp();
-    await userEvent.type(box, "one{Shift>}{Enter}{/Shift}two");
+    await userEvent.type(box, "{Enter}   {Enter}");
+    await userEvent.clear(box);
+    await userEvent.keyboard("one{Shift>}{Enter}{/Shift}two");
     expect(client.send).not.toHaveBeenCalled();
     expect(box).toHaveValue("one\ntwo");
+    await userEvent.keyboard("{Enter}");
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "one\ntwo");
+  });
+
+  it("inserts a line break on Enter on a phone", async () => {
+    const desktop = matchMedia("");
+    vi.spyOn(globalThis, "matchMedia").mockImplementation((query) => ({
+      ...desktop,
+      matches: query === "(pointer: coarse)",
+    }));
+    const { client, box } = setUp();
+    await userEvent.type(box, "one{Enter}two");
+    click("Send");
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "one\ntwo");
   });
 
   it("does not send on the Enter that commits an IME composition", () => {
@@ -224,6 +247,38 @@ describe("Composer", () => {
     await screen.findAllByRole("option");
     await userEvent.keyboard("{Tab}");
     expect(box).toHaveValue("ありがとう🎉 🌸");
+  });
+
+  it("sends pasted cells as a table, and collapses a long text", async () => {
+    const { client, box } = setUp();
+    /** Pastes and sends, then renders the sent text. */
+    const send = async (clipboard: Record<string, string>, label: string, value: string) => {
+      fireEvent.paste(box, {
+        clipboardData: { files: [], getData: (type: string) => clipboard[type] ?? "" },
+      });
+      await screen.findByText(label);
+      fireEvent.change(box, { target: { value } });
+      fireEvent.submit(box);
+      const source = client.send.mock.lastCall?.[1] ?? "";
+      expect(source).toContain(value);
+      return render(
+        <div data-prose>
+          <Markdown source={source} />
+        </div>,
+      ).container;
+    };
+    const cells = {
+      "text/plain": "部材\t数量\n杉\t48\n",
+      "text/html": "<table><tr><td>部材</td></tr></table>",
+    };
+    const table = await send(cells, "Table, 2 × 2", "見積です");
+    expect([...table.querySelectorAll("td")].map((cell) => cell.textContent)).toEqual(["杉", "48"]);
+
+    const lines = Array.from({ length: 80 }, (_, i) => `line ${i + 1}`).join("\n");
+    const log = await send({ "text/plain": lines }, "Text, 80 lines", "the log");
+    expect(log).not.toHaveTextContent("line 80");
+    fireEvent.click(screen.getByRole("button", { name: /Show more/ }));
+    expect(log).toHaveTextContent("line 80");
   });
 
   it("attaches pasted cells as a table that can be moved back into the input", async () => {

@@ -82,6 +82,46 @@ test("sends a poll with distinct options and the draft as its question", async (
   expect(screen.getByLabelText(BOX)).toHaveValue("");
 });
 
+/** Opens the poll dialog and enters two options. */
+async function startPoll(): Promise<void> {
+  choose("Create a poll");
+  await screen.findByLabelText("Option 1");
+  fill("Option 1", "Soba");
+  fill("Option 2", "Udon");
+}
+
+const clickInDialog = (name: string) =>
+  fireEvent.click(within(screen.getByRole("dialog")).getByRole("button", { name }));
+
+test("schedules a poll, which survives going back from the time dialog", async () => {
+  const { send, create } = show();
+  fill(BOX, "Lunch?");
+  await startPoll();
+  clickInDialog("Send later");
+  await waitFor(() => expect(document.activeElement).toHaveAttribute("type", "radio"));
+  clickInDialog("Cancel");
+  clickInDialog("Send later");
+  clickInDialog("Schedule");
+  await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+  expect(create.mock.calls).toMatchObject([
+    [{ content: "Lunch?", poll: { options: ["Soba", "Udon"] } }],
+  ]);
+  expect(screen.getByLabelText(BOX)).toHaveValue("");
+  expect(send).not.toHaveBeenCalled();
+});
+
+test("sends a poll that asks for confirmation", async () => {
+  const { send } = show();
+  choose("Ask for confirmation");
+  await startPoll();
+  fill("Question", "Lunch?");
+  clickInDialog("Send");
+  await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+  expect(send.mock.calls).toMatchObject([
+    ["r1", "Lunch?", { confirm: true, poll: { options: ["Soba", "Udon"] } }],
+  ]);
+});
+
 test("asks for confirmation of one message only", () => {
   const { send } = show();
   choose("Ask for confirmation");

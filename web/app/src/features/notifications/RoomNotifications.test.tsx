@@ -1,0 +1,30 @@
+import type { RoomNotificationSettings } from "@kodama/client";
+import { act, fireEvent, screen } from "@testing-library/react";
+import { expect, test, vi } from "vitest";
+import { click, showInChat } from "../../../test/show";
+import { room } from "../../../test/values";
+import { useChatState } from "../../chat/context";
+import RoomNotifications from "./RoomNotifications";
+
+function StoredRoom() {
+  const stored = useChatState((state) => state.rooms.get("r1"));
+  return stored && <RoomNotifications room={stored} />;
+}
+
+test("mutes a room", async () => {
+  const save = vi.fn(async (_roomId: string, _settings: RoomNotificationSettings) => undefined);
+  const chat = showInChat(
+    <StoredRoom />,
+    { setRoomNotificationSettings: save },
+    { rooms: new Map([["r1", room()]]) },
+  );
+  Object.assign(chat, { rooms: { invalidate: vi.fn() } });
+
+  await act(async () => fireEvent.click(screen.getByRole("radio", { name: "Nothing" })));
+  click("Mute for 8 hours");
+  await screen.findByRole("button", { name: /^Muted until/ });
+
+  const [roomId, settings] = save.mock.lastCall ?? [];
+  expect([roomId, settings?.level]).toEqual(["r1", "none"]);
+  expect(Date.parse(settings?.mutedUntil ?? "")).toBeGreaterThan(Date.now() + 7 * 3_600_000);
+});
