@@ -1,5 +1,8 @@
-/** Attributes that jsdom's default style sheet does not select. The app's styles are not loaded. */
-const UNSTYLED = /^(aria-.*|class|d|for|id|name|role|value)$/;
+/** `style`, and the attributes that affect layout in jsdom's default style sheet. The app's styles are not loaded. */
+const STYLED = /^(align|dir|disabled|frame|hidden|open|popover|rules|sizes|style|type)$/;
+
+/** The number of nested plain wrappers makes no difference to their descendants. */
+const WRAPPERS = /(<(div|span) >)+$/;
 
 /** Describes what an element's style depends on: the tags and attributes of it and its ancestors. */
 function styleKey(element: Element | null): string {
@@ -8,9 +11,10 @@ function styleKey(element: Element | null): string {
   }
   const attributes = element
     .getAttributeNames()
-    .filter((name) => !UNSTYLED.test(name))
+    .filter((name) => STYLED.test(name))
     .map((name) => `${name}=${element.getAttribute(name)}`);
-  return `${styleKey(element.parentElement)}<${element.localName} ${attributes.join(" ")}>`;
+  const ancestors = styleKey(element.parentElement).replace(WRAPPERS, "<div >");
+  return `${ancestors}<${element.localName} ${attributes.join(" ")}>`;
 }
 
 /**
