@@ -249,3 +249,10 @@ export async function numberedMessages(visitor: Visitor): Promise<readonly strin
   const texts = await messages(visitor.page).allInnerTexts();
   return texts.flatMap((text) => /\bm\d+\b/.exec(text)?.[0] ?? []);
 }
+
+/** Selects an item from the menu of the message that contains a text. */
+export async function chooseForMessage(page: Page, text: string, item: string): Promise<void> {
+  await messageToolsReady(page);
+  await message(page, text).hover();
+  await chooseFromMenu(page, "More", item);
+}

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import { violations } from "./axe.js";
 
@@ -58,4 +58,11 @@ export async function checkScreen(page: Page, name: string): Promise<void> {
       await page.screenshot({ path: join(folder, `${name}-${width}-${language}.png`) });
     }
   }
+}
+
+/** Waits until an image has loaded. */
+export function expectLoaded(image: Locator): Promise<void> {
+  return expect
+    .poll(() => image.evaluate((element: HTMLImageElement) => element.naturalWidth))
+    .toBeGreaterThan(0);
 }

@@ -1,6 +1,6 @@
 import type { Request } from "playwright-core";
 import { expect, inject, test } from "vitest";
-import { account, direct } from "../src/accounts.js";
+import { account, direct, sendMany, stored } from "../src/accounts.js";
 import {
   composer,
   delivery,
@@ -18,25 +18,32 @@ const url = inject("url");
 /** The budget of compressed JavaScript before the first conversation is usable. */
 const MAX_SCRIPT_BYTES = 180_000;
 
-/** Opens a conversation with one message. */
-async function conversation(options: ContextOptions = WITH_SERVICE_WORKER) {
+/** Signs in to a new context. `path` leads to a conversation with one message. */
+async function signedIn(options: ContextOptions) {
   const ann = await account(url, "Ann");
-  const ken = await account(url, "Ken");
-  const { roomId } = await direct(ann, ken);
-  const path = `/r/${roomId}`;
+  const { roomId } = await direct(ann, await account(url, "Ken"));
+  await sendMany(url, ann, roomId, ["Here we are"]);
+  await expect.poll(() => stored(ann, roomId)).toHaveLength(1);
+  await ann.api.markRead(roomId, 1);
   const visitor = await Visitor.open(url, options);
-  await visitor.openSignedIn(ann, path);
-  await sendMessage(visitor.page, "Here we are");
-  await delivery(visitor.page, "Here we are", "acked").waitFor();
-  return { visitor, page: visitor.page, path };
+  await visitor.storeSession(ann);
+  return { page: visitor.page, path: `/r/${roomId}` };
+}
+
+/** Opens the conversation. The ack proves that the page is connected. */
+async function conversation(options: ContextOptions) {
+  const { page, path } = await signedIn(options);
+  await page.goto(path);
+  await sendMessage(page, "Connected");
+  await delivery(page, "Connected", "acked").waitFor();
+  return { page, path };
 }
 
 test.each(["en", "ja"])(
   "loads at most 180 KB of scripts until a conversation is usable (%s)",
   async (language) => {
     // Load everything over the network, without the HTTP cache or the service worker.
-    const { visitor, path } = await conversation(NEW_CONTEXT);
-    const page = await visitor.page.context().newPage();
+    const { page, path } = await signedIn(NEW_CONTEXT);
     await page.addInitScript((value) => localStorage.setItem("kodama.language", value), language);
     const devtools = await page.context().newCDPSession(page);
     await devtools.send("Network.enable");
@@ -90,8 +97,8 @@ test("repeats no request before it is connected", async () => {
   expect(requested).toEqual([...new Set(requested)]);
 });
 
-test("opens offline and recovers when the network returns", async () => {
-  const { page, path } = await conversation();
+test("opens offline, recovers when the network returns, and caches no API responses", async () => {
+  const { page, path } = await conversation(WITH_SERVICE_WORKER);
   const context = page.context();
   await page.evaluate(async () => {
     const { active } = await navigator.serviceWorker.ready;
@@ -113,27 +120,23 @@ test("opens offline and recovers when the network returns", async () => {
   await composer(page).waitFor();
   await message(page, "Here we are").waitFor();
   expect(new URL(page.url()).pathname).toBe(path);
-});
 
-test("precaches the static imports of each precached script", async () => {
-  const textOf = async (path: string) => (await fetch(url + path)).text();
-  const stored = (await textOf("/sw.js")).match(/\/assets\/[\w-]+\.js/g) ?? [];
-  const sources = await Promise.all(stored.map(textOf));
-  const imports = sources.flatMap((source) => [
-    ...source.matchAll(/\b(?:from|import)\s*["'`]\.\/([\w-]+\.js)["'`]/g),
-  ]);
-  expect(imports).not.toEqual([]);
-  expect(stored).toEqual(expect.arrayContaining(imports.map(([, name]) => `/assets/${name}`)));
-});
-
-test("caches no API responses", async () => {
-  const { page } = await conversation();
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
-  const stored = await page.evaluate(async () => {
+  const cached = await page.evaluate(async () => {
     const caches_ = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
     const requests = await Promise.all(caches_.map((cache) => cache.keys()));
     return requests.flat().map((request) => new URL(request.url).pathname);
   });
-  expect(stored).toContain("/");
-  expect(stored.filter((path) => /^\/(api|ws|metrics|health)/.test(path))).toEqual([]);
+  expect(cached).toContain("/");
+  expect(cached.filter((path) => /^\/(api|ws|metrics|health)/.test(path))).toEqual([]);
+});
+
+test("precaches the static imports of each precached script", async () => {
+  const textOf = async (path: string) => (await fetch(url + path)).text();
+  const precached = (await textOf("/sw.js")).match(/\/assets\/[\w-]+\.js/g) ?? [];
+  const sources = await Promise.all(precached.map(textOf));
+  const imports = sources.flatMap((source) => [
+    ...source.matchAll(/\b(?:from|import)\s*["'`]\.\/([\w-]+\.js)["'`]/g),
+  ]);
+  expect(imports).not.toEqual([]);
+  expect(precached).toEqual(expect.arrayContaining(imports.map(([, name]) => `/assets/${name}`)));
 });

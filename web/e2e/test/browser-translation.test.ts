@@ -28,7 +28,7 @@ test("keeps working correctly while the browser translates the page", async () =
   await header.getByText("‹Offline›").waitFor();
 
   // Another user comes online, types, sends and reads.
-  await there.signIn(ken, `/r/${roomId}`);
+  await there.openSignedIn(ken, `/r/${roomId}`);
   await composer(there.page).waitFor();
   await header.getByText("‹Online›").waitFor();
   await expect

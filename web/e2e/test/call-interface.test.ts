@@ -39,22 +39,6 @@ const ringtones = (page: Page) =>
     return held.flatMap(({ name }) => name?.match(/^kodama\.ringtone\.(.+)/)?.[1] ?? []);
   });
 
-test("a call rings before its code is downloaded, and connects afterwards", async () => {
-  const { caller, callee } = await directRoom();
-  let release: () => void = () => undefined;
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await callee.route("**/assets/CallLayer-*", (route) => released.then(() => route.continue()));
-
-  await startCall(caller);
-  await expect.poll(() => ringtones(callee)).toEqual(["incoming"]);
-  await answerCall(callee);
-  release();
-
-  await expectMedia(callee, "audioEnergy");
-});
-
 test("a call rings on all devices until it is declined, and can be returned", async () => {
   const { ken, caller, callee } = await directRoom();
   const phone = await open(ken, "/", { locale: "ja-JP", viewport: { width: 390, height: 800 } });
@@ -108,10 +92,21 @@ test("a call works by keyboard, and ringing does not interrupt typing", async ()
   expect(await composer(callee).inputValue()).toBe("One moment");
 });
 
-test("video and a shared screen fit a phone, and the screen opens in full screen", async () => {
+test("a call rings before its code is downloaded, and its video fits a phone and the full screen", async () => {
   const { caller, callee } = await directRoom();
+  let release: () => void = () => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await callee.route("**/assets/CallLayer-*", (route) => released.then(() => route.continue()));
+
   await startCall(caller);
+  await expect.poll(() => ringtones(callee)).toEqual(["incoming"]);
   await answerCall(callee);
+  release();
+
+  await expectMedia(callee, "audioEnergy");
+
   await status(caller, "Connected");
   // The second half of a double click on the call button has no effect.
   await button(caller, "Mute").dispatchEvent("click", { detail: 2 });

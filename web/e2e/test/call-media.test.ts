@@ -86,9 +86,20 @@ test("a direct call carries audio, video and a screen, and releases the devices"
   }
 });
 
-test("a participant mutes, switches the microphone and loses the camera", async () => {
+test("two users call each other at once, then one mutes, switches the microphone and loses the camera", async () => {
   const [ann, ken] = await openDirectRoom();
-  await connectCall(ann, ken);
+  const held: (() => Promise<void>)[] = [];
+  for (const page of [ann, ken]) {
+    await page.route("**/call", (route) =>
+      held.length < 2 ? held.push(() => route.continue()) : route.continue(),
+    );
+    await startCall(page);
+  }
+  await expect.poll(() => held.length).toBe(2);
+  await Promise.all(held.map((release) => release()));
+
+  await expectAudioBetween(ann, ken);
+
   await participant(ken, "Ann").getByRole("img", { name: "Speaking" }).waitFor();
 
   await button(callBar(ann), "Mute").click();
@@ -108,21 +119,6 @@ test("a participant mutes, switches the microphone and loses the camera", async 
   await endNewestTrack(ann);
   await ann.getByRole("alert").filter({ hasText: "No camera was found" }).waitFor();
   await video.waitFor({ state: "detached" });
-});
-
-test("two users who call each other at once are connected", async () => {
-  const pages = await openDirectRoom();
-  const held: (() => Promise<void>)[] = [];
-  for (const page of pages) {
-    await page.route("**/call", (route) =>
-      held.length < 2 ? held.push(() => route.continue()) : route.continue(),
-    );
-    await startCall(page);
-  }
-  await expect.poll(() => held.length).toBe(2);
-  await Promise.all(held.map((release) => release()));
-
-  await expectAudioBetween(...pages);
 });
 
 test("a third participant joins, shares the bitrate, and leaves by closing the page", async () => {

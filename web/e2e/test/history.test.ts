@@ -301,7 +301,7 @@ for (const [unread, network] of [
 ] as const) {
   test(`should open at the first of ${unread} unread messages on a ${network} network`, async () => {
     const roomId = await roomWith(unread);
-    const visitor = await Visitor.open(url, NEW_CONTEXT);
+    const visitor = await Visitor.open(url, network === "slow" ? NEW_CONTEXT : {});
     const { page } = visitor;
     await visitor.openSignedIn(ken);
     await page.addInitScript(watchUnreadDivider);
@@ -327,13 +327,12 @@ for (const [unread, network] of [
       expect(first.part).toBeGreaterThan(0.27);
       expect(first.part).toBeLessThan(0.34);
     }
-    await page.context().close();
   });
 }
 
 test("keeps the first unread message in place through layout changes", async () => {
   const roomId = await roomWith(300);
-  const visitor = await Visitor.open(url, NEW_CONTEXT);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ken);
   await page.addInitScript(watchUnreadDivider);
@@ -361,10 +360,7 @@ test("keeps the first unread message in place through layout changes", async () 
 
 test("opens with the first unread message at the top on a phone", async () => {
   const roomId = await roomWith(30);
-  const visitor = await Visitor.open(url, {
-    ...NEW_CONTEXT,
-    viewport: { width: 390, height: 780 },
-  });
+  const visitor = await Visitor.open(url, { viewport: { width: 390, height: 780 } });
   const { page } = visitor;
   await visitor.openSignedIn(ken);
   await page.addInitScript(watchUnreadDivider);
@@ -377,7 +373,7 @@ test("opens with the first unread message at the top on a phone", async () => {
 
 test("marks messages as read only in a focused window, and keeps the divider", async () => {
   const roomId = await roomWith(30);
-  const visitor = await Visitor.open(url, NEW_CONTEXT);
+  const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ken);
   await page.addInitScript(() => {

@@ -7,7 +7,7 @@ const CONVERSATION =
 
 const url = inject("url");
 
-test("exports all conversations and shows progress", async () => {
+test("exports all conversations with progress, then previews an import and runs it", async () => {
   const here = await Visitor.open(url, WITH_SERVICE_WORKER);
   const { page } = here;
   await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");
@@ -25,12 +25,7 @@ test("exports all conversations and shows progress", async () => {
   await page.getByRole("radio", { name: "Audit log" }).click();
   const told = page.getByText("All conversations exported").and(page.locator(":not(option)"));
   await told.first().waitFor();
-});
 
-test("previews an import for an administrator and then runs it", async () => {
-  const here = await Visitor.open(url, WITH_SERVICE_WORKER);
-  const { page } = here;
-  await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");
   await page.getByRole("radio", { name: "Settings" }).click();
 
   const choosing = page.waitForEvent("filechooser");

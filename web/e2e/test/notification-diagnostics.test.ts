@@ -1,8 +1,13 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
-import { button, chooseFromMenu, closeDialog, message, messageToolsReady } from "../src/browser.js";
+import { button, chooseForMessage, chooseFromMenu, closeDialog, message } from "../src/browser.js";
 import { PushService } from "../src/push-service.js";
-import { checkScreen, overflowing } from "../src/screens.js";
+import { checkScreen, expectLoaded, overflowing } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { startSmtpServer } from "../src/smtp-server.js";
 import { visitors } from "../src/visitors.js";
@@ -49,9 +54,7 @@ test("explains notifications to the user, and without content to an administrato
   await expect.poll(status(2)).toBe("room_off");
 
   const page = await open(ann, `/r/${roomId}`, { baseURL });
-  await messageToolsReady(page);
-  await message(page, "Second secret").hover();
-  await chooseFromMenu(page, "More", "Why was I not notified?");
+  await chooseForMessage(page, "Second secret", "Why was I not notified?");
   await page.getByText("Notifications were off for this conversation.").waitFor();
   await checkScreen(page, "diagnostics");
 
@@ -105,3 +108,74 @@ test("unsubscribes with the link in an email", async () => {
   }
 });
 
+const IMAGE = readFileSync(new URL("../../app/public/icons/kodama-192.png", import.meta.url));
+
+/** Turns link previews on for one test, and returns the URL of a page with Open Graph tags. */
+async function startSite(): Promise<string> {
+  const site = createServer((request, response) => {
+    const isImage = request.url === "/logo.png";
+    response.setHeader("Content-Type", isImage ? "image/png" : "text/html");
+    response.end(
+      isImage
+        ? IMAGE
+        : `<title>Cedar prices</title><meta property="og:image" content="/logo.png">
+      <meta property="og:description" content="Prices for beams and boards, updated every week.">`,
+    );
+  }).listen(0, "127.0.0.1");
+  await once(site, "listening");
+  onTestFinished(async () => {
+    site.close();
+    await admin.api.admin.changeSettings({ linkPreviews: false });
+  });
+  await admin.api.admin.changeSettings({ linkPreviews: true });
+  return `http://127.0.0.1:${(site.address() as AddressInfo).port}/`;
+}
+
+// On the shared server, link previews would fetch the external URLs that other tests post.
+test.each(["room", "thread"])(
+  "a late link preview keeps the reading position in a %s",
+  async (place) => {
+    const site = await startSite();
+    const aya = await account(baseURL, "Aya");
+    const { roomId } = await aya.api.createRoom({ roomType: "group", name: "Timber" });
+    const path = `/r/${roomId}`;
+    const send = (content: string, fields = {}) =>
+      aya.api.sendMessage(roomId, { clientId: randomUUID(), content, ...fields });
+    const lines = Array.from({ length: 45 }, (_, i) => `Line ${i + 2}.\nSecond line`);
+    await send("Root");
+    if (place === "room") {
+      await sendMany(baseURL, aya, roomId, lines);
+    } else {
+      for (const line of lines) {
+        await send(line, { threadSeq: 1 });
+      }
+    }
+    const page = await open(aya, place === "room" ? `${path}/12` : `${path}/thread/1/12`, {
+      baseURL,
+    });
+    const [linking, reading] = [message(page, "Line 10."), message(page, "Line 12.")];
+    const top = async () => (await reading.boundingBox())?.y;
+    await reading.hover();
+    // Scrolls until the message that gets the preview is cut off at the top.
+    const distance = await linking.evaluate((row) =>
+      Math.round(
+        row.getBoundingClientRect().top -
+          Number(row.closest("[role=log]")?.getBoundingClientRect().top) +
+          20,
+      ),
+    );
+    const expected = Number(await top()) - distance;
+    await page.mouse.wheel(0, distance);
+    await expect.poll(top).toBeCloseTo(expected, -0.5);
+
+    await aya.api.changes.edit(roomId, 10, `Line 10.\n${site}`);
+    const preview = linking.getByRole("link", { name: "Cedar prices" });
+    await expectLoaded(preview.locator("img"));
+    expect(await top()).toBeCloseTo(expected, -0.5);
+
+    await page.mouse.wheel(0, -300);
+    await checkScreen(page, `link-preview-${place}`);
+    await chooseForMessage(page, "Line 10.", "Remove link previews");
+    await preview.waitFor({ state: "detached" });
+  },
+);

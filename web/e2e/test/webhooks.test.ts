@@ -15,13 +15,9 @@ test("an incoming webhook posts to a conversation until it is deleted", async ()
   const here = await Visitor.open(url);
   const { page } = here;
   const dialog = page.getByRole("dialog");
-  await here.openSignedIn(await account(url, "Ann"));
-  await page.getByRole("button", { name: "New conversation" }).click();
-  await page.getByRole("menuitem", { name: "New private group" }).click();
-  await dialog.getByLabel("Name", { exact: true }).fill("Builds");
-  await dialog.getByRole("button", { name: "Create", exact: true }).click();
-  await page.getByRole("heading", { name: "Builds" }).waitFor();
-
+  const ann = await account(url, "Ann");
+  const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Builds" });
+  await here.openSignedIn(ann, `/r/${roomId}`);
   await openDetails(page);
   await details(page).getByRole("button", { name: "Add an incoming webhook" }).click();
   await dialog.getByLabel("Webhook name").fill("Tanuki CI");
@@ -104,7 +100,7 @@ test("shows who acknowledged an alert", async () => {
 test("accepts the payloads of the examples", async () => {
   const here = await Visitor.open(url);
   const ann = await account(url, "Ann");
-  await here.openSignedIn(ann);
+  await here.storeSession(ann);
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Questions" });
   const { url: address } = await ann.api.makeWebhook(roomId, "Examples");
   const examples = new URL("../../../examples/webhook/", import.meta.url);
