@@ -96,7 +96,7 @@ trailer <</Root 1 0 R>>
 test("previews the first page of a PDF", async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   const { page } = visitor;
   await composer(page).waitFor();
@@ -117,10 +117,10 @@ test("previews the first page of a PDF", async () => {
 });
 
 /** Sets up a user with a throttled connection and a recipient. */
-async function slow(bytesPerSecond: number, options = {}) {
+async function slow(bytesPerSecond: number) {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(url, options);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   const { page } = visitor;
   await composer(page).waitFor();
@@ -157,7 +157,7 @@ async function sent(ken: Account, roomId: string): Promise<readonly string[]> {
 }
 
 test("resumes an upload after a reload and sends its message", async () => {
-  const { ken, roomId, page } = await slow(-1, WITH_SERVICE_WORKER);
+  const { ken, roomId, page } = await slow(-1);
   let release = () => {};
   const released = new Promise<void>((resolve) => {
     release = resolve;

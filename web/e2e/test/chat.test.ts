@@ -103,7 +103,7 @@ test("keeps three tabs of one user in sync", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const room = await direct(ann, ken);
-  const visitor = await Visitor.open(url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   const path = `/r/${room.roomId}`;
   await visitor.openSignedIn(ann, path);
   const first = visitor.page;
@@ -151,7 +151,7 @@ test("stays signed in when three tabs refresh the session at once", async () => 
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
-  const visitor = await Visitor.open(url);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   const path = `/r/${roomId}`;
   await visitor.openSignedIn(ann, path);
   const tabs = [visitor.page, await visitor.tab(path), await visitor.tab(path)];

@@ -1,17 +1,65 @@
-/** Runs the TypeScript client's calls for groups and moderation against a server, without a browser. */
+/** Runs the TypeScript client's calls for guests, groups and moderation against a server, without a browser. */
 
+import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
-import { account, registeredInBrowser } from "../src/accounts.js";
+import { once } from "node:events";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { KodamaClient, TokenSession } from "@kodama/client";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import WebSocket from "ws";
+import { type Account, account, direct } from "../src/accounts.js";
+import { API_KEY, KodamaServer } from "../src/server.js";
 
-const url = inject("url");
-const ann = await registeredInBrowser(url, inject("admin"));
+let server: KodamaServer;
+let ann: Account;
+
+beforeAll(async () => {
+  server = await KodamaServer.start();
+  ann = await account(server.url, "Ann"); // The first user is the administrator.
+});
+afterAll(async () => {
+  await server?.close();
+});
+
+const sessionOf = (token: string) =>
+  TokenSession.open({ baseUrl: server.url, token: async () => token });
 
 async function roomWithNewMember() {
-  const bob = await account(url, "Bob");
+  const bob = await account(server.url, "Bob");
   const { roomId } = await ann.api.createRoom({ roomType: "group", memberIds: [bob.userId] });
   return { bob, roomId };
 }
+
+test("the customer of the embedding example cannot find another customer", async () => {
+  const shop = spawn(
+    process.execPath,
+    [join(import.meta.dirname, "../../../examples/embed/backend.mjs")],
+    {
+      env: { KODAMA_URL: server.url, KODAMA_KEY: API_KEY, PORT: "0" },
+      stdio: ["ignore", "pipe", "inherit"],
+    },
+  );
+  onTestFinished(() => void shop.kill());
+  const [url] = await once(createInterface({ input: shop.stdout }), "line");
+  const signIn = async (name: string) =>
+    (await sessionOf(await (await fetch(`${url}/${name}/chat-token`)).text())).api;
+  const [seller, customer] = [await signIn("seller"), await signIn("customer")];
+  const created = await ann.api.admin.createUsers([{ username: "customer-2", guest: true }]);
+  const memberIds = created.map((user) => user.userId);
+  await seller.createRoom({ roomType: "channel", name: "Order 4712", memberIds });
+
+  expect(await seller.findUsers("customer-2")).toMatchObject([{ guest: true }]);
+  expect((await customer.findUsers("")).map((user) => user.username).sort()).toEqual([
+    "customer",
+    "seller",
+  ]);
+  expect(await customer.users(memberIds)).toEqual([]);
+  expect(await customer.channels()).toEqual([]);
+  await expect(customer.createRoom({ roomType: "direct", memberIds })).rejects.toMatchObject({
+    status: 422,
+  });
+});
 
 test("the client manages and mentions user groups", async () => {
   const { bob, roomId } = await roomWithNewMember();
@@ -21,7 +69,7 @@ test("the client manages and mentions user groups", async () => {
   await groups.update(groupId, { handle: "design", roomIds: [roomId] });
   await ann.api.sendMessage(roomId, { clientId: randomUUID(), content: "@design" });
 
-  expect((await groups.list({ query: "desig" })).groups).toMatchObject([{ roomIds: [roomId] }]);
+  expect((await groups.list({ query: "des" })).groups).toMatchObject([{ roomIds: [roomId] }]);
   expect(await bob.api.groups.mine()).toMatchObject([{ groupId }]);
   expect((await bob.api.groups.members(groupId)).users).toMatchObject([{ userId: bob.userId }]);
   expect((await bob.api.changes.message(roomId, 1)).groupMentions).toEqual([
@@ -31,7 +79,7 @@ test("the client manages and mentions user groups", async () => {
   await groups.removeMember(groupId, bob.userId);
   expect((await groups.members(groupId)).users).toEqual([]);
   await groups.delete(groupId);
-  expect((await bob.api.groups.list()).groups.map((group) => group.groupId)).not.toContain(groupId);
+  expect((await bob.api.groups.list()).groups).toEqual([]);
 });
 
 test("the client reports a message, deletes it and bans its author", async () => {
@@ -44,13 +92,42 @@ test("the client reports a message, deletes it and bans its author", async () =>
   await admin.reports.setState(reportId, "closed");
   await moderation.ban(roomId, bob.userId);
 
-  expect((await admin.reports.list({ state: "closed" })).reports).toContainEqual(
-    expect.objectContaining({ reportId, content: "Buy now" }),
-  );
+  expect((await admin.reports.list({ state: "closed" })).reports).toMatchObject([
+    { reportId, content: "Buy now" },
+  ]);
   expect((await ann.api.changes.message(roomId, 1)).messageType).toBe("deleted");
   expect(await moderation.bans(roomId)).toEqual([{ userId: bob.userId }]);
   await moderation.unban(roomId, bob.userId);
   expect(await moderation.bans(roomId)).toEqual([]);
+});
+
+test("the outbox reports slow mode, blocked words and blocks, and keeps sending", async () => {
+  const { bob, roomId } = await roomWithNewMember();
+  const directId = (await direct(ann, bob)).roomId;
+  await ann.api.updateRoom(roomId, { slowModeS: 21_600 });
+  await ann.api.admin.changeSettings({ blockedWords: ["casino"] });
+  const client = new KodamaClient({
+    session: await sessionOf(bob.token),
+    webSocket: WebSocket as unknown as typeof globalThis.WebSocket,
+  });
+  onTestFinished(() => client.close());
+  client.start();
+  const send = (room: string, text: string) => client.acked(client.send(room, text).clientId);
+
+  await send(roomId, "first");
+  await expect(send(roomId, "second")).rejects.toMatchObject({
+    code: "not_allowed",
+    retryAfterMs: expect.any(Number),
+  });
+  await expect(send(directId, "Casino")).rejects.toMatchObject({ code: "bad_request" });
+  await ann.api.moderation.block(bob.userId);
+  expect(await ann.api.moderation.blockedUsers()).toMatchObject([{ userId: bob.userId }]);
+  await expect(send(directId, "hello")).rejects.toMatchObject({
+    code: "not_allowed",
+    retryAfterMs: undefined,
+  });
+  await ann.api.moderation.unblock(bob.userId);
+  await expect(send(directId, "hello again")).resolves.toBeUndefined();
 });
 
 test("the client reports that LDAP is not configured", async () => {

@@ -1,6 +1,14 @@
 import { expect, inject, test } from "vitest";
 import { account, direct, stored } from "../src/accounts.js";
-import { composer, delivery, messages, sidebar, signOut, Visitor } from "../src/browser.js";
+import {
+  composer,
+  delivery,
+  messages,
+  sendMessage,
+  sidebar,
+  signOut,
+  Visitor,
+} from "../src/browser.js";
 
 const url = inject("url");
 
@@ -49,6 +57,21 @@ test("does not send on the Enter that commits an IME composition, but on the nex
   await delivery(page, "日本語です", "acked").waitFor();
   expect(await composer(page).inputValue()).toBe("");
   expect(await stored()).toEqual(["日本語です"]);
+});
+
+test("renders HTML in a message as text", async () => {
+  const { page } = await conversation();
+
+  await sendMessage(
+    page,
+    "<img src=x onerror=\"document.title='owned'\"> **bold** [x](javascript:alert(1))",
+  );
+
+  await delivery(page, "<img", "acked").waitFor();
+  expect(await messages(page).locator("img").count()).toBe(0);
+  expect(await messages(page).locator("a").count()).toBe(0);
+  expect(await messages(page).locator("strong").textContent()).toBe("bold");
+  expect(await page.title()).not.toBe("owned");
 });
 
 test("keeps a draft across a reload", async () => {

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { StreamWriter, TokenSession } from "@kodama/client";
+import { StreamWriter } from "@kodama/client";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { account, registeredInBrowser } from "../src/accounts.js";
 import { botRoom } from "../src/bot-room.js";
@@ -187,27 +187,4 @@ test("the widget replaces the placeholder of a streamed answer with its final te
   await writer.finish();
   await room.getByText("Run the script.").waitFor();
   expect(await room.getByText("Writing…").count()).toBe(0);
-});
-
-test("the customer of the embedding example cannot find another customer", async () => {
-  const signIn = async (name: string) => {
-    const token = async () => (await fetch(`${url}/${name}/chat-token`)).text();
-    return (await TokenSession.open({ baseUrl: inject("url"), token })).api;
-  };
-  const admin = await registeredInBrowser(inject("url"), inject("admin"));
-  const [seller, customer] = [await signIn("seller"), await signIn("customer")];
-  const created = await admin.api.admin.createUsers([{ username: "customer-2", guest: true }]);
-  const memberIds = created.map((user) => user.userId);
-  await seller.createRoom({ roomType: "channel", name: "Order 4712", memberIds });
-
-  expect(await seller.findUsers("customer-2")).toMatchObject([{ guest: true }]);
-  expect((await customer.findUsers("")).map((user) => user.username).sort()).toEqual([
-    "customer",
-    "seller",
-  ]);
-  expect(await customer.users(memberIds)).toEqual([]);
-  expect(await customer.channels()).toEqual([]);
-  await expect(customer.createRoom({ roomType: "direct", memberIds })).rejects.toMatchObject({
-    status: 422,
-  });
 });

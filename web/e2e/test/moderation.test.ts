@@ -1,7 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { KodamaClient, TokenSession } from "@kodama/client";
-import { expect, inject, onTestFinished, test } from "vitest";
-import WebSocket from "ws";
+import { expect, inject, test } from "vitest";
 import { account, direct, registeredInBrowser, sendMany } from "../src/accounts.js";
 import {
   button,
@@ -143,12 +141,10 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   expect(await composer(member).inputValue()).toBe("Second");
 });
 
-async function clearBlockedWords(): Promise<void> {
-  await admin.api.admin.changeSettings({ blockedWords: [] });
-}
-
-test("a blocked word rejects a message and an edit, and both keep their text", async () => {
-  onTestFinished(clearBlockedWords);
+test("a blocked word rejects a message and an edit, and both keep their text", async (context) => {
+  context.onTestFinished(
+    async () => void (await admin.api.admin.changeSettings({ blockedWords: [] })),
+  );
   const { ann, path } = await channel();
   const settings = await open(admin, "/manage");
   await settings.getByRole("radio", { name: "Settings" }).click();
@@ -173,34 +169,4 @@ test("a blocked word rejects a message and an edit, and both keep their text", a
   await page.getByRole("log").getByRole("textbox").fill("このぞるぶらめ");
   await page.keyboard.press("Enter");
   await message(page, "このぞるぶらめ").getByText("contains a blocked word").waitFor();
-});
-
-test("the outbox reports slow mode, blocked words and blocks, and keeps sending", async () => {
-  onTestFinished(clearBlockedWords);
-  const { ann, ken, roomId } = await channel();
-  const directId = (await direct(ann, ken)).roomId;
-  await ann.api.updateRoom(roomId, { slowModeS: 21_600 });
-  await admin.api.admin.changeSettings({ blockedWords: ["casino"] });
-  const client = new KodamaClient({
-    session: await TokenSession.open({ baseUrl: url, token: async () => ken.token }),
-    webSocket: WebSocket as unknown as typeof globalThis.WebSocket,
-  });
-  onTestFinished(() => client.close());
-  client.start();
-  const send = (room: string, text: string) => client.acked(client.send(room, text).clientId);
-
-  await send(roomId, "first");
-  await expect(send(roomId, "second")).rejects.toMatchObject({
-    code: "not_allowed",
-    retryAfterMs: expect.any(Number),
-  });
-  await expect(send(directId, "Casino")).rejects.toMatchObject({ code: "bad_request" });
-  await ann.api.moderation.block(ken.userId);
-  expect(await ann.api.moderation.blockedUsers()).toMatchObject([{ userId: ken.userId }]);
-  await expect(send(directId, "hello")).rejects.toMatchObject({
-    code: "not_allowed",
-    retryAfterMs: undefined,
-  });
-  await ann.api.moderation.unblock(ken.userId);
-  await expect(send(directId, "hello again")).resolves.toBeUndefined();
 });

@@ -23,7 +23,7 @@ const editor = (page: Page) => page.getByRole("textbox", { name: "Edit the messa
 const banner = (page: Page) => page.getByRole("region", { name: "Unsent text" });
 
 /** Opens a room of Ken's as Ann, with the editor open on her only message. */
-async function startEditing(options = {}) {
+async function startEditing() {
   const { roomId } = await ken.api.createRoom({
     roomType: "group",
     name: "Plans",
@@ -32,7 +32,7 @@ async function startEditing(options = {}) {
   await ann.api.sendMessage(roomId, { clientId: randomUUID(), content: "At nine" });
   // A row below the editor, which its suggestions must cover.
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "Fine\n".repeat(8) });
-  const visitor = await Visitor.open(url, options);
+  const visitor = await Visitor.open(url, WITH_SERVICE_WORKER);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   const { page } = visitor;
   await message(page, "At nine").waitFor();
@@ -64,7 +64,7 @@ test("keeps an edit through a reload and a conflict with another device", async 
 });
 
 test("recovers rejected text in an archived room and after the room is deleted", async () => {
-  const { page, roomId } = await startEditing(WITH_SERVICE_WORKER);
+  const { page, roomId } = await startEditing();
   await page.context().setOffline(true);
   await page.getByTestId("connection").waitFor();
   await editor(page).fill("My edit");

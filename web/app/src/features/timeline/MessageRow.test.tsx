@@ -56,16 +56,6 @@ beforeEach(() => {
 });
 
 describe("MessageRow", () => {
-  it("renders HTML in a message as text", () => {
-    const content = `<img src=x onerror="document.title='owned'"> **bold** [x](javascript:alert(1))`;
-    show([message(1, { userId: SELF, content })]);
-    const row = screen.getByRole("article");
-    expect(row).toHaveTextContent("<img");
-    expect(row.querySelector("img, a")).toBeNull();
-    expect(row.querySelector("strong")?.textContent).toBe("bold");
-    expect(document.title).not.toBe("owned");
-  });
-
   it("collapses a blocked user's message until the reader shows it", () => {
     const { store } = show([message(1)]);
     act(() => store.setState({ blocked: new Set([OTHER]) }));
