@@ -17,8 +17,14 @@ import org.junit.jupiter.api.Order;
  */
 public final class CurrentCluster {
 
+  /** Classes that share the highly available cluster. */
+  public static final int REDUNDANT = Order.DEFAULT + 10;
+
+  /** A class that needs only the brokers of that cluster and leaves one stopped. */
+  public static final int BROKERS = REDUNDANT + 1;
+
   /** Classes that share PostgreSQL with standbys. */
-  public static final int STANDBYS = Order.DEFAULT + 10;
+  public static final int STANDBYS = BROKERS + 1;
 
   /** Classes that share the Kodama cluster and stop none of its nodes. */
   public static final int INTACT = STANDBYS + 1;
@@ -28,6 +34,9 @@ public final class CurrentCluster {
 
   /** Classes that stop and restart nodes of the Kodama cluster. */
   public static final int FAULTS = FIRST_FAULTS + 1;
+
+  /** A class that leaves nodes of the Kodama cluster stopped. */
+  public static final int LAST_FAULTS = FAULTS + 1;
 
   private record Running(Object cluster, Runnable stop, Path folder) {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.client.http.ProblemException;
+import io.kodama.core.ingest.rabbit.TestBroker;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Requires({Program.RABBITMQ, Program.REDIS})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(TestBroker.ORDER)
 class ClusterCallProtocolIT extends CallProtocolContractTest {
 
   @TempDir private static Path folder;

@@ -10,6 +10,7 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.PersonChange;
 import io.kodama.client.http.Session;
 import io.kodama.client.raw.RawConnection;
+import io.kodama.core.ingest.rabbit.TestBroker;
 import io.kodama.feature.scim.ScimClient;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.Program;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a gateway, an API server and a worker that share only the cluster's backing services. */
 @Tag("system")
 @Requires({Program.RABBITMQ, Program.REDIS})
+@Order(TestBroker.ORDER)
 class ClusterServersIT {
 
   private static final String PASSWORD = "correct horse battery";

@@ -3,6 +3,7 @@ package io.kodama.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.core.ingest.rabbit.TestBroker;
 import io.kodama.feature.streams.TestStream;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.Program;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Requires({Program.RABBITMQ, Program.REDIS})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Order(TestBroker.ORDER)
 class ClusterStreamProtocolIT extends StreamProtocolContractTest {
 
   @TempDir private static Path folder;

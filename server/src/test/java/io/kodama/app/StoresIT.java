@@ -26,7 +26,7 @@ class StoresIT {
   void shouldSuggestFixWhenDatabaseIsUnreachable() {
     PostgresServer postgres = PostgresServer.temporary(folder);
 
-    assertThatThrownBy(() -> open(postgres, Duration.ofMillis(100)))
+    assertThatThrownBy(() -> open(postgres, Duration.ofMillis(250)))
         .isInstanceOf(StartupException.class)
         .hasMessage(
             "PostgreSQL at %s cannot be reached (Connection refused). Start it, or correct db.url.",
@@ -55,8 +55,7 @@ class StoresIT {
   private static CoreStores open(PostgresServer postgres, Duration timeout)
       throws StartupException {
     return DatabaseStartup.open(
-        new DbConfig(
-            postgres.jdbcUrl() + "?loginTimeout=5", postgres.user(), "", 4, Duration.ofSeconds(10)),
+        new DbConfig(postgres.jdbcUrl() + "?loginTimeout=5", postgres.user(), "", 4, timeout),
         timeout,
         () -> 1);
   }

@@ -24,6 +24,8 @@ public record TestBackingServices(RedisServer redis, DbConfig database) implemen
         new TestBackingServices(
             RedisServer.temporary(folder.resolve("redis")), TestPostgres.databaseWithSchema());
     services.redis.start();
+    // With a Redis that started recently, each server waits five seconds for its node number.
+    services.redis.execute("SET kodama:ids:since 0", 3);
     return services;
   }
 

@@ -14,6 +14,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -35,15 +39,29 @@ public final class TestServers {
         Path folder = Files.createTempDirectory("kodama-test-server");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder)));
         try (Server _ = Server.start(config(folder, Map.of()))) {
-          TestPostgres.lowerLoginCost(RunningPostgres.find(folder).orElseThrow());
+          prepareTemplate(folder);
         }
         Files.delete(folder.resolve("keys.json"));
         return folder;
       } catch (IOException e) {
         throw new UncheckedIOException(e);
-      } catch (StartupException e) {
+      } catch (StartupException | SQLException e) {
         throw new IllegalStateException(e);
       }
+    }
+  }
+
+  /** Makes the running database of a data directory cheap to copy, back up and connect to. */
+  public static void prepareTemplate(Path folder) throws IOException, SQLException {
+    RunningPostgres postgres = RunningPostgres.find(folder).orElseThrow();
+    TestPostgres.lowerLoginCost(postgres);
+    try (Connection connection =
+            DriverManager.getConnection(postgres.jdbcUrl(), postgres.user(), postgres.password());
+        Statement sql = connection.createStatement()) {
+      sql.execute("ALTER DATABASE template0 IS_TEMPLATE false");
+      sql.execute("DROP DATABASE template0");
+      // Backups then omit the WAL of initdb.
+      sql.execute("SELECT pg_switch_wal()");
     }
   }
 

@@ -14,9 +14,11 @@ import io.kodama.testing.Requires;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(DeploymentResolver.class)
 @Tag("system")
 @Tag("cluster")
-@Order(CurrentCluster.FAULTS)
+@Order(CurrentCluster.LAST_FAULTS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class ClusterCrashIT {
 
@@ -65,6 +68,7 @@ class ClusterCrashIT {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // leaves two nodes stopped
   void shouldSurviveUpstreamCrashesBehindNginx() throws Exception {
     List<URI> nginx = List.of(cluster.api());
     try (TestConversation conversation =
@@ -73,10 +77,6 @@ class ClusterCrashIT {
       node("gateway-2").kill();
       conversation.awaitMessages(MESSAGES_PER_PHASE);
       conversation.stopAndVerify();
-    } finally {
-      node("api-1").launch();
-      node("gateway-2").start();
-      node("api-1").awaitReady();
     }
   }
 

@@ -101,6 +101,19 @@ class ClusterPushIT {
     assertThat(http.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(204);
   }
 
+  /** Moves the leases back by their duration, so that those of a killed process have expired. */
+  private void expireLeases() {
+    // SKIP LOCKED avoids deadlocks with the running notifiers.
+    String updates =
+        """
+    UPDATE followers SET taken_until = taken_until - interval '1 minute'
+    WHERE ctid IN (SELECT ctid FROM followers WHERE taken_until > now() FOR UPDATE SKIP LOCKED);
+    UPDATE push_notices SET due_at = due_at - interval '1 minute'
+    WHERE ctid IN (SELECT ctid FROM push_notices WHERE due_at > now() FOR UPDATE SKIP LOCKED)
+    """;
+    cluster.parts().postgres().sql(updates, Duration.ofMinutes(1));
+  }
+
   private void awaitBody(TestUser user, String ending) {
     await()
         .untilAsserted(
@@ -150,6 +163,7 @@ class ClusterPushIT {
       ClusterComponent notifier = cluster.parts().component("api-" + round);
       notifier.kill();
       notifier.start();
+      expireLeases();
     }
 
     await()

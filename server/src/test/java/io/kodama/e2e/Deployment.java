@@ -53,15 +53,7 @@ interface Deployment extends AutoCloseable {
     settings.put("push.webhook-url", "http://127.0.0.1:" + PUSH_PORT + "/");
     settings.put("push.webhook-secret", "sixteen characters and more");
     settings.put("push.pause", "1s");
-    return started(LocalCluster.temporary(folder, ServerProgram.underTest(), 1, settings));
-  }
-
-  /** Starts a cluster in which every component is redundant. */
-  static Cluster highlyAvailable(Path folder) {
-    return started(LocalCluster.highlyAvailable(folder, ServerProgram.underTest(), SETTINGS));
-  }
-
-  private static Cluster started(LocalCluster cluster) {
+    LocalCluster cluster = LocalCluster.temporary(folder, ServerProgram.underTest(), 1, settings);
     try {
       cluster.up();
     } catch (RuntimeException e) {

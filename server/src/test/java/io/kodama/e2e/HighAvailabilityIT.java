@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.CurrentCluster;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.ProblemException;
 import io.kodama.client.http.Room;
@@ -13,20 +14,20 @@ import io.kodama.local.ClusterComponent;
 import io.kodama.local.LocalCluster;
 import io.kodama.local.PostgresGroup;
 import io.kodama.local.PostgresServer;
+import io.kodama.local.RabbitNode;
 import io.kodama.local.RedisServer;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests failover in a fully redundant cluster. The conversation continues when a service node is
@@ -35,22 +36,25 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("cluster")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
+@Order(CurrentCluster.REDUNDANT)
 class HighAvailabilityIT {
 
   private static final int MESSAGES_PER_PHASE = 100;
   private static final Duration SQL_TIMEOUT = Duration.ofSeconds(60);
 
-  @TempDir private static Path folder;
   private static Deployment.Cluster cluster;
 
   @BeforeAll
   static void start() {
-    cluster = Deployment.highlyAvailable(folder);
+    cluster = new Deployment.Cluster(RedundantCluster.shared());
+    cluster.parts().up();
   }
 
   @AfterAll
-  static void stop() {
-    cluster.close();
+  static void stopAllButBrokers() {
+    cluster.parts().components().reversed().stream()
+        .filter(node -> !(node instanceof RabbitNode))
+        .forEach(ClusterComponent::kill);
   }
 
   private static TestConversation conversation() {
@@ -133,7 +137,9 @@ class HighAvailabilityIT {
     List<RawConnection> held = connect(team, "early");
     try (TestConversation conversation =
         new TestConversation(TestUsers.of(cluster, 3), nginx).start(MESSAGES_PER_PHASE)) {
-      LocalCluster grown = cluster.parts().scale(3, 1, 1, line -> {});
+      // The first progress report precedes the reload of nginx.
+      conversation.slowDown();
+      LocalCluster grown = cluster.parts().scale(3, 1, 1, _ -> conversation.speedUp());
       List<RawConnection> late = connect(team, "late");
       assertThat(late).anyMatch(connection -> isAt(connection, "gateway-3"));
       conversation.awaitMessages(MESSAGES_PER_PHASE);

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
@@ -33,7 +34,7 @@ final class TestConversation implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
   /** At the full rate, messages would take most of the CPU time from a starting process. */
-  private static final long STARTUP_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long SLOW_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /** Shorter than the default, because the test waits for it. */
   private static final Backoff RECONNECT_BACKOFF =
@@ -42,10 +43,14 @@ final class TestConversation implements AutoCloseable {
   /** A user with this many pending acks stops sending until some arrive. */
   private static final int MAX_PENDING = 40;
 
+  /** A user who has yet to receive this many messages sends at the lower rate. */
+  private static final int MAX_BACKLOG = 400;
+
   private final TestUsers team;
   private final String room;
   private final List<Participant> participants = new ArrayList<>();
   private final AtomicBoolean running = new AtomicBoolean(true);
+  private final AtomicInteger sent = new AtomicInteger();
   private volatile long pauseNanos = PAUSE_NANOS;
 
   /** Includes every user of the team, spreading their initial connections across the gateways. */
@@ -87,8 +92,10 @@ final class TestConversation implements AutoCloseable {
       while (running.get()) {
         if (client.pending() < MAX_PENDING) {
           acks.add(client.send(room, "n" + i++).toCompletableFuture());
+          sent.incrementAndGet();
         }
-        LockSupport.parkNanos(pauseNanos);
+        boolean isBehind = sent.get() - received.size() >= MAX_BACKLOG;
+        LockSupport.parkNanos(isBehind ? SLOW_PAUSE_NANOS : pauseNanos);
       }
     }
 
@@ -123,9 +130,17 @@ final class TestConversation implements AutoCloseable {
 
   /** Starts stopped nodes together. Users send at a lower rate until all nodes are ready. */
   void startNodes(ClusterComponent... nodes) {
-    pauseNanos = STARTUP_PAUSE_NANOS;
+    slowDown();
     List.of(nodes).forEach(ClusterComponent::launch);
     List.of(nodes).forEach(ClusterComponent::awaitReady);
+    speedUp();
+  }
+
+  void slowDown() {
+    pauseNanos = SLOW_PAUSE_NANOS;
+  }
+
+  void speedUp() {
     pauseNanos = PAUSE_NANOS;
     participants.forEach(participant -> LockSupport.unpark(participant.thread));
   }
@@ -133,23 +148,22 @@ final class TestConversation implements AutoCloseable {
   /** Stops sending, waits for the last acks and messages, and verifies the guarantees. */
   void stopAndVerify() throws InterruptedException {
     running.set(false);
-    int sent = 0;
+
     for (Participant participant : participants) {
       participant.thread.join();
       CompletableFuture.allOf(participant.acks.toArray(CompletableFuture<?>[]::new))
           .orTimeout(RECOVERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
           .join();
       assertThat(participant.acked()).isEqualTo(participant.acks.size());
-      sent += participant.acks.size();
     }
-    int total = sent;
+    int total = sent.get();
     await("every user has received every message")
         .atMost(RECOVERY_TIMEOUT)
         .until(() -> participants.stream().allMatch(user -> user.received.size() >= total));
-    await("everything acked is in the history")
-        .atMost(RECOVERY_TIMEOUT)
-        .until(() -> team.history(team.user(0), room).size() >= total);
-    List<Message> history = team.history(team.user(0), room);
+    List<Message> history =
+        await("everything acked is in the history")
+            .atMost(RECOVERY_TIMEOUT)
+            .until(() -> team.history(team.user(0), room), all -> all.size() >= total);
     assertThat(history)
         .extracting(Message::seq)
         .isEqualTo(LongStream.rangeClosed(1, total).boxed().toList());

@@ -1,5 +1,6 @@
 package io.kodama.releases;
 
+import io.kodama.app.TestServers;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
 import io.kodama.platform.db.embedded.PostgresDirectory;
 import io.kodama.platform.db.embedded.RunningPostgres;
@@ -30,18 +31,8 @@ public final class ReleasedDataDirectories {
   /** Creates an empty database in a directory, as the template for all others. */
   public ReleasedDataDirectories(Path template) throws IOException, SQLException {
     this.template = template;
-    try (EmbeddedPostgres postgres = startWithoutFsync(template);
-        Connection connection = connect(template)) {
-      ArchiveDatabase database = new ArchiveDatabase(connection);
-      // By default, the driver computes 4,096 HMACs for every connection.
-      database.execute(
-          "SET scram_iterations = 1; ALTER ROLE CURRENT_USER PASSWORD '%s'"
-              .formatted(postgres.password()));
-      // This unused database would be part of each copy and pre-upgrade backup.
-      database.execute("ALTER DATABASE template0 IS_TEMPLATE false");
-      database.execute("DROP DATABASE template0");
-      // Backups then omit the WAL of initdb.
-      database.execute("SELECT pg_switch_wal()");
+    try (var _ = startWithoutFsync(template)) {
+      TestServers.prepareTemplate(template);
     }
   }
 

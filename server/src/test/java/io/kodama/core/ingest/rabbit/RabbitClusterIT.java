@@ -2,69 +2,58 @@ package io.kodama.core.ingest.rabbit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.CurrentCluster;
 import io.kodama.core.ingest.IngestConfig;
-import io.kodama.local.Epmd;
+import io.kodama.e2e.RedundantCluster;
 import io.kodama.local.RabbitNode;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a three-node RabbitMQ cluster, which must tolerate the loss of any node. */
 @Tag("system")
 @Tag("cluster")
 @Requires(Program.RABBITMQ)
+@Order(CurrentCluster.BROKERS)
 class RabbitClusterIT {
 
-  /** One partition per node. Each node leads one queue, so any node that dies was a leader. */
+  private static final String VHOST = "ingest";
+
+  /** One partition per node. */
   private static final int PARTITIONS = 3;
 
   private static final IngestConfig CONFIG =
       new IngestConfig(PARTITIONS, 100_000, 16 << 20, 100, 64 * 1024, Duration.ofSeconds(60));
 
-  private final Metrics metrics = new Metrics();
-  private final Epmd epmd;
-  private final List<RabbitNode> nodes;
-
-  RabbitClusterIT(@TempDir Path folder) {
-    List<RabbitNode.Ports> ports = RabbitNode.freePorts(3);
-    epmd = new Epmd(folder.resolve("epmd"), RabbitNode.freePorts(1).getFirst().amqp());
-    nodes =
-        IntStream.range(0, 3)
-            .mapToObj(i -> new RabbitNode("rabbit" + i, folder.resolve("r" + i), epmd, ports, i))
-            .toList();
-  }
+  @AutoClose private final Metrics metrics = new Metrics();
+  private final List<RabbitNode> nodes = RedundantCluster.shared().rabbits();
+  private final RabbitNode lost = nodes.getFirst();
 
   @BeforeEach
   void start() {
-    epmd.start();
     nodes.forEach(RabbitNode::launch);
     nodes.forEach(RabbitNode::awaitReady);
-  }
-
-  @AfterEach
-  void stop() {
-    metrics.close();
-    nodes.forEach(RabbitNode::kill);
-    epmd.close();
+    lost.rabbitmqctl("add_vhost", VHOST);
+    lost.rabbitmqctl("set_permissions", "-p", VHOST, "kodama", ".*", ".*", ".*");
   }
 
   @Test
   void shouldLoseNothingAndKeepOrderWhenANodeIsKilled() throws Exception {
-    List<String> urls = nodes.stream().map(RabbitNode::uri).toList();
+    List<String> urls = nodes.stream().map(node -> node.uri() + "/" + VHOST).toList();
     RabbitIngestLog log = RabbitIngestLog.connect(urls, CONFIG, 8, "test", _ -> {}, metrics);
+    String leaders = lost.rabbitmqctl("list_queues", "-p", VHOST, "name", "leader");
     try (IngestTraffic traffic = new IngestTraffic(log, 6)) {
+      assertThat(leaders).containsPattern("ingest\\.\\d\\s+" + lost.nodeName());
       traffic.work();
       traffic.awaitDurable(1000);
-      nodes.get(0).kill();
+      lost.kill();
       traffic.awaitDurable(1000);
       traffic.stopAndVerify();
       assertThat(log.isReady()).isTrue();

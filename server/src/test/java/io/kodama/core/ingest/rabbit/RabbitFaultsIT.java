@@ -27,12 +27,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the ingest log under broker and network faults. */
 @Tag("system")
 @Requires(Program.RABBITMQ)
+@Order(TestBroker.ORDER)
 class RabbitFaultsIT {
 
   private static final int PARTITIONS = 2;

@@ -13,12 +13,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 
 /**
  * The RabbitMQ that the tests of one JVM share. A test that pauses, kills or reconfigures it must
  * restore it.
  */
 public final class TestBroker {
+
+  /** The {@link Order} of its system tests: late, because an idle broker uses CPU time. */
+  public static final int ORDER = Order.DEFAULT + 1;
 
   /** An operation that runs on a separate channel. */
   interface ChannelOperation<T> {

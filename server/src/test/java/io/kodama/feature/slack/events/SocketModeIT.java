@@ -9,6 +9,7 @@ import io.kodama.app.Server;
 import io.kodama.app.TestBackingServices;
 import io.kodama.app.TestServers;
 import io.kodama.app.api.ApiUser;
+import io.kodama.core.ingest.rabbit.TestBroker;
 import io.kodama.feature.slack.SlackBot;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.Program;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests Socket Mode in a cluster. Users call one node, and bots connect to another. */
 @Tag("system")
 @Requires({Program.REDIS, Program.RABBITMQ})
+@Order(TestBroker.ORDER)
 class SocketModeIT {
 
   @TempDir private static Path folder;

@@ -20,6 +20,7 @@ class S3FolderIT {
   void shouldStoreFilesByNameAndIsolatePrefixes() throws Exception {
     String prefix = UUID.randomUUID().toString();
     Path file = Files.write(drafts.resolve("file"), new byte[(16 << 20) + 5]);
+    Path small = Files.write(drafts.resolve("small"), new byte[5]);
     try (S3Folder folder =
             new S3Folder(TestS3Server.config(TestS3Server.port(), prefix, drafts), new Metrics());
         S3Folder other =
@@ -27,9 +28,9 @@ class S3FolderIT {
                 TestS3Server.config(TestS3Server.port(), prefix + "2", drafts), new Metrics())) {
       assertThat(folder.list()).isEmpty();
 
-      folder.put("monday.tar.gz", file);
+      folder.put("monday.tar.gz", small);
       folder.put("tuesday.tar.gz", file);
-      other.put("monday.tar.gz", file);
+      other.put("monday.tar.gz", small);
       folder.delete("monday.tar.gz");
 
       assertThat(folder.list()).extracting(Entry::name).containsExactly("tuesday.tar.gz");

@@ -2,10 +2,12 @@ package io.kodama.platform.db.embedded;
 
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -67,15 +69,17 @@ final class OlderPostgres {
     }
   }
 
+  /** Extracts the binaries once, because that takes seconds, and copies them into a directory. */
   private static Path binaries(PostgresDirectory folder) throws IOException {
-    Path archive = folder.path().resolve(PostgresBinaries.ARCHIVE);
+    Path cache = BINARIES.resolveSibling("");
     try (JarFile jar = new JarFile(BINARIES.toFile());
         InputStream in = jar.getInputStream(jar.getEntry("postgres-linux-x86_64.txz"))) {
-      Files.copy(in, archive);
+      Files.copy(in, cache.resolve(PostgresBinaries.ARCHIVE), StandardCopyOption.REPLACE_EXISTING);
     }
-    Path bin = PostgresBinaries.find(folder.path(), "17").orElseThrow();
-    Files.delete(archive);
-    return bin;
+    Path extracted = PostgresBinaries.find(cache, "17").orElseThrow().resolveSibling("");
+    Path copy = folder.path().resolve(extracted.getFileName());
+    FileTree.copy(extracted, copy);
+    return copy.resolve("bin");
   }
 
   private static void write(RunningPostgres address, int messages) throws SQLException {

@@ -18,10 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Requires(Program.RABBITMQ)
+@Order(TestBroker.ORDER)
 class RabbitNotificationQueueIT extends NotificationQueueContractTest {
 
   private final TestBroker broker = TestBroker.shared();
