@@ -18,7 +18,17 @@ bootstrap() { # bootstrap ARCHIVE
     --format=tar bookworm "$1" >"$work/log" 2>&1 || fail "mmdebstrap could not create a Debian system: $(tail -n 20 "$work/log")"
 }
 
-# The system is cached until the function above changes, or for a week, so that the check follows Debian's updates.
+# apt reads its package lists on every call, and can install only the downloaded packages here.
+trim_package_lists() {
+  local list downloaded
+  downloaded=$(find "$root/var/cache/apt/archives" -name '*.deb' -printf ' %f' | sed 's/_[^ ]*/ /g')
+  for list in "$root"/var/lib/apt/lists/*_Packages; do
+    awk -v RS= -v ORS='\n\n' -v names="$downloaded" 'index(names, " " $2 " ")' "$list" >"$work/list"
+    mv "$work/list" "$list"
+  done
+}
+
+# The system is cached until the function bootstrap changes, or for a week, so that the check follows Debian's updates.
 create_machine() {
   local cache=${XDG_CACHE_HOME:-$HOME/.cache}/kodama archive
   archive=$cache/debian-$(dpkg --print-architecture)-$(declare -f bootstrap | sha256sum | cut -c 1-8).tar
@@ -31,6 +41,7 @@ create_machine() {
   mkdir "$root"
   tar --extract --numeric-owner --xattrs --xattrs-include='*' --file "$archive" --directory "$root" ||
     fail "the cached Debian system could not be unpacked. Delete $archive and try again."
+  trim_package_lists
   echo chat >"$root/etc/hostname"
   echo '127.0.0.1 localhost chat' >"$root/etc/hosts"
 }

@@ -8,7 +8,9 @@
 //   node user.mjs STATE relay              prints a username and a password for the TURN relay
 import assert from "node:assert/strict";
 import { createHash, randomUUID } from "node:crypto";
+import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import http from "node:http";
 import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
@@ -17,19 +19,20 @@ const PATIENCE_MS = 120_000;
 const [stateFile, command, ...operands] = process.argv.slice(2);
 let state = existsSync(stateFile) ? JSON.parse(readFileSync(stateFile, "utf8")) : {};
 
+// Uses node:http, because fetch needs several times the CPU time to load and to send a request.
 async function request(route, body, type = "application/json") {
   const deadline = Date.now() + PATIENCE_MS;
   for (;;) {
-    const response = await fetch(`${API}/${route}`, {
+    const outgoing = http.request(`${API}/${route}`, {
       method: body === undefined ? "GET" : "POST",
       headers: { "Content-Type": type, ...(state.token && { Authorization: `Bearer ${state.token}` }) },
-      body,
       signal: AbortSignal.timeout(PATIENCE_MS),
     });
-    const bytes = Buffer.from(await response.arrayBuffer());
-    if (response.ok) return bytes;
+    const [response] = await once(outgoing.end(body), "response");
+    const bytes = Buffer.concat(await response.toArray());
+    if (response.statusCode < 300) return bytes;
     // The default rate limit applies, as it does to any client.
-    assert(response.status === 429 && Date.now() < deadline, `${route}: ${response.status} ${bytes}`);
+    assert(response.statusCode === 429 && Date.now() < deadline, `${route}: ${response.statusCode} ${bytes}`);
     await sleep(200);
   }
 }
