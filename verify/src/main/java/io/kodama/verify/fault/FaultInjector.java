@@ -55,10 +55,10 @@ public final class FaultInjector {
    */
   public void runSequentially(FaultSchedule schedule, Duration timeLimit) {
     for (ScheduledFault scheduled : schedule.faults()) {
-      LockSupport.parkNanos(PAUSE_BETWEEN_FAULTS.toNanos());
-      if (now().compareTo(timeLimit) > 0) {
+      if (now().plus(PAUSE_BETWEEN_FAULTS).compareTo(timeLimit) > 0) {
         return;
       }
+      LockSupport.parkNanos(PAUSE_BETWEEN_FAULTS.toNanos());
       runExclusively(scheduled);
     }
   }

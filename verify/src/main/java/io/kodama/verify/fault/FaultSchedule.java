@@ -52,11 +52,11 @@ public record FaultSchedule(List<ScheduledFault> faults) {
     SplittableRandom random = new SplittableRandom(seed);
     List<ScheduledFault> faults = new ArrayList<>();
     List<FaultKind> deck = new ArrayList<>();
-    double last = Math.max(WARM_UP_SECONDS, seconds - Math.min(COOL_DOWN_SECONDS, seconds / 3.0));
+    double first = Math.clamp(seconds, 0, WARM_UP_SECONDS);
+    double last = Math.max(first, seconds - Math.min(COOL_DOWN_SECONDS, seconds / 3.0));
     double mean =
-        Math.clamp(
-            (last - WARM_UP_SECONDS) / kinds.size(), MIN_MEAN_GAP_SECONDS, MAX_MEAN_GAP_SECONDS);
-    double at = WARM_UP_SECONDS;
+        Math.clamp((last - first) / kinds.size(), MIN_MEAN_GAP_SECONDS, MAX_MEAN_GAP_SECONDS);
+    double at = first;
     while (at <= last && !kinds.isEmpty()) {
       if (deck.isEmpty()) {
         deck.addAll(kinds);

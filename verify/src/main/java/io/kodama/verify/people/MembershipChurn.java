@@ -41,6 +41,7 @@ final class MembershipChurn {
   /** Stops and waits until the guest is a member again. Returns false on timeout. */
   boolean stop(long millis) throws InterruptedException {
     stopping = true;
+    LockSupport.unpark(thread);
     return thread.join(Duration.ofMillis(millis));
   }
 

@@ -36,6 +36,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Drives all workloads against a server, from the first connection to the verdicts. Not
@@ -61,7 +67,8 @@ final class RunHarness implements AutoCloseable {
   private final FileWorkload files;
   private final ScheduledMessageWorkload scheduled;
   private final KodamaApi api;
-  private final List<String> problems = new ArrayList<>();
+  private final List<String> problems = new CopyOnWriteArrayList<>();
+  private final ExecutorService settling = Executors.newVirtualThreadPerTaskExecutor();
   private long began;
 
   RunHarness(RunConfig plan, Pace pace, URI server, String apiKey, List<ServerEndpoint> entries)
@@ -145,25 +152,26 @@ final class RunHarness implements AutoCloseable {
       throws InterruptedException {
     messages.stop();
     double seconds = (System.nanoTime() - began) / 1e9;
-    DeviceSupervisor supervisor = new DeviceSupervisor(world, population, api, devices);
-    expect(guests.stop(SETTLE_TIMEOUT.toSeconds()), "a guest could not be added again");
-    expect(http.stop(SETTLE_TIMEOUT.toSeconds()), "a message sent over HTTP was never accepted");
-    liveEvents.stop();
-    canaries.stop();
-    expect(supervisor.awaitAcks(SETTLE_TIMEOUT), "some messages received no response");
-    supervisor.readHistory(historyFile, SETTLE_TIMEOUT);
-    History history = History.read(historyFile);
-    supervisor.awaitCaughtUp(history, SETTLE_TIMEOUT);
-    expect(
-        liveEvents.awaitConvergence(SETTLE_TIMEOUT),
-        "retained values did not converge for all watchers");
-    expect(
-        changes.finish(SETTLE_TIMEOUT),
-        "some changes received no response or did not reach all devices");
-    checkFiles(storage);
-    expect(
-        scheduled.finish(SETTLE_TIMEOUT),
-        "some scheduled messages received no response or did not appear");
+    // These workloads have their own rooms and users, so they settle independently.
+    List<Future<?>> others =
+        List.of(
+            expectAsync(
+                () -> changes.finish(SETTLE_TIMEOUT),
+                "some changes received no response or did not reach all devices"),
+            expectAsync(
+                () -> files.finish(SETTLE_TIMEOUT, storage),
+                "some file operations received no response"),
+            expectAsync(
+                () -> scheduled.finish(SETTLE_TIMEOUT),
+                "some scheduled messages received no response or did not appear"));
+    History history = finishMessages();
+    for (Future<?> other : others) {
+      try {
+        other.get();
+      } catch (ExecutionException e) {
+        problems.add("failed to read the final state: " + e.getCause());
+      }
+    }
     scanStores(storage.store(), cassandraScanners);
     journal.write(Event.End::new);
     long lines = journal.written();
@@ -180,12 +188,20 @@ final class RunHarness implements AutoCloseable {
         problems);
   }
 
-  private void checkFiles(LocalFileStorageInspector storage) throws InterruptedException {
-    try {
-      expect(files.finish(SETTLE_TIMEOUT, storage), "some file operations received no response");
-    } catch (IOException e) {
-      problems.add("failed to inspect the files: " + e.getMessage());
-    }
+  private History finishMessages() throws InterruptedException {
+    DeviceSupervisor supervisor = new DeviceSupervisor(world, population, api, devices);
+    expect(guests.stop(SETTLE_TIMEOUT.toSeconds()), "a guest could not be added again");
+    expect(http.stop(SETTLE_TIMEOUT.toSeconds()), "a message sent over HTTP was never accepted");
+    liveEvents.stop();
+    canaries.stop();
+    expect(supervisor.awaitAcks(SETTLE_TIMEOUT), "some messages received no response");
+    supervisor.readHistory(historyFile, SETTLE_TIMEOUT);
+    History history = History.read(historyFile);
+    supervisor.awaitCaughtUp(history, SETTLE_TIMEOUT);
+    expect(
+        liveEvents.awaitConvergence(SETTLE_TIMEOUT),
+        "retained values did not converge for all watchers");
+    return history;
   }
 
   private void scanStores(PostgresTextScanner store, List<CassandraTextScanner> cassandraScanners)
@@ -200,6 +216,14 @@ final class RunHarness implements AutoCloseable {
     }
   }
 
+  private Future<?> expectAsync(Callable<Boolean> step, String problem) {
+    return settling.submit(
+        () -> {
+          expect(step.call(), problem);
+          return null;
+        });
+  }
+
   private void expect(boolean ok, String problem) {
     if (!ok) {
       problems.add(problem);
@@ -212,6 +236,7 @@ final class RunHarness implements AutoCloseable {
 
   @Override
   public void close() {
+    settling.shutdownNow();
     devices.forEach(SimulatedDevice::stop);
     changes.close();
     files.close();
