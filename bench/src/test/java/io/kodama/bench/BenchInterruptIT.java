@@ -56,6 +56,7 @@ class BenchInterruptIT {
   }
 
   @Test
+  @Tag("long")
   void shouldCleanUpWhenTerminatedWhileIdle() throws Exception {
     Path directory = Files.createDirectory(folder.resolve("resting"));
     Process tool =
@@ -70,6 +71,7 @@ class BenchInterruptIT {
   }
 
   @Test
+  @Tag("long")
   void shouldCleanUpWhenTerminatedDuringServerShutdown() throws Exception {
     Path directory = Files.createDirectory(folder.resolve("stopping"));
     Process tool = BenchRunner.start(directory, arguments("--users", "2", "--seconds", "1"));
