@@ -52,7 +52,7 @@ queue_system_tier() {
 queue_package_check() {
   $package || return 0
   enqueue old-package - - 0 deploy/package/checks/old-package # fills its cache while a slot waits for the Java build
-  enqueue package-check class-archive,old-package - 400 ./kodama package --check target/packages
+  enqueue package-check class-archive,old-package - 400 env PACKAGE_COMPRESSION_LEVEL=1 ./kodama package --check target/packages
 }
 
 queue_long_tier() { # the speed budgets need an idle machine

@@ -86,9 +86,7 @@ final class TestCassandra {
                   "-XX:+UnlockDiagnosticVMOptions",
                   "-XX:-BytecodeVerificationRemote",
                   "-XX:MetaspaceSize=256m",
-                  "-Dorg.apache.cassandra.disable_mbean_registration=true",
-                  // Killing a node does not lose the writes in the page cache.
-                  "-Dcassandra.skip_sync=true"));
+                  "-Dorg.apache.cassandra.disable_mbean_registration=true"));
       Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(nodes, folder)));
       nodes.forEach(CassandraNode::launch);
       nodes.forEach(CassandraNode::awaitReady);
