@@ -5,7 +5,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.runtime.ChangeSignal;
-import io.kodama.platform.runtime.HostResolver;
 import io.kodama.platform.telemetry.Metrics;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,11 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.FlywayException;
-import org.flywaydb.core.api.MigrationInfo;
-import org.flywaydb.core.api.MigrationInfoService;
-import org.flywaydb.core.api.MigrationState;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
@@ -117,51 +111,7 @@ public class Database implements AutoCloseable {
    * @param before receives the current version if an existing schema is about to change
    */
   public void migrate(Consumer<String> before) {
-    MigrationLockTimeout lockTimeout = new MigrationLockTimeout();
-    Flyway flyway =
-        Flyway.configure()
-            // Use separate connections, because a migration may exceed the statement timeout.
-            .dataSource(
-                new JdbcHostFilter(new HostResolver()).filter(config.url()),
-                config.user(),
-                config.password())
-            .locations("classpath:db/migration")
-            .ignoreMigrationPatterns("*:future")
-            .callbacks(lockTimeout)
-            .load();
-    try {
-      dataSource.requireSessionPooling();
-      MigrationInfoService migrations = flyway.info();
-      rejectNewerSchema(migrations);
-      if (migrations.pending().length > 0) {
-        if (!mayChangeSchema()) {
-          throw new OutdatedSchemaException(config.user());
-        }
-        MigrationInfo current = migrations.current();
-        if (current != null) {
-          before.accept(String.valueOf(current.getVersion()));
-        }
-        lockTimeout.retry(flyway::migrate);
-      }
-    } catch (FlywayException | SQLException e) {
-      throw new StoreUnavailableException("the schema migration failed: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StoreUnavailableException("the schema migration was interrupted", e);
-    }
-  }
-
-  private boolean mayChangeSchema() {
-    return query(Sql.of("may_change_schema")).single(row -> row.getBoolean(1));
-  }
-
-  private static void rejectNewerSchema(MigrationInfoService migrations) {
-    for (MigrationInfo applied : migrations.applied()) {
-      MigrationState state = applied.getState();
-      if (state == MigrationState.FUTURE_SUCCESS || state == MigrationState.FUTURE_FAILED) {
-        throw new NewerSchemaException(String.valueOf(applied.getVersion()));
-      }
-    }
+    new SchemaMigrator(this, config, dataSource).migrate(before);
   }
 
   /** Returns the value that is stored for a key, if any. */

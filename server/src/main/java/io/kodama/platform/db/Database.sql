@@ -1,7 +1,3 @@
--- name: may_change_schema
--- Whether the database user may create tables.
-SELECT has_schema_privilege(current_schema(), 'CREATE')
-
 -- name: find_installation_value
 SELECT value FROM installation WHERE key = :key
 

@@ -86,7 +86,8 @@ final class RetryingDataSource extends PGSimpleDataSource {
     }
   }
 
-  private Connection open() throws SQLException {
+  /** Opens a connection outside the pool, without retrying. */
+  Connection open() throws SQLException {
     return DriverManager.getConnection(reachable.filter(getUrl()), getUser(), getPassword());
   }
 

@@ -2,6 +2,7 @@ package io.kodama.platform.http;
 
 import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.HttpConfig;
+import io.kodama.platform.runtime.ClassPathFolder;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;

@@ -3,6 +3,7 @@ package io.kodama.platform.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.platform.config.AllowedOrigins;
+import io.kodama.platform.runtime.ClassPathFolder;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.kodama.platform.http;
+package io.kodama.platform.runtime;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Reads a class path directory, from a jar or the file system. The class loader cannot list
  * directories.
  */
-final class ClassPathFolder {
+public final class ClassPathFolder {
 
   private ClassPathFolder() {}
 
@@ -32,7 +32,7 @@ final class ClassPathFolder {
    * @param markerFile a file in the directory, used to locate it
    * @throws IllegalStateException if that file is missing, which indicates a broken build
    */
-  static Map<String, byte[]> read(String folder, String markerFile) {
+  public static Map<String, byte[]> read(String folder, String markerFile) {
     URL url = ClassPathFolder.class.getResource("/" + folder + "/" + markerFile);
     if (url == null) {
       throw new IllegalStateException(
