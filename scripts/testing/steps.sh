@@ -6,7 +6,7 @@ optimizing_jit='-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCod
 optimizing_jit+=' -XX:-DoEscapeAnalysis -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000'
 optimizing_jit+=' -XX:Tier4CompileThreshold=80000 -XX:Tier4BackEdgeThreshold=200000'
 
-data_template=$PWD/target/data-template
+data_template=$PWD/target/data-template aot_cache=$PWD/target/test-server.aot
 
 # Tests copy, sync and delete hundreds of data directories, which is much cheaper in memory.
 create_scratch_directory() {
@@ -82,10 +82,19 @@ archive_classes() {
   rm -rf "$data"
 }
 
+# Pays off only for the many servers of the system tier. The JVM options must match theirs.
+create_aot_cache() {
+  KODAMA_JAVA_OPTS=$(sed -n 's/.*<short.jvm>\(.*\)<.*/\1/p' pom.xml) "${tool[@]}" -cp deploy/local/target/classes:deploy/local/target/test-classes \
+    io.kodama.local.AotCacheTraining server/target/kodama.jar "$aot_cache"
+}
+
+with_aot_cache() { TEST_AOT_CACHE=$aot_cache "$@"; }
+
 # suite NAME NEEDS LOCK BUDGET RUNNER ARGUMENT…: queues a step that runs tests, once for each repetition. The runner gets the
 # step's name, because each step needs its own report files.
 suite() {
-  local run name=$1 lock=$3
+  local run name=$1 lock=$3 runner=("$5")
+  [ "$2" != aot-cache ] || runner=(with_aot_cache "$5")
   case $5 in
     web_tests) has node || return 0 ;;
     browser_tests) has node && has chromium || return 0 ;;
@@ -93,7 +102,7 @@ suite() {
   [ "$lock" != - ] || lock=$1
   for ((run = 1; run <= repeat; run++)); do
     [ "$repeat" = 1 ] || name=$1-$run
-    enqueue "$name" "$2" "$lock" "$4" "$5" "$name" "${@:6}"
+    enqueue "$name" "$2" "$lock" "$4" "${runner[@]}" "$name" "${@:6}"
   done
 }
 

@@ -5,6 +5,9 @@
 # The modules of the default tier. The system tier adds Cassandra, the load generator and the history checker.
 core=server,deploy/check
 
+# The step that prepares a fast start of server processes.
+servers=class-archive
+
 queue_builds_and_linters() {
   enqueue web-build - - 70 ./kodama build web
   if has_tier system; then
@@ -17,6 +20,10 @@ queue_builds_and_linters() {
   fi
   enqueue server-jar java-build,web-build - 15 add_web_app
   enqueue class-archive server-jar - 30 archive_classes
+  if has_tier system && has rabbitmq && has redis && has postgresql; then
+    servers=aot-cache
+    enqueue aot-cache class-archive - 50 create_aot_cache
+  fi
   has_tier default || return 0
   ! has actionlint || enqueue workflow-lint - - 5 lint_workflows
   ! has shellcheck || enqueue shell-lint - - 20 lint_shell
@@ -26,11 +33,11 @@ queue_builds_and_linters() {
 queue_default_tier() {
   local journeys
   journeys=$(cd web && grep -rlw --include='*.test.ts' journey e2e/test) # Vitest would import every file to find the tag
-  suite server-integration class-archive - 350 server_tests '-Dtests.classes=**/*IT.java'
+  suite server-integration "$servers" - 350 server_tests '-Dtests.classes=**/*IT.java'
   suite server-unit class-archive - 150 server_tests '-Dtests.classes=**/*Test.java'
   suite web-unit web-build - 100 web_tests '--project=!browser' '--tagsFilter=!long'
   # shellcheck disable=SC2086  # no path contains a space
-  suite browser-journeys class-archive - 80 browser_tests $journeys --tagsFilter=journey
+  suite browser-journeys "$servers" - 80 browser_tests $journeys --tagsFilter=journey
   suite other-java server-jar - 70 java_tests -pl "$core" -am -DskipServerTests
 }
 
@@ -39,14 +46,14 @@ queue_system_tier() {
   # System tests often wait for a process or a timeout, so three run at a time. The first suite runs two of them.
   # shellcheck disable=SC2034  # read by run_queue
   ! has node || ! has chromium || [ "$repeat" != 1 ] || third_slot_after=browser-system
-  suite browser-system class-archive - 900 browser_tests "${tags[@]}" --maxWorkers=2 '--exclude=**/cluster.test.ts'
-  suite other-system class-archive cluster 500 java_tests -Psystem-tier -DskipServerTests '-Dtests.excluded=long | faults'
-  suite server-system class-archive - 700 server_tests -Psystem-tier '-Dtests.included=system & !cluster'
+  suite browser-system "$servers" - 900 browser_tests "${tags[@]}" --maxWorkers=2 '--exclude=**/cluster.test.ts'
+  suite browser-cluster "$servers" cluster 100 browser_tests e2e/test/cluster.test.ts "${tags[@]}"
+  suite server-system "$servers" - 700 server_tests -Psystem-tier '-Dtests.included=system & !cluster'
   queue_package_check
-  suite server-cluster class-archive cluster 500 server_tests -Psystem-tier '-Dtests.included=system & cluster'
-  suite browser-cluster class-archive cluster 100 browser_tests e2e/test/cluster.test.ts "${tags[@]}"
+  suite other-system "$servers" cluster 500 java_tests -Psystem-tier -DskipServerTests '-Dtests.excluded=long | faults'
+  suite server-cluster "$servers" cluster 500 server_tests -Psystem-tier '-Dtests.included=system & cluster'
   # The run has a fixed length. On a busy machine, it would have time for fewer faults.
-  suite fault-injection class-archive alone 200 java_tests -Psystem-tier -pl verify -am -Dtest=VerifyIT -Dsurefire.failIfNoSpecifiedTests=false
+  suite fault-injection "$servers" alone 200 java_tests -Psystem-tier -pl verify -am -Dtest=VerifyIT -Dsurefire.failIfNoSpecifiedTests=false
 }
 
 queue_package_check() {

@@ -9,6 +9,7 @@ import { freePort } from "./ports.js";
 
 export const JAR = join(import.meta.dirname, "../../../server/target/kodama.jar");
 const ARCHIVE = join(JAR, "../kodama.jsa");
+const AOT_CACHE = process.env["TEST_AOT_CACHE"];
 const START_MS = 180_000;
 const STOP_MS = 30_000;
 
@@ -45,9 +46,10 @@ export const JVM_OPTIONS = [
 export const JAR_ARGS = [
   ...JVM_OPTIONS,
   ...["--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"],
-  // A class data sharing archive from an earlier run speeds up startup.
-  ...["-XX:+UseCompactObjectHeaders", `-XX:SharedArchiveFile=${ARCHIVE}`, "-Xshare:auto"],
-  ...["-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-jar", JAR],
+  // The classes of an earlier run speed up startup.
+  AOT_CACHE ? `-XX:AOTCache=${AOT_CACHE}` : `-XX:SharedArchiveFile=${ARCHIVE}`,
+  ...["-XX:+UseCompactObjectHeaders", "-Xlog:aot=off", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"],
+  ...["-jar", JAR],
 ];
 
 /** The API key of every server that the tests start. */

@@ -23,10 +23,21 @@ public record ServerProgram(List<String> javaArguments) {
 
   /**
    * Launches the server's jar. Uses the class archive of an earlier run if there is one, which
-   * halves the startup time. The JVM ignores an incompatible archive.
+   * halves the startup time. The JVM ignores an incompatible archive. Tests name an AOT cache to
+   * use instead in {@code TEST_AOT_CACHE}.
    */
   public static ServerProgram jar(Path jar) {
     Path program = jar.toAbsolutePath();
+    String cache = System.getenv("TEST_AOT_CACHE");
+    if (cache != null) {
+      return new ServerProgram(
+          List.of(
+              "-XX:AOTCache=" + cache,
+              "-Xlog:aot=off",
+              "-Xlog:cds=off",
+              "-jar",
+              program.toString()));
+    }
     Path archive = program.resolveSibling("kodama.jsa");
     return Files.isReadable(archive)
         ? new ServerProgram(
