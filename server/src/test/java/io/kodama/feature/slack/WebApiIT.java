@@ -9,10 +9,8 @@ import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.platform.config.Rate;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("system")
 class WebApiIT {
   private final ApiFixture fixture = ApiFixture.shared();
   private final SlackBot bot = SlackBot.create(fixture, "read", "write");

@@ -29,9 +29,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 @Requires(Program.RABBITMQ)
+@Order(TestBroker.ORDER)
 class RabbitIngestIT extends IngestContractTest {
 
   /** A thread of the in-memory log, which another test class in this JVM may keep running. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Order;
  */
 public final class TestBroker {
 
-  /** The {@link Order} of its system tests: late, because an idle broker uses CPU time. */
+  /** The {@link Order} of its test classes: late, because an idle broker uses CPU time. */
   public static final int ORDER = Order.DEFAULT + 1;
 
   /** An operation that runs on a separate channel. */

@@ -10,10 +10,8 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("system")
 class SlackTimestampsIT {
   private final ApiFixture fixture = ApiFixture.shared();
   private final SlackTimestamps timestamps = new SlackTimestamps(fixture.messages);

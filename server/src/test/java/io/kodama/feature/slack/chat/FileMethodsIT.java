@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("system")
 class FileMethodsIT extends ChatFixture {
   private static final String START = "files.getUploadURLExternal";
   private static final String COMPLETE = "files.completeUploadExternal";

@@ -11,10 +11,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("system")
 class HistoryMethodsIT extends ChatFixture {
   private static final String HISTORY = "conversations.history";
   private static final String REPLIES = "conversations.replies";

@@ -14,10 +14,8 @@ import io.kodama.model.RoomType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("system")
 class ConversationsIT {
   private static final List<String> MANAGING =
       List.of("invite", "rename", "setTopic", "setPurpose", "archive", "unarchive");

@@ -11,10 +11,8 @@ import io.kodama.feature.slack.api.SlackIds;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("system")
 class UserMethodsIT {
   private final ApiFixture fixture = ApiFixture.shared();
   private final SlackBot plain = SlackBot.create(fixture, "read", "write");

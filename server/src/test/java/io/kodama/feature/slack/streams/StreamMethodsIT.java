@@ -13,10 +13,8 @@ import io.kodama.feature.streams.TestStream;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("system")
 class StreamMethodsIT {
 
   private final ApiFixture api = ApiFixture.shared();

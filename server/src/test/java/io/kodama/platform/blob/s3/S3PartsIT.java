@@ -9,8 +9,10 @@ import java.time.InstantSource;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class S3PartsIT extends UploadPartsContractTest {
 
   @TempDir Path folder;

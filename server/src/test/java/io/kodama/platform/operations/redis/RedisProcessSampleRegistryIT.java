@@ -10,8 +10,10 @@ import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 @Requires(Program.REDIS)
 class RedisProcessSampleRegistryIT extends ProcessSampleRegistryContractTest {
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 @Requires(Program.RABBITMQ)
 @Order(TestBroker.ORDER)
 class RabbitNotificationQueueIT extends NotificationQueueContractTest {
@@ -49,7 +50,6 @@ class RabbitNotificationQueueIT extends NotificationQueueContractTest {
   }
 
   @Test
-  @Tag("system")
   void shouldResumeAfterBrokerRestart() {
     // The kill may lose the acknowledgement of the first batch, which then arrives twice.
     Set<Lease> received = ConcurrentHashMap.newKeySet();
