@@ -11,12 +11,22 @@ const NEEDS_OWN_WINDOW = ["src/chat/chat.test.ts"];
 /** JUnit class names are paths within a workspace. */
 const WORKSPACE = /^(app|e2e|packages\/client)\//;
 
-/** Orders files by name. The default order depends on the durations of the previous run. */
+/** Media uses CPU time for as long as a test runs, so two of these slow each other down. */
+const CALLS = /e2e\/test\/call-/;
+const FILES_BETWEEN_CALLS = 7;
+
+/** Orders files by name, but spreads the calls. The default order depends on the previous run. */
 class FixedOrder extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const key = ({ project, moduleId }: TestSpecification) =>
       `${project.name} ${SLOWEST.test(moduleId) ? 0 : 1} ${moduleId}`;
-    return files.toSorted((a, b) => (key(a) < key(b) ? -1 : 1));
+    const byName = files.toSorted((a, b) => (key(a) < key(b) ? -1 : 1));
+    const calls = byName.filter(({ moduleId }) => CALLS.test(moduleId));
+    const order = byName.filter((file) => !calls.includes(file));
+    for (const [index, call] of calls.entries()) {
+      order.splice(index * (FILES_BETWEEN_CALLS + 1), 0, call);
+    }
+    return order;
   }
 }
 

@@ -9,14 +9,15 @@ core=server,deploy/check
 servers=class-archive
 
 queue_builds_and_linters() {
-  enqueue web-build - - 70 ./kodama build web
+  # Most steps wait for the Java build, so the steps beside it have a lower priority.
+  enqueue web-build - - 70 nice ./kodama build web
   if has_tier system; then
     enqueue java-build - - 450 build_and_lint_java none -T 2
-    enqueue java-format - - 100 "${maven[@]}" spotless:check
+    enqueue java-format - - 100 nice "${maven[@]}" spotless:check
   else
     # CI has already linted the unchanged packages.
     enqueue java-build - - 250 build_and_lint_java "$(java_packages unchanged || echo '.*/src/test/.*')" -pl "$core" -am
-    enqueue java-format - - 90 "${maven[@]}" "-DspotlessFiles=$(java_packages changed || echo '.*')" spotless:check
+    enqueue java-format - - 90 nice "${maven[@]}" "-DspotlessFiles=$(java_packages changed || echo '.*')" spotless:check
   fi
   enqueue server-jar java-build,web-build - 15 add_web_app
   enqueue class-archive server-jar - 30 archive_classes
@@ -27,7 +28,7 @@ queue_builds_and_linters() {
   has_tier default || return 0
   ! has actionlint || enqueue workflow-lint - - 5 lint_workflows
   ! has shellcheck || enqueue shell-lint - - 20 lint_shell
-  ! has node || enqueue web-lint web-build - 40 npm run --prefix web check
+  ! has node || enqueue web-lint web-build - 40 nice npm run --prefix web check
 }
 
 queue_default_tier() {
@@ -49,9 +50,9 @@ queue_system_tier() {
   suite browser-system "$servers" - 900 browser_tests "${tags[@]}" --maxWorkers=2 '--exclude=**/cluster.test.ts'
   suite browser-cluster "$servers" cluster 100 browser_tests e2e/test/cluster.test.ts "${tags[@]}"
   suite server-system "$servers" - 700 server_tests -Psystem-tier '-Dtests.included=system & !cluster'
+  suite java-cluster "$servers" cluster 750 java_tests -Psystem-tier '-Dtests.included=system & cluster'
   queue_package_check
-  suite other-system "$servers" cluster 500 java_tests -Psystem-tier -DskipServerTests '-Dtests.excluded=long | faults'
-  suite server-cluster "$servers" cluster 500 server_tests -Psystem-tier '-Dtests.included=system & cluster'
+  suite other-system "$servers" - 150 java_tests -Psystem-tier -DskipServerTests '-Dtests.excluded=long | faults | cluster'
   # The run has a fixed length. On a busy machine, it would have time for fewer faults.
   suite fault-injection "$servers" alone 200 java_tests -Psystem-tier -pl verify -am -Dtest=VerifyIT -Dsurefire.failIfNoSpecifiedTests=false
 }

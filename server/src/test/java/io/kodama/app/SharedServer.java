@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.support.TypeBasedParameterResolver;
 public record SharedServer(Server server, String adminToken, Path folder) implements AutoCloseable {
 
   /** The {@link Order} of its classes: late, because its jobs poll until the end of the run. */
-  public static final int ORDER = Order.DEFAULT + 2;
+  public static final int ORDER = Order.DEFAULT + 3;
 
   static final String PASSWORD = "a good password";
   static final String RELAY = "turn:127.0.0.1:3478";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * behind.
  */
 @Tag("system")
+@Tag("cluster")
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class ClusterComponentsIT {
 

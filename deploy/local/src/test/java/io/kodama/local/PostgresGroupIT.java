@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
 @Tag("cluster")
+@Tag("cluster")
 @Requires(Program.POSTGRESQL)
 class PostgresGroupIT {
 

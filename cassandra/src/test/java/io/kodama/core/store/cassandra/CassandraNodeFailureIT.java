@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(300)
 @Tag("system")
+@Tag("cluster")
 @Requires(Program.JAVA17)
 class CassandraNodeFailureIT {
 

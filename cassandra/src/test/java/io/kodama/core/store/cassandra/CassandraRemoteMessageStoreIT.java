@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("system")
+@Tag("cluster")
 @Requires(Program.JAVA17)
 class CassandraRemoteMessageStoreIT extends RemoteMessageStoreContractTest {
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the store contract tests with messages stored in a real Cassandra node. */
 @Tag("system")
+@Tag("cluster")
 @Requires(Program.JAVA17)
 class CassandraStoreContractsIT {
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
+@Tag("cluster")
 @Requires(Program.JAVA17)
 class CassandraTlsIT {
 

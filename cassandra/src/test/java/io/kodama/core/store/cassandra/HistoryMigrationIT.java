@@ -51,6 +51,7 @@ import picocli.CommandLine;
  */
 @Timeout(300)
 @Tag("system")
+@Tag("cluster")
 @Requires(Program.JAVA17)
 class HistoryMigrationIT {
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("system")
 @Requires(Program.RABBITMQ)
-@Order(TestBroker.ORDER)
+@Order(TestBroker.ORDER - 1) // first, because it checks all threads of the JVM
 class RabbitIngestIT extends IngestContractTest {
 
   /** A thread of the in-memory log, which another test class in this JVM may keep running. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Order;
 public final class TestBroker {
 
   /** The {@link Order} of its test classes: late, because an idle broker uses CPU time. */
-  public static final int ORDER = Order.DEFAULT + 1;
+  public static final int ORDER = Order.DEFAULT + 2;
 
   /** An operation that runs on a separate channel. */
   interface ChannelOperation<T> {
