@@ -37,9 +37,9 @@ queue_default_tier() {
   suite server-integration "$servers" - 350 server_tests '-Dtests.classes=**/*IT.java'
   suite server-unit class-archive - 150 server_tests '-Dtests.classes=**/*Test.java'
   suite web-unit web-build - 100 web_tests '--project=!browser' '--tagsFilter=!long'
+  suite other-java server-jar - 70 java_tests -pl "$core" -am -DskipServerTests
   # shellcheck disable=SC2086  # no path contains a space
   suite browser-journeys "$servers" - 80 browser_tests $journeys --tagsFilter=journey
-  suite other-java server-jar - 70 java_tests -pl "$core" -am -DskipServerTests
 }
 
 queue_system_tier() {
