@@ -1,16 +1,16 @@
 package io.kodama.app;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.platform.http.Readiness;
-import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.DiskSpace.Level;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Monitors the disk of the data folder. Reports low or exhausted space through the log, metrics and
  * readiness, and logs the recovery. One thread polls; reads are thread-safe and non-blocking.
  */
-final class DiskMonitor implements AutoCloseable {
+final class DiskMonitor {
 
   /** The name of the {@link Readiness} check. */
   static final String CHECK_NAME = "disk";
@@ -32,14 +32,12 @@ final class DiskMonitor implements AutoCloseable {
           "kodama.disk.total.bytes", "Total size of the disk of the data directory, in bytes");
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Job JOB =
+      Job.of("disk-monitor", Duration.ofSeconds(2), "Measures the free disk space.", DELAYED)
+          .formerly("disk-watch");
 
-  private final BackgroundJob job = new BackgroundJob("disk-watch");
   private final Path folder;
   private final Supplier<DiskSpace> disk;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("disk-watch").daemon().factory());
   private volatile DiskSpace latest;
   private volatile Level level = Level.ROOM;
 
@@ -52,16 +50,12 @@ final class DiskMonitor implements AutoCloseable {
     latest = disk.get();
   }
 
-  void start(Metrics metrics, Readiness readiness) {
+  void start(Metrics metrics, Readiness readiness, JobRunner jobs) {
     metrics.register(FREE_BYTES, () -> latest.freeBytes());
     metrics.register(TOTAL_BYTES, () -> latest.totalBytes());
     readiness.add(CHECK_NAME, () -> level != Level.FULL);
     poll();
-    timer.scheduleWithFixedDelay(
-        job.guard(this::poll),
-        POLL_INTERVAL.toMillis(),
-        POLL_INTERVAL.toMillis(),
-        TimeUnit.MILLISECONDS);
+    jobs.schedule(JOB, this::poll);
   }
 
   /** Checks the disk once. Must not be called concurrently. */
@@ -87,10 +81,5 @@ final class DiskMonitor implements AutoCloseable {
       case ROOM ->
           LOG.info("The disk of {} has enough free space again ({})", folder, now.describeFree());
     }
-  }
-
-  @Override
-  public void close() {
-    timer.shutdownNow();
   }
 }

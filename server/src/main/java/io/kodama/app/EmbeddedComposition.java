@@ -30,6 +30,7 @@ import io.kodama.platform.db.embedded.UnusableDataDirectoryException;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.operations.ProcessSampleRegistry;
 import io.kodama.platform.operations.memory.MemoryProcessSampleRegistry;
 import io.kodama.platform.ratelimit.RateLimiter;
@@ -69,7 +70,12 @@ final class EmbeddedComposition implements ServerPorts {
   private final MemoryProcessSampleRegistry board = new MemoryProcessSampleRegistry();
 
   private EmbeddedComposition(
-      Config config, Lifecycle lifecycle, CoreStores stores, LongSupplier ids, Metrics metrics) {
+      Config config,
+      Lifecycle lifecycle,
+      CoreStores stores,
+      LongSupplier ids,
+      InstantSource clock,
+      Metrics metrics) {
     this.lifecycle = lifecycle;
     this.stores = stores;
     this.ids = ids;
@@ -77,9 +83,7 @@ final class EmbeddedComposition implements ServerPorts {
     lifecycle.onStop("the ingest log", log::close);
     delivery = new MemoryDelivery(InstanceName.of(config.serverName()));
     lifecycle.onStop("delivery", delivery::close);
-    presence =
-        new MemoryPresence(
-            config.presence(), config.gateway().connectionsPerUser(), InstantSource.system());
+    presence = new MemoryPresence(config.presence(), config.gateway().connectionsPerUser(), clock);
     lifecycle.onStop("presence", presence::close);
     live =
         new MemoryLiveEventBus(
@@ -89,13 +93,14 @@ final class EmbeddedComposition implements ServerPorts {
     lifecycle.onStop("live events", live::close);
   }
 
-  static EmbeddedComposition open(Config config, Metrics metrics, Readiness readiness)
+  static EmbeddedComposition open(
+      Config config, InstantSource clock, Metrics metrics, Readiness readiness, JobRunner jobs)
       throws StartupException {
     Lifecycle lifecycle = new Lifecycle();
     try {
       EmbeddedPostgres postgres = startPostgres(config.dataDir());
       lifecycle.onStop("PostgreSQL", postgres::close);
-      LongSupplier ids = new IdGenerator(NodeNumber.fixed(0), InstantSource.system());
+      LongSupplier ids = new IdGenerator(NodeNumber.fixed(0), clock);
       CoreStores stores =
           DatabaseStartup.open(
               database(postgres, config.dbTimeout()),
@@ -106,14 +111,14 @@ final class EmbeddedComposition implements ServerPorts {
       DatabaseStartup.requirePartitionCount(
           stores.database(), config.get(IngestSettings.GROUP).partitions());
       EmbeddedComposition composition =
-          new EmbeddedComposition(config, lifecycle, stores, ids, metrics);
+          new EmbeddedComposition(config, lifecycle, stores, ids, clock, metrics);
       readiness.add("database", stores.database()::isReady);
       readiness.add("ingest", composition.log::isReady);
       readiness.add("delivery", composition.delivery::isReady);
       readiness.add("presence", composition.presence::isReady);
       DiskMonitor disk = new DiskMonitor(config.dataDir(), () -> DiskSpace.of(config.dataDir()));
-      lifecycle.onStop("the disk monitor", disk::close);
-      disk.start(metrics, readiness);
+
+      disk.start(metrics, readiness, jobs);
       return composition;
     } catch (StartupException e) {
       lifecycle.close();

@@ -10,6 +10,7 @@ import io.kodama.core.worker.Worker;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.PeriodicTask;
@@ -22,9 +23,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Starts the gateway and the worker. Called by the thread that starts the server. */
-record RoleStarter(Config config, ServerPorts ports, AccessTokens tokens, Metrics metrics) {
-
-  private static final InstantSource CLOCK = InstantSource.system();
+record RoleStarter(
+    Config config,
+    ServerPorts ports,
+    AccessTokens tokens,
+    InstantSource clock,
+    Metrics metrics,
+    JobRunner jobs) {
 
   /** How long a gateway may take to start receiving. */
   private static final Duration GATEWAY_OPEN_TIMEOUT = Duration.ofSeconds(30);
@@ -42,7 +47,7 @@ record RoleStarter(Config config, ServerPorts ports, AccessTokens tokens, Metric
             config.get(LiveSettings.GROUP),
             config.http().origins(),
             config.serverName(),
-            CLOCK,
+            clock,
             metrics);
     lifecycle.onStop("the gateway", gateway::close);
     try {
@@ -78,7 +83,7 @@ record RoleStarter(Config config, ServerPorts ports, AccessTokens tokens, Metric
         new PeriodicTask(
             "connection-rebalancing",
             ConnectionRebalancer.INTERVAL,
-            () -> rebalancer.runOnce(samples.processes(), CLOCK.instant()));
+            () -> rebalancer.runOnce(samples.processes(), clock.instant()));
     lifecycle.onStop("rebalancing", task::close);
     task.startDelayed();
   }

@@ -28,6 +28,7 @@ import io.kodama.platform.http.HttpFrontend;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.http.SiteRouter;
 import io.kodama.platform.http.WebUi;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.operations.ProcessSample;
 import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
@@ -65,13 +66,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Shutdown runs in reverse. Readiness fails first, for load balancers to see. WebSocket clients
  * and then API clients are redirected. The port closes when in-flight requests have completed. The
- * ingest log closes when its accepted drafts are stored or handed off. Then the worker, the gateway
- * and the adapters stop.
+ * ingest log closes when its accepted drafts are stored or handed off. Then the background jobs,
+ * the worker, the gateway and the adapters stop.
  */
 public final class Server implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Server.class);
-  private static final InstantSource CLOCK = InstantSource.system();
 
   /** All dependencies have just responded, so this only needs to cover one round of checks. */
   private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(10);
@@ -82,7 +82,9 @@ public final class Server implements AutoCloseable {
   private final Config config;
   private final Lifecycle lifecycle = new Lifecycle();
   private final Readiness readiness = new Readiness();
+  private final InstantSource clock;
   private final Metrics metrics;
+  private final JobRunner jobs;
   private final HttpFrontend http;
   private final @Nullable CertificateReloader certificate;
   private @Nullable DemoSeeder demo;
@@ -93,17 +95,20 @@ public final class Server implements AutoCloseable {
     DEMO
   }
 
-  private Server(Config config, Mode mode, Metrics metrics) throws StartupException {
+  private Server(Config config, Mode mode, InstantSource clock, Metrics metrics)
+      throws StartupException {
     this.config = config;
+    this.clock = clock;
     this.metrics = metrics;
+    this.jobs = new JobRunner(metrics, clock);
     lifecycle.onStop("metrics", metrics::close);
     try {
       HttpFrontend.requirePortAvailable(config.http());
       DataDirectoryCheck.runAtStartup(config);
       startAcme();
-      ConfigFileValidator.requireValid(config, CLOCK);
+      ConfigFileValidator.requireValid(config, clock);
       certificate = startCertificateRenewal();
-      StartupTasks startupTasks = new StartupTasks(config, CLOCK, lifecycle);
+      StartupTasks startupTasks = new StartupTasks(config, clock, lifecycle);
       ServerPorts ports = openPorts();
       lifecycle.onStop("the adapters", ports::close);
       if (hasRole(ServerRole.API) || hasRole(ServerRole.GATEWAY)) {
@@ -121,7 +126,7 @@ public final class Server implements AutoCloseable {
             .database()
             .usePresence(OnlineFilter.of(ports.presence(), OnlineFilter.TIMEOUT));
       }
-      RoleStarter roles = new RoleStarter(config, ports, tokens, metrics);
+      RoleStarter roles = new RoleStarter(config, ports, tokens, clock, metrics, jobs);
       CoreServices core =
           new CoreServices(
               config,
@@ -129,11 +134,12 @@ public final class Server implements AutoCloseable {
               ports,
               tokens,
               startupTasks.revocations(),
-              new TeamSettingsService(ports.stores().settings(), config.team(), CLOCK),
+              new TeamSettingsService(ports.stores().settings(), config.team(), clock),
               ports.ids(),
-              CLOCK,
+              clock,
               metrics,
               readiness,
+              jobs,
               lifecycle);
       Features features = new Features(core);
       Gateway gateway =
@@ -146,6 +152,7 @@ public final class Server implements AutoCloseable {
       for (Feature feature : features.all()) {
         feature.start();
       }
+      lifecycle.onStop("background jobs", jobs::close);
       lifecycle.onStop("the ingest log", ports::rejectDrafts);
       SiteRouter site =
           hasRole(ServerRole.API) ? createSite(core, features, startupTasks, samples) : null;
@@ -157,6 +164,7 @@ public final class Server implements AutoCloseable {
       lifecycle.onStop("readiness", readiness::drain);
       awaitReady();
     } catch (StartupException | RuntimeException | Error e) {
+      jobs.close();
       lifecycle.close();
       throw e;
     }
@@ -168,13 +176,18 @@ public final class Server implements AutoCloseable {
    * @throws StartupException if startup fails, in which case nothing is left running
    */
   public static Server start(Config config) throws StartupException {
-    return start(config, Mode.USE);
+    return start(config, InstantSource.system());
   }
 
-  private static Server start(Config config, Mode mode) throws StartupException {
+  static Server start(Config config, InstantSource clock) throws StartupException {
+    return start(config, Mode.USE, clock);
+  }
+
+  private static Server start(Config config, Mode mode, InstantSource clock)
+      throws StartupException {
     Metrics metrics = new Metrics(traces(config));
     return BackgroundJob.countedBy(
-        metrics::registerJobFailures, () -> new Server(config, mode, metrics));
+        metrics::registerJobFailures, () -> new Server(config, mode, clock, metrics));
   }
 
   /**
@@ -183,7 +196,7 @@ public final class Server implements AutoCloseable {
    * @throws StartupException if startup fails, in which case nothing is left running
    */
   public static Server startForDemo(Config config) throws StartupException {
-    return start(config, Mode.DEMO);
+    return start(config, Mode.DEMO, InstantSource.system());
   }
 
   private static MessageTracer traces(Config config) {
@@ -211,6 +224,10 @@ public final class Server implements AutoCloseable {
     return Optional.ofNullable(demo);
   }
 
+  JobRunner jobs() {
+    return jobs;
+  }
+
   /** Reloads the TLS certificate. Open connections are not affected. */
   public void reload() {
     if (certificate == null) {
@@ -234,14 +251,14 @@ public final class Server implements AutoCloseable {
 
   private ServerPorts openPorts() throws StartupException {
     return switch (config.composition()) {
-      case EMBEDDED -> EmbeddedComposition.open(config, metrics, readiness);
+      case EMBEDDED -> EmbeddedComposition.open(config, clock, metrics, readiness, jobs);
       case CLUSTER -> ClusterComposition.open(config, metrics, readiness);
     };
   }
 
   /** Runs before the port opens, so that disabled demo accounts cannot sign in. */
-  private static void prepareDemo(Mode mode, CoreStores stores, RevocationCache revocations) {
-    DemoAccounts demo = new DemoAccounts(stores.users(), CLOCK);
+  private void prepareDemo(Mode mode, CoreStores stores, RevocationCache revocations) {
+    DemoAccounts demo = new DemoAccounts(stores.users(), clock);
     switch (mode) {
       case DEMO -> demo.enable();
       case USE -> {
@@ -265,7 +282,7 @@ public final class Server implements AutoCloseable {
             hostName(),
             config.roles().stream().map(role -> role.name().toLowerCase(Locale.ROOT)).toList(),
             Version.text(),
-            CLOCK.instant());
+            clock.instant());
     Optional<NightlyBackups> nightly =
         NightlyBackups.of(config, ports.stores().database(), metrics);
     nightly.ifPresent(
@@ -280,7 +297,7 @@ public final class Server implements AutoCloseable {
             new MaintenanceMonitor(config, certificate, nightly, metrics, lifecycle),
             metrics,
             ports.sampleBoard(),
-            CLOCK);
+            clock);
     lifecycle.onStop("samples", samples::close);
     samples.start();
     return samples;
@@ -326,7 +343,7 @@ public final class Server implements AutoCloseable {
     HttpConfig http = config.http();
     if (http.acme().isPresent() && http.tls().isPresent()) {
       AcmeCertificateManager certificates =
-          new AcmeCertificateManager(http.acme().get(), http.tls().get(), http.port(), CLOCK);
+          new AcmeCertificateManager(http.acme().get(), http.tls().get(), http.port(), clock);
       lifecycle.onStop("the ACME client", certificates::close);
       certificates.start();
     }
@@ -336,7 +353,7 @@ public final class Server implements AutoCloseable {
     if (config.http().tls().isEmpty()) {
       return null;
     }
-    CertificateReloader renewal = new CertificateReloader(config.http().tls().get(), CLOCK);
+    CertificateReloader renewal = new CertificateReloader(config.http().tls().get(), clock);
     lifecycle.onStop("the certificate renewal", renewal::close);
     renewal.start();
     return renewal;

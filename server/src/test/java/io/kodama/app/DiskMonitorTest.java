@@ -6,9 +6,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.kodama.platform.http.Readiness;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.telemetry.Metrics;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +36,7 @@ class DiskMonitorTest {
 
   @AfterEach
   void close() {
-    monitor.close();
+
     metrics.close();
     logger.detachAppender(log);
   }
@@ -49,7 +51,7 @@ class DiskMonitorTest {
 
   @Test
   void shouldFailReadinessWhileDiskIsFull() {
-    monitor.start(metrics, readiness);
+    monitor.start(metrics, readiness, TestJobs.manual(metrics, InstantSource.system()));
     assertThat(readiness.failing()).isEmpty();
 
     assertThat(logLinesAfter(10, 0, 20)).containsExactly("ERROR full (10 MB free)");

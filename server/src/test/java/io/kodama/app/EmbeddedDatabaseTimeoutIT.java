@@ -6,8 +6,10 @@ import io.kodama.platform.config.Config;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.http.Readiness;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.telemetry.Metrics;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,10 @@ class EmbeddedDatabaseTimeoutIT {
     Config config =
         TestServers.config(TestServers.initDataDirectory(folder), Map.of("db.timeout", "2m"));
 
-    try (var server = EmbeddedComposition.open(config, new Metrics(), new Readiness());
+    InstantSource clock = InstantSource.system();
+    try (var metrics = new Metrics();
+        var jobs = new JobRunner(metrics, clock);
+        var server = EmbeddedComposition.open(config, clock, metrics, new Readiness(), jobs);
         Installation running = Installation.open(config)) {
       assertThat(statementTimeout(server.stores().database())).isEqualTo("2min");
       assertThat(statementTimeout(running.stores().database())).isEqualTo("2min");

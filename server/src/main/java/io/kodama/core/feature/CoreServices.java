@@ -8,6 +8,7 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.http.Readiness;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.InstantSource;
@@ -30,6 +31,7 @@ public record CoreServices(
     InstantSource clock,
     Metrics metrics,
     Readiness readiness,
+    JobRunner jobs,
     Lifecycle lifecycle) {
 
   public ChatDatabase database() {

@@ -38,6 +38,13 @@ public final class BackgroundJob {
     this(name, new LogThrottle());
   }
 
+  /** Reports to the given counter. */
+  public BackgroundJob(String name, Runnable counter) {
+    this.name = name;
+    this.counter = counter;
+    this.logThrottle = new LogThrottle();
+  }
+
   BackgroundJob(String name, LogThrottle logThrottle) {
     this.name = name.replace(' ', '-');
     this.counter = counters.of(this.name);

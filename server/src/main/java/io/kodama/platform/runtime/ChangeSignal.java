@@ -1,14 +1,17 @@
 package io.kodama.platform.runtime;
 
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Wakes idle background jobs when the data that they poll may have changed. Thread-safe. */
 public final class ChangeSignal {
 
   /** A job must keep polling while any of its work becomes due within this time. */
-  public static final Duration LOOKAHEAD = Duration.ofMinutes(1);
+  public static final Duration LOOKAHEAD = Duration.ofMinutes(2);
 
   private static final Duration MAX_IDLE_TIME = LOOKAHEAD.dividedBy(2);
 
@@ -18,7 +21,19 @@ public final class ChangeSignal {
   public static final class Change {
     private final CountDownLatch occurred = new CountDownLatch(1);
 
+    private final Set<Semaphore> waiters = ConcurrentHashMap.newKeySet();
+
     private Change() {}
+
+    /** Waits for the change or a permit, but at most for half of {@link #LOOKAHEAD}. */
+    public void await(Semaphore wakeUps) throws InterruptedException {
+      waiters.add(wakeUps);
+      if (!hasOccurred()) {
+        wakeUps.tryAcquire(MAX_IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+      }
+      waiters.remove(wakeUps);
+      wakeUps.drainPermits();
+    }
 
     public boolean hasOccurred() {
       return occurred.getCount() == 0;
@@ -37,6 +52,7 @@ public final class ChangeSignal {
 
   public synchronized void signal() {
     next.occurred.countDown();
+    next.waiters.forEach(Semaphore::release);
     next = new Change();
   }
 }

@@ -9,6 +9,9 @@ public sealed interface Meter {
 
   record Gauge(String name, String description) implements Meter {}
 
+  /** One gauge for each value of a label. The values are names from the source code. */
+  record Gauges(String name, String description, String label) implements Meter {}
+
   /** A histogram of durations from 100 microseconds to 30 seconds. */
   record Histogram(String name, String description) implements Meter {}
 

@@ -150,6 +150,14 @@ public final class Metrics implements AutoCloseable {
     gauge(gauge.name(), gauge.description(), value, DoubleSupplier::getAsDouble);
   }
 
+  /** Registers the gauge for one label value. */
+  public void register(Meter.Gauges gauges, String labelValue, DoubleSupplier value) {
+    Gauge.builder(gauges.name(), value::getAsDouble)
+        .description(gauges.description())
+        .tag(gauges.label(), labelValue)
+        .register(registry);
+  }
+
   /** Registers a counter for each constant of the enum. */
   public void register(Meter.Counters counters) {
     for (Enum<?> value : counters.values().getEnumConstants()) {

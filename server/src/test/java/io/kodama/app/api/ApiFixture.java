@@ -97,6 +97,7 @@ import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
 import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.operations.MaintenanceStatus;
 import io.kodama.platform.operations.ProcessSample;
@@ -182,6 +183,7 @@ public final class ApiFixture {
   private final AtomicInteger names = new AtomicInteger();
   private final OpenApiValidator description = new OpenApiValidator();
   public final Metrics metrics = new Metrics();
+  private final JobRunner jobs = new JobRunner(metrics, CLOCK);
   private final Vertx vertx = Vertx.vertx();
   private final ExecutorService virtualThreads = Executors.newVirtualThreadPerTaskExecutor();
   public final ChatDatabase database = TestPostgres.migrated();
@@ -435,6 +437,7 @@ public final class ApiFixture {
         CLOCK,
         metrics,
         new Readiness(),
+        jobs,
         new Lifecycle());
   }
 

@@ -69,6 +69,7 @@ final class AllMetrics {
   private static void expose(Metrics metrics, Meter meter) {
     switch (meter) {
       case Meter.Gauge gauge -> metrics.register(gauge, () -> 0);
+      case Meter.Gauges gauges -> metrics.register(gauges, "NAME", () -> 0);
       case Meter.Histogram histogram -> metrics.register(histogram);
       case Meter.Counters counters -> metrics.register(counters);
       case Meter.Timers timers ->

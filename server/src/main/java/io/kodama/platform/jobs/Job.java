@@ -1,0 +1,40 @@
+package io.kodama.platform.jobs;
+
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * The definition of a background job. Declare it as a constant, where the tests find it for the
+ * jobs reference.
+ *
+ * @param interval from the end of one run to the start of the next
+ * @param failureLabel the job's label value in {@code kodama_job_failures_total}
+ */
+public record Job(
+    String name, Duration interval, String description, String failureLabel, Set<Option> options) {
+
+  /** Changes how a job is scheduled. */
+  public enum Option {
+    /** The first run starts after one interval. */
+    DELAYED,
+    /** Slow runs extend the interval, so that the job is active for at most a fifth of the time. */
+    THROTTLED,
+    /**
+     * A run may take hours. It gets a platform thread, which leaves the carrier threads to users.
+     */
+    LONG_RUNNING
+  }
+
+  public static Job of(String name, Duration interval, String description, Option... options) {
+    return new Job(name, interval, description, name, Set.of(options));
+  }
+
+  /** Keeps the name under which a release counted this job's failures. */
+  public Job formerly(String label) {
+    return new Job(name, interval, description, label, options);
+  }
+
+  public Job withInterval(Duration configured) {
+    return new Job(name, configured, description, failureLabel, options);
+  }
+}

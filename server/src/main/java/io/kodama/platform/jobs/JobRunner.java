@@ -1,0 +1,194 @@
+package io.kodama.platform.jobs;
+
+import io.kodama.platform.db.Database;
+import io.kodama.platform.jobs.ScheduledJob.Next;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.runtime.ChangeSignal;
+import io.kodama.platform.telemetry.Meter;
+import io.kodama.platform.telemetry.Metrics;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the background jobs of one process, and owns their threads, wake-up, shutdown and metrics. A
+ * job that throws is logged, counted and repeated. Runs of one job never overlap within a process.
+ * Thread-safe.
+ */
+public final class JobRunner implements AutoCloseable {
+
+  private static final Meter.Gauges LAST_SUCCESS =
+      gauges(
+          "last.success.timestamp.seconds",
+          "End of a job's last successful run, in seconds since the Unix epoch");
+  private static final Meter.Gauges STUCK =
+      gauges("stuck", "1 if a job keeps failing or hangs, otherwise 0");
+  private static final Meter.Gauges BACKLOG =
+      gauges("backlog.items", "Unfinished items in a job's queue");
+  private static final Meter.Gauges OLDEST_AGE =
+      gauges(
+          "oldest.age.seconds", "Age of the oldest unfinished item in a job's queue, in seconds");
+
+  /** The time that all jobs together get to finish their work at shutdown. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
+
+  /** One run of a job. */
+  public interface Task {
+    void run() throws Exception;
+  }
+
+  private final Metrics metrics;
+  private final InstantSource clock;
+  private final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
+  private final Set<String> measured = ConcurrentHashMap.newKeySet();
+  private boolean closed;
+
+  public JobRunner(Metrics metrics, InstantSource clock) {
+    this.metrics = metrics;
+    this.clock = clock;
+  }
+
+  /** Runs a task once per interval. */
+  public ScheduledJob schedule(Job job, Task task) {
+    return start(
+        job,
+        new ChangeSignal(),
+        _ -> {
+          task.run();
+          return Next.INTERVAL;
+        });
+  }
+
+  /**
+   * Runs a task after each change, at most once per interval, and once a minute without changes.
+   */
+  public ScheduledJob onChange(Job job, ChangeSignal changes, Task task) {
+    return start(
+        job,
+        changes,
+        _ -> {
+          task.run();
+          return Next.CHANGE;
+        });
+  }
+
+  /**
+   * Runs a task once per interval while it returns true, and otherwise like {@link #onChange}.
+   *
+   * @param task returns whether work becomes due within {@link ChangeSignal#LOOKAHEAD}
+   */
+  public ScheduledJob poll(Job job, ChangeSignal changes, Callable<Boolean> task) {
+    return start(job, changes, _ -> task.call() ? Next.INTERVAL : Next.CHANGE);
+  }
+
+  /** Repeats a batch while it returns true, and otherwise like {@link #onChange}. */
+  public ScheduledJob inBatches(Job job, ChangeSignal changes, Callable<Boolean> batch) {
+    return start(job, changes, _ -> batch.call() ? Next.BATCH : Next.CHANGE);
+  }
+
+  /** Processes the items of a queue as they become due. */
+  public ScheduledJob process(Job job, Database database, WorkQueue<?> queue) {
+    measureBacklog(job);
+    return start(job, database.commits(), new QueueWorker<>(queue, database, clock));
+  }
+
+  /**
+   * Runs a task once per interval while a queue has due items. For a queue that is processed in
+   * SQL, as a set.
+   */
+  public ScheduledJob drain(
+      Job job, Database database, Function<Instant, Backlog> backlog, Task task) {
+    measureBacklog(job);
+    BacklogSampler sampler = new BacklogSampler(backlog, clock);
+    return start(
+        job,
+        database.commits(),
+        scheduled -> {
+          if (!sampler.hasWorkSoon(scheduled)) {
+            return Next.CHANGE;
+          }
+          task.run();
+          return Next.INTERVAL;
+        });
+  }
+
+  private ScheduledJob start(Job job, ChangeSignal changes, ScheduledJob.Work work) {
+    var failures = new BackgroundJob(job.name(), metrics.registerJobFailures(job.failureLabel()));
+    ScheduledJob scheduled = new ScheduledJob(job, changes, work, failures, clock);
+    measure(
+        LAST_SUCCESS,
+        job,
+        status ->
+            status.lastSuccess() == null ? Double.NaN : status.lastSuccess().toEpochMilli() / 1e3);
+    measure(STUCK, job, status -> status.stuck() ? 1 : 0);
+    synchronized (this) {
+      jobs.removeIf(old -> !old.thread.isAlive());
+      if (!closed) {
+        scheduled.thread.start();
+        jobs.add(scheduled);
+      }
+    }
+    return scheduled;
+  }
+
+  private void measureBacklog(Job job) {
+    measure(BACKLOG, job, status -> status.backlog().size());
+    measure(OLDEST_AGE, job, status -> secondsSince(status.backlog().oldest()));
+  }
+
+  private double secondsSince(@Nullable Instant time) {
+    return time == null ? 0 : Math.max(0, Duration.between(time, clock.instant()).toSeconds());
+  }
+
+  private void measure(Meter.Gauges gauges, Job job, ToDoubleFunction<JobStatus> value) {
+    if (measured.add(gauges.name() + job.name())) {
+      metrics.register(
+          gauges,
+          job.name(),
+          () ->
+              find(job.name())
+                  .map(found -> value.applyAsDouble(found.status()))
+                  .orElse(Double.NaN));
+    }
+  }
+
+  private static Meter.Gauges gauges(String name, String description) {
+    return new Meter.Gauges("kodama.job." + name, description, "job_name");
+  }
+
+  /** Returns the active jobs, in the order in which they were started. */
+  public List<ScheduledJob> all() {
+    return jobs.stream().filter(job -> !job.isClosed()).toList();
+  }
+
+  public Optional<ScheduledJob> find(String name) {
+    return all().stream().filter(scheduled -> scheduled.job.name().equals(name)).findFirst();
+  }
+
+  /** Stops all jobs, and waits briefly for the work in progress. Idempotent. */
+  @Override
+  public void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    jobs.forEach(ScheduledJob::close);
+    long deadlineNanos = System.nanoTime() + STOP_TIMEOUT.toNanos();
+    try {
+      for (ScheduledJob job : jobs) {
+        job.awaitStop(deadlineNanos);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    jobs.clear();
+  }
+}
