@@ -6,3 +6,5 @@ CREATE TABLE job_attempts (
   started_at timestamptz NOT NULL DEFAULT now(),
   PRIMARY KEY (job, item)
 );
+
+ALTER TABLE group_sync_queue ADD COLUMN queued_at timestamptz NOT NULL DEFAULT now();

@@ -1,5 +1,7 @@
 package io.kodama.app;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.balance.ConnectionRebalancer;
 import io.kodama.core.balance.RebalanceSettings;
@@ -10,10 +12,10 @@ import io.kodama.core.worker.Worker;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -30,6 +32,13 @@ record RoleStarter(
     InstantSource clock,
     Metrics metrics,
     JobRunner jobs) {
+
+  private static final Job REBALANCING =
+      Job.of(
+          "connection-rebalancing",
+          ConnectionRebalancer.INTERVAL,
+          "Moves connections to less loaded gateways.",
+          DELAYED);
 
   /** How long a gateway may take to start receiving. */
   private static final Duration GATEWAY_OPEN_TIMEOUT = Duration.ofSeconds(30);
@@ -52,7 +61,7 @@ record RoleStarter(
     lifecycle.onStop("the gateway", gateway::close);
     try {
       gateway
-          .open()
+          .open(jobs)
           .toCompletableFuture()
           .get(GATEWAY_OPEN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       return gateway;
@@ -68,7 +77,7 @@ record RoleStarter(
   }
 
   /** Starts moving connections to less loaded gateways, if this is a cluster. */
-  void startRebalancing(Gateway gateway, SystemSampler samples, Lifecycle lifecycle) {
+  void startRebalancing(Gateway gateway, SystemSampler samples) {
     RebalanceSettings settings = config.get(RebalanceSettings.GROUP);
     if (config.composition() == Composition.EMBEDDED || !settings.enabled()) {
       return;
@@ -79,13 +88,7 @@ record RoleStarter(
             settings.threshold(),
             count -> gateway.requestReconnects(count, ConnectionRebalancer.INTERVAL),
             metrics);
-    PeriodicTask task =
-        new PeriodicTask(
-            "connection-rebalancing",
-            ConnectionRebalancer.INTERVAL,
-            () -> rebalancer.runOnce(samples.processes(), clock.instant()));
-    lifecycle.onStop("rebalancing", task::close);
-    task.startDelayed();
+    jobs.schedule(REBALANCING, () -> rebalancer.runOnce(samples.processes(), clock.instant()));
   }
 
   void startWorker(Lifecycle lifecycle) throws StartupException {

@@ -113,13 +113,12 @@ public final class Server implements AutoCloseable {
       lifecycle.onStop("the adapters", ports::close);
       if (hasRole(ServerRole.API) || hasRole(ServerRole.GATEWAY)) {
         prepareDemo(mode, ports.stores(), startupTasks.revocations());
-        lifecycle.onStop("the sending rules", ports.stores().sendingRules()::close);
-        ports.stores().sendingRules().start();
+        ports.stores().sendingRules().start(jobs);
       }
       SystemSampler samples = startSampling(ports);
       AccessTokens tokens = startupTasks.tokens();
-      startupTasks.revocations().start(ports.stores().tokens(), ports.stores().users());
-      lifecycle.onStop("revocations", startupTasks.revocations()::close);
+      startupTasks.revocations().start(ports.stores().tokens(), ports.stores().users(), jobs);
+      ports.stores().database().startCleanup(jobs, clock);
       if (!config.roles().equals(Set.of(ServerRole.PUSH))) {
         ports
             .stores()
@@ -159,7 +158,7 @@ public final class Server implements AutoCloseable {
       http = listen(startupTasks, gateway == null ? null : gateway::handle, site);
       if (gateway != null) {
         lifecycle.onStop("connections", gateway::drain);
-        roles.startRebalancing(gateway, samples, lifecycle);
+        roles.startRebalancing(gateway, samples);
       }
       lifecycle.onStop("readiness", readiness::drain);
       awaitReady();
@@ -298,8 +297,7 @@ public final class Server implements AutoCloseable {
             metrics,
             ports.sampleBoard(),
             clock);
-    lifecycle.onStop("samples", samples::close);
-    samples.start();
+    samples.start(jobs);
     return samples;
   }
 
@@ -316,9 +314,7 @@ public final class Server implements AutoCloseable {
       throws StartupException {
     RequestExecutor threads = new RequestExecutor("request", REQUEST_THREADS);
     lifecycle.onStop("requests", threads::close);
-    ApiKeyMonitor keys = new ApiKeyMonitor(core.stores().tokens());
-    lifecycle.onStop("the API key monitor", keys::close);
-    keys.start();
+    new ApiKeyMonitor(core.stores().tokens()).start(jobs);
     Api api =
         ApiContext.createApi(
             core,
@@ -333,8 +329,7 @@ public final class Server implements AutoCloseable {
             features.get(IntegrationsFeature.class).bots(),
             features.get(AttachmentsFeature.class).files());
     WebUi ui = startupTasks.ui();
-    TeamNamePoller name = TeamNamePoller.start(ui::setServerName, core.teamSettings());
-    lifecycle.onStop("the server name monitor", name::close);
+    new TeamNamePoller(core, ui::setServerName).start();
     return new SiteRouter(api.router(startupTasks.vertx()), ui);
   }
 
@@ -345,7 +340,7 @@ public final class Server implements AutoCloseable {
       AcmeCertificateManager certificates =
           new AcmeCertificateManager(http.acme().get(), http.tls().get(), http.port(), clock);
       lifecycle.onStop("the ACME client", certificates::close);
-      certificates.start();
+      certificates.start(jobs);
     }
   }
 
@@ -354,8 +349,7 @@ public final class Server implements AutoCloseable {
       return null;
     }
     CertificateReloader renewal = new CertificateReloader(config.http().tls().get(), clock);
-    lifecycle.onStop("the certificate renewal", renewal::close);
-    renewal.start();
+    renewal.start(jobs);
     return renewal;
   }
 

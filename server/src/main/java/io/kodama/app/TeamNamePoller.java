@@ -1,43 +1,26 @@
 package io.kodama.app;
 
-import io.kodama.core.auth.TeamSettingsService;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
  * Pushes the server's name to a listener, so that web app requests never wait for the database.
- * Changes in this process apply immediately, and changes on other nodes within ten seconds. Starts
- * a virtual thread.
+ * Changes in this process apply immediately, and changes on other nodes within ten seconds.
  */
-final class TeamNamePoller implements AutoCloseable {
+record TeamNamePoller(CoreServices core, Consumer<String> listener) {
 
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+  private static final Job JOB =
+      Job.of("team-name", Duration.ofSeconds(10), "Loads the server's name for the web app.");
 
-  private final TeamSettingsService teamSettings;
-  private final Consumer<String> listener;
-  private final PeriodicTask pollTask;
-
-  private TeamNamePoller(TeamSettingsService teamSettings, Consumer<String> listener) {
-    this.teamSettings = teamSettings;
-    this.listener = listener;
-    pollTask = new PeriodicTask("team-name", POLL_INTERVAL, this::publish);
-  }
-
-  static TeamNamePoller start(Consumer<String> listener, TeamSettingsService teamSettings) {
-    TeamNamePoller poller = new TeamNamePoller(teamSettings, listener);
-    teamSettings.addChangeListener(poller::publish);
-    poller.pollTask.start();
-    return poller;
+  void start() {
+    core.teamSettings().addChangeListener(this::publish);
+    core.jobs().onChange(JOB, core.database().commits(), this::publish);
   }
 
   /** Synchronized, so that the name read last is published last. */
   private synchronized void publish() {
-    listener.accept(teamSettings.current().name());
-  }
-
-  @Override
-  public void close() {
-    pollTask.close();
+    listener.accept(core.teamSettings().current().name());
   }
 }

@@ -10,7 +10,9 @@ import io.kodama.feature.ldap.LdapConfig;
 import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.ldap.SyncReport;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.telemetry.Metrics;
 import java.io.PrintWriter;
 import java.time.InstantSource;
 import java.util.Objects;
@@ -101,7 +103,12 @@ final class LdapCommand implements Runnable {
       ChatDatabase database = installation.stores().database();
       SyncReport report =
           new DirectorySync(
-                  ldap(config), database, new GroupStore(database), installation.ids(), CLOCK)
+                  ldap(config),
+                  database,
+                  new GroupStore(database),
+                  installation.ids(),
+                  CLOCK,
+                  new JobRunner(new Metrics(), CLOCK))
               .run(new DirectorySync.Options(dryRun, force, Actor.OPERATOR))
               .orElseThrow(
                   () ->

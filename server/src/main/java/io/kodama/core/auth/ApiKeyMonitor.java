@@ -1,7 +1,8 @@
 package io.kodama.core.auth;
 
 import io.kodama.core.user.TokenStore;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -12,29 +13,25 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs the creation and revocation of API keys. A command makes these changes in a separate
- * process, so the server polls for them on one virtual thread.
+ * process, so the server polls for them.
  */
-public final class ApiKeyMonitor implements AutoCloseable {
+public final class ApiKeyMonitor {
 
   private static final Logger LOG = LoggerFactory.getLogger(ApiKeyMonitor.class);
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+  private static final Job JOB =
+      Job.of("api-key-log", Duration.ofSeconds(10), "Logs new and revoked API keys.")
+          .formerly("api-keys");
 
   private final TokenStore store;
   private @Nullable Set<String> previous;
-  private final PeriodicTask pollTask = new PeriodicTask("api-keys", POLL_INTERVAL, this::poll);
 
   public ApiKeyMonitor(TokenStore store) {
     this.store = store;
   }
 
   /** Starts polling. Keys that already exist are not logged. */
-  public void start() {
-    pollTask.start();
-  }
-
-  @Override
-  public void close() {
-    pollTask.close();
+  public void start(JobRunner jobs) {
+    jobs.onChange(JOB, store.database().commits(), this::poll);
   }
 
   /** Logs the changes since the previous poll. Must not be called concurrently. */

@@ -1,5 +1,7 @@
 package io.kodama.core.auth;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Credential.Holder;
@@ -8,7 +10,8 @@ import io.kodama.core.user.TokenStore.RevokedSession;
 import io.kodama.core.user.UserStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.StoreUnavailableException;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,12 +32,14 @@ import org.slf4j.LoggerFactory;
  * without a database query, so each process polls for changes up to twice a second. While the
  * database is unavailable, no new revocations are found and a token lasts until it expires.
  *
- * <p>Thread-safe; only {@link #start} creates a thread, a virtual one.
+ * <p>Thread-safe.
  */
-public final class RevocationCache implements AutoCloseable {
+public final class RevocationCache {
 
   private static final Logger LOG = LoggerFactory.getLogger(RevocationCache.class);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Job JOB =
+      Job.of("token-revocations", Duration.ofMillis(500), "Loads revoked credentials.", DELAYED)
+          .formerly("revocations");
 
   /** Exceeds the clock skew between servers. */
   private static final Duration POLL_OVERLAP = Duration.ofMinutes(2);
@@ -53,7 +58,6 @@ public final class RevocationCache implements AutoCloseable {
   private final List<Consumer<UserId>> guestListeners = new CopyOnWriteArrayList<>();
   private volatile Set<Long> revokedApiKeys = Set.of();
   private volatile @Nullable Poller poller;
-  private volatile @Nullable PeriodicTask pollTask;
 
   /**
    * @param tokenTtl the lifetime of a session's access token
@@ -121,15 +125,11 @@ public final class RevocationCache implements AutoCloseable {
   }
 
   /** Loads the revocations and starts polling for new ones. */
-  public void start(TokenStore tokens, UserStore users) {
+  public void start(TokenStore tokens, UserStore users, JobRunner jobs) {
     Poller started = new Poller(tokens, users);
     poller = started;
     refresh();
-    PeriodicTask task =
-        PeriodicTask.onChange(
-            "revocations", POLL_INTERVAL, tokens.database().commits(), started::poll);
-    pollTask = task;
-    task.startDelayed();
+    jobs.onChange(JOB, tokens.database().commits(), started::poll);
   }
 
   /**
@@ -144,14 +144,6 @@ public final class RevocationCache implements AutoCloseable {
       }
     } catch (StoreUnavailableException e) {
       LOG.warn("Failed to load token revocations, will retry: {}", e.toString());
-    }
-  }
-
-  @Override
-  public void close() {
-    PeriodicTask running = pollTask;
-    if (running != null) {
-      running.close();
     }
   }
 

@@ -3,7 +3,7 @@ package io.kodama.core.gateway;
 import io.kodama.core.store.RoomStore;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -12,25 +12,18 @@ import java.util.Set;
  * Tracks the archived rooms. Every room change carries the archived flag. Because a change hint can
  * be lost, the store is also polled every few seconds. Thread-safe.
  */
-final class ArchivedRooms implements AutoCloseable {
+final class ArchivedRooms {
+
+  static final Job JOB =
+      Job.of("archived-rooms", Duration.ofSeconds(5), "Loads the archived rooms.")
+          .formerly("archive");
 
   private final RoomStore store;
-  private final PeriodicTask pollTask;
   private volatile Set<RoomId> rooms = Set.of();
   private long updateCount;
 
-  ArchivedRooms(RoomStore store, Duration period) {
+  ArchivedRooms(RoomStore store) {
     this.store = store;
-    this.pollTask = new PeriodicTask("archive", period, this::poll);
-  }
-
-  void start() {
-    pollTask.start();
-  }
-
-  @Override
-  public void close() {
-    pollTask.close();
   }
 
   boolean contains(RoomId room) {
@@ -51,7 +44,8 @@ final class ArchivedRooms implements AutoCloseable {
     }
   }
 
-  private void poll() {
+  /** Returns whether another poll is needed. */
+  boolean poll() {
     long before = updateCount();
     Set<RoomId> found = store.listArchived();
     synchronized (this) {
@@ -59,6 +53,7 @@ final class ArchivedRooms implements AutoCloseable {
       if (updateCount == before) {
         rooms = found;
       }
+      return updateCount != before;
     }
   }
 

@@ -9,6 +9,8 @@ import io.kodama.core.live.LiveConfig;
 import io.kodama.core.protocol.CloseCode;
 import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.GatewayConfig;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Metrics;
 import io.netty.channel.Channel;
 import io.vertx.core.http.HttpServerRequest;
@@ -32,6 +34,7 @@ public final class Gateway implements AutoCloseable {
 
   private final GatewayPorts ports;
   private final GatewayConfig config;
+  private final GatewayIntervals periods;
   private final WebSocketUpgrade upgrade;
   private final ConnectionRegistry connections;
   private final FrameHandlers handlers;
@@ -83,29 +86,25 @@ public final class Gateway implements AutoCloseable {
       GatewayIntervals periods) {
     this.ports = ports;
     this.config = config;
+    this.periods = periods;
     upgrade = new WebSocketUpgrade(origins, config.maxFrameBytes());
     connections = new ConnectionRegistry(config.maxConnections(), periods.tick(), clock, metrics);
     RoomFeeds feeds =
         new RoomFeeds(ports.inbox(), ports.messages(), ports.changes(), virtualThreads, metrics);
     MessageChangeDispatcher revisions =
         new MessageChangeDispatcher(ports.changes(), feeds, virtualThreads);
-    archivedRooms = new ArchivedRooms(ports.rooms(), periods.archive());
+    archivedRooms = new ArchivedRooms(ports.rooms());
     live =
         new LiveEventService(
             ports.live(),
             ports.rooms(),
             liveLimits,
-            periods.watchers(),
             clock,
             virtualThreads,
             metrics::recordEventsDelivered);
     calls =
         new CallRouter(
-            ports.calls(),
-            ports.callDirectory(),
-            ports.inbox().gatewayId(),
-            connections::find,
-            periods.calls());
+            ports.calls(), ports.callDirectory(), ports.inbox().gatewayId(), connections::find);
     RoomChangeApplier changes =
         new RoomChangeApplier(
             connections,
@@ -147,12 +146,8 @@ public final class Gateway implements AutoCloseable {
             ports.rooms(),
             ports.messages(),
             periods.reconcile());
-    removalPoller =
-        new MemberRemovalPoller(
-            connections, changes, ports.rooms(), ports.commits(), clock, periods.departures());
-    profilePoller =
-        new ProfileChangePoller(
-            connections, ports.profiles(), ports.commits(), guests, periods.appearances());
+    removalPoller = new MemberRemovalPoller(connections, changes, ports.rooms(), clock);
+    profilePoller = new ProfileChangePoller(connections, ports.profiles(), guests);
     tokens.onBecameGuest(
         user -> connections.ofUser(user).forEach(GatewayConnection::recheckWatchedChannels));
     tokens.onDeactivated(connections::disconnectUser);
@@ -168,14 +163,18 @@ public final class Gateway implements AutoCloseable {
   }
 
   /** Starts receiving deliveries. Completes when connections can be accepted. */
-  public CompletionStage<Void> open() {
+  public CompletionStage<Void> open(JobRunner jobs) {
     handlers.watches().open();
-    live.open();
+    live.open(jobs, periods.watchers());
     calls.open();
     reconciler.start();
-    archivedRooms.start();
-    removalPoller.start();
-    profilePoller.start();
+    ChangeSignal commits = ports.commits();
+    jobs.poll(CallRouter.JOB.withInterval(periods.calls()), commits, calls::reconcile);
+    jobs.poll(ArchivedRooms.JOB.withInterval(periods.archive()), commits, archivedRooms::poll);
+    jobs.onChange(
+        MemberRemovalPoller.JOB.withInterval(periods.departures()), commits, removalPoller::poll);
+    jobs.onChange(
+        ProfileChangePoller.JOB.withInterval(periods.appearances()), commits, profilePoller::poll);
     return ports.inbox().open(deliveryDispatcher);
   }
 
@@ -245,11 +244,7 @@ public final class Gateway implements AutoCloseable {
   public void close() {
     draining = true;
     reconciler.close();
-    live.close();
-    calls.close();
-    archivedRooms.close();
-    removalPoller.close();
-    profilePoller.close();
+
     connections
         .shards()
         .forEach(

@@ -1,5 +1,7 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.gateway.call.CallRouter;
+import io.kodama.core.gateway.live.LiveEventService;
 import java.time.Duration;
 
 /**
@@ -26,9 +28,9 @@ record GatewayIntervals(
       new GatewayIntervals(
           Duration.ofSeconds(1),
           Duration.ofSeconds(3),
-          Duration.ofSeconds(5),
-          Duration.ofSeconds(1),
-          Duration.ofMillis(500),
-          Duration.ofSeconds(5),
-          Duration.ofSeconds(2));
+          ArchivedRooms.JOB.interval(),
+          MemberRemovalPoller.JOB.interval(),
+          ProfileChangePoller.JOB.interval(),
+          LiveEventService.COUNTS.interval(),
+          CallRouter.JOB.interval());
 }

@@ -1,9 +1,10 @@
 package io.kodama.core.gateway;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Departure;
-import io.kodama.platform.runtime.ChangeSignal;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -12,46 +13,41 @@ import java.util.Set;
 /**
  * Polls the store for users who recently left a room and unsubscribes their connections. A removal
  * hint can be lost undetectably, if the publishing server is cut off from the bus or crashes
- * between its commit and the publish. Runs at most one small query per second on a virtual thread.
+ * between its commit and the publish. Runs at most one small query per second.
  */
-final class MemberRemovalPoller implements AutoCloseable {
+final class MemberRemovalPoller {
 
   /**
    * Exceeds both the clock skew between servers and the longest store outage that goes undetected.
    */
   private static final Duration WINDOW = Duration.ofMinutes(2);
 
+  static final Job JOB =
+      Job.of(
+              "member-removals",
+              Duration.ofSeconds(1),
+              "Stops delivery to removed members.",
+              DELAYED)
+          .formerly("departures");
+
   private final ConnectionRegistry connections;
   private final RoomChangeApplier changes;
   private final RoomStore rooms;
   private final InstantSource clock;
-  private final PeriodicTask pollTask;
   private Set<Departure> handled = Set.of();
 
   MemberRemovalPoller(
       ConnectionRegistry connections,
       RoomChangeApplier changes,
       RoomStore rooms,
-      ChangeSignal commits,
-      InstantSource clock,
-      Duration period) {
+      InstantSource clock) {
     this.connections = connections;
     this.changes = changes;
     this.rooms = rooms;
     this.clock = clock;
-    this.pollTask = PeriodicTask.onChange("departures", period, commits, this::poll);
   }
 
-  void start() {
-    pollTask.startDelayed();
-  }
-
-  @Override
-  public void close() {
-    pollTask.close();
-  }
-
-  private void poll() {
+  void poll() {
     List<Departure> recent = rooms.listDeparturesSince(clock.instant().minus(WINDOW));
     for (Departure departure : recent) {
       if (!handled.contains(departure) && !connections.ofUser(departure.userId()).isEmpty()) {

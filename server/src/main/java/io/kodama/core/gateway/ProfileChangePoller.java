@@ -1,12 +1,13 @@
 package io.kodama.core.gateway;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.ProfileChange;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.model.UserId;
-import io.kodama.platform.runtime.ChangeSignal;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,45 +18,37 @@ import java.util.stream.Collectors;
 
 /**
  * Notifies subscribed connections when a user's name, avatar or status changes on any server. Each
- * gateway polls the store up to twice a second on a virtual thread and sends the changes in
- * batches.
+ * gateway polls the store up to twice a second and sends the changes in batches.
  */
-final class ProfileChangePoller implements AutoCloseable {
+final class ProfileChangePoller {
 
   /** Longer than a change takes to commit. */
   private static final Duration OVERLAP = Duration.ofSeconds(10);
 
   private static final int BATCH_SIZE = 200;
 
+  static final Job JOB =
+      Job.of(
+              "profile-changes",
+              Duration.ofMillis(500),
+              "Sends changed profiles to clients.",
+              DELAYED)
+          .formerly("appearances");
+
   private final ConnectionRegistry connections;
   private final ProfileStore profiles;
   private final GuestFilter guests;
-  private final PeriodicTask pollTask;
   private Map<UserId, Instant> published = Map.of();
   private long lastPollNanos = System.nanoTime();
 
-  ProfileChangePoller(
-      ConnectionRegistry connections,
-      ProfileStore profiles,
-      ChangeSignal commits,
-      GuestFilter guests,
-      Duration period) {
+  ProfileChangePoller(ConnectionRegistry connections, ProfileStore profiles, GuestFilter guests) {
+
     this.connections = connections;
     this.profiles = profiles;
     this.guests = guests;
-    this.pollTask = PeriodicTask.onChange("appearances", period, commits, this::poll);
   }
 
-  void start() {
-    pollTask.startDelayed();
-  }
-
-  @Override
-  public void close() {
-    pollTask.close();
-  }
-
-  private void poll() {
+  void poll() {
     long now = System.nanoTime();
     List<ProfileChange> recent = profiles.listRecentChanges(OVERLAP.plusNanos(now - lastPollNanos));
     List<UserId> changed =

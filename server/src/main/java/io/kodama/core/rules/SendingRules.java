@@ -1,5 +1,7 @@
 package io.kodama.core.rules;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.rules.SendingRuleStore.Version;
 import io.kodama.model.Mentions;
@@ -8,7 +10,8 @@ import io.kodama.model.MessageKey;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.StoreUnavailableException;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * unavailable, the last known rules apply. If any room has slow mode, the poll also reads the
  * messages that other nodes accepted there.
  */
-public final class SendingRules implements AutoCloseable {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+public final class SendingRules {
+  private static final Job JOB =
+      Job.of("sending-rules", Duration.ofMillis(500), "Loads changed rules for sending.", DELAYED);
 
   /** Covers the time between writing a slow mode post and committing it. */
   private static final Duration POST_OVERLAP = Duration.ofSeconds(3);
@@ -44,7 +48,6 @@ public final class SendingRules implements AutoCloseable {
   private volatile List<String> largeGroups = List.of();
   private volatile boolean storeAvailable = true;
   private volatile boolean upgrading;
-  private volatile @Nullable PeriodicTask pollTask;
 
   // Guarded by this.
   private Version loaded = new Version(0, Instant.EPOCH, 0, List.of());
@@ -57,20 +60,9 @@ public final class SendingRules implements AutoCloseable {
   }
 
   /** Loads the rules and starts polling. Call before this process accepts messages. */
-  public void start() {
+  public void start(JobRunner jobs) {
     poll();
-    PeriodicTask task =
-        new PeriodicTask("sending-rules", POLL_INTERVAL, store.database().commits(), this::poll);
-    pollTask = task;
-    task.startDelayed();
-  }
-
-  @Override
-  public void close() {
-    PeriodicTask task = pollTask;
-    if (task != null) {
-      task.close();
-    }
+    jobs.poll(JOB, store.database().commits(), this::poll);
   }
 
   public RoomRules of(RoomId room) {
@@ -125,11 +117,7 @@ public final class SendingRules implements AutoCloseable {
     try {
       poll();
     } catch (StoreUnavailableException e) {
-      PeriodicTask task = pollTask;
-      if (task != null) {
-        task.failed(e);
-        store.database().commits().signal(); // only a poll resets storeAvailable
-      }
+      store.database().commits().signal(); // the job retries, and reports a failure
     }
   }
 

@@ -54,18 +54,16 @@ public final class AttachmentsFeature implements Feature {
         new FileLinkSigner(
             core.database().getOrSetInstallationValue(LINK_KEY, FileLinkSigner.newKey()), clock);
     BlobStores.Backend place =
-        BlobStores.open(core.config(), core.metrics(), clock, lifecycle).orElse(null);
+        BlobStores.open(core.config(), core.metrics(), clock, lifecycle, core.jobs()).orElse(null);
     if (place == null) {
       return new AttachmentServices(store, usage, links, Optional.empty());
     }
     BlobStore blobs = place.files();
     FileCleaner remover =
         new FileCleaner(blobs, store, clock, core.config().get(AttachmentSettings.REMOVED_TTL));
-    lifecycle.onStop("the file cleaner", remover::close);
-    remover.start();
-    StorageUsageAggregator tally = new StorageUsageAggregator(usage, core.teamSettings()::current);
-    lifecycle.onStop("the storage usage aggregator", tally::close);
-    tally.start(core.metrics());
+    core.jobs().onChange(FileCleaner.JOB, core.database().commits(), remover::poll);
+    new StorageUsageAggregator(usage, core.teamSettings()::current)
+        .start(core.metrics(), core.jobs(), core.database().commits());
     ThumbnailGenerator previews =
         new ThumbnailGenerator(core.config().get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
@@ -86,8 +84,7 @@ public final class AttachmentsFeature implements Feature {
             receiver,
             core.ids(),
             clock);
-    lifecycle.onStop("uploads", uploads::close);
-    uploads.start();
+    uploads.start(core.jobs());
     return new AttachmentServices(
         store, usage, links, Optional.of(new Storage(blobs, receiver, uploads)));
   }

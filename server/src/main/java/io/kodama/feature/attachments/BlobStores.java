@@ -1,5 +1,7 @@
 package io.kodama.feature.attachments;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.FallbackBlobStore;
 import io.kodama.platform.blob.FallbackUploadPartStore;
@@ -11,17 +13,17 @@ import io.kodama.platform.blob.s3.S3RejectedException;
 import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +31,13 @@ import org.slf4j.LoggerFactory;
 public final class BlobStores {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlobStores.class);
-  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+  private static final Job RECONNECTION =
+      Job.of(
+              "s3-reconnection",
+              Duration.ofSeconds(10),
+              "Prepares a bucket that was unreachable at startup.",
+              DELAYED)
+          .formerly("file-store");
 
   private BlobStores() {}
 
@@ -52,6 +60,14 @@ public final class BlobStores {
   public static Optional<Backend> open(
       Config config, Metrics metrics, InstantSource clock, Lifecycle lifecycle)
       throws StartupException {
+    JobRunner jobs = new JobRunner(metrics, clock);
+    lifecycle.onStop("the S3 reconnection", jobs::close);
+    return open(config, metrics, clock, lifecycle, jobs);
+  }
+
+  static Optional<Backend> open(
+      Config config, Metrics metrics, InstantSource clock, Lifecycle lifecycle, JobRunner jobs)
+      throws StartupException {
     FolderBlobStore folder =
         config.filesDir().isEmpty() ? null : openFolder(config.filesDir().get());
     Backend local = folder == null ? null : new Backend(folder, openParts(folder, config));
@@ -60,7 +76,7 @@ public final class BlobStores {
     }
     S3Config settings = config.get(S3Settings.GROUP).get();
     S3BlobStore store = openS3(settings, metrics, clock, lifecycle);
-    prepare(store, settings, lifecycle);
+    prepare(store, settings, jobs);
     Backend remote = new Backend(store, store.parts());
     if (local == null || folder == null || isUnused(folder, config)) {
       return Optional.of(remote);
@@ -122,7 +138,7 @@ public final class BlobStores {
    * Prepares the bucket. If S3 is unreachable, the server starts anyway and retries in the
    * background.
    */
-  private static void prepare(S3BlobStore store, S3Config settings, Lifecycle lifecycle)
+  private static void prepare(S3BlobStore store, S3Config settings, JobRunner jobs)
       throws StartupException {
     try {
       store.ensureBucket();
@@ -132,25 +148,13 @@ public final class BlobStores {
       LOG.atWarn()
           .setCause(e)
           .log("Cannot reach {}; uploads and downloads fail until it is available", settings);
-      AtomicBoolean isReady = new AtomicBoolean();
-      PeriodicTask retryTask =
-          new PeriodicTask(
-              "file-store", RETRY_INTERVAL, () -> prepareLater(store, settings, isReady));
-      lifecycle.onStop("the file storage reconnection task", retryTask::close);
-      retryTask.startDelayed();
-    }
-  }
-
-  private static void prepareLater(S3BlobStore store, S3Config settings, AtomicBoolean isReady) {
-    if (isReady.get()) {
-      return;
-    }
-    try {
-      store.ensureBucket();
-      isReady.set(true);
-      LOG.info("Connected to {}", settings);
-    } catch (IOException e) {
-      throw new UncheckedIOException(settings + " is still unreachable", e);
+      jobs.schedule(
+          RECONNECTION,
+          () -> {
+            store.ensureBucket();
+            LOG.info("Connected to {}", settings);
+            jobs.find(RECONNECTION.name()).ifPresent(ScheduledJob::close);
+          });
     }
   }
 

@@ -1,10 +1,13 @@
 package io.kodama.feature.attachments;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.platform.blob.BlobStore;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,10 +22,12 @@ import org.slf4j.LoggerFactory;
  * <p>It deletes only what the database lists as deleted or abandoned, never a blob that the
  * database does not know.
  */
-final class FileCleaner implements AutoCloseable {
+final class FileCleaner {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileCleaner.class);
-  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  static final Job JOB =
+      Job.of("file-cleanup", Duration.ofSeconds(5), "Deletes unreferenced files.", DELAYED)
+          .formerly("file-remover");
 
   /**
    * Longer than the window for attaching a file, because a message can wait for a worker after its
@@ -42,7 +47,6 @@ final class FileCleaner implements AutoCloseable {
   private final FileStore store;
   private final InstantSource clock;
   private final Duration ttl;
-  private final PeriodicTask task = new PeriodicTask("file-remover", INTERVAL, this::poll);
   private volatile boolean hasPostponed;
 
   /**
@@ -53,10 +57,6 @@ final class FileCleaner implements AutoCloseable {
     this.blobStore = blobStore;
     this.store = store;
     this.clock = clock;
-  }
-
-  void start() {
-    task.startDelayed();
   }
 
   /**
@@ -87,27 +87,26 @@ final class FileCleaner implements AutoCloseable {
     }
     List<FileId> removed = store.listDeleted(ttl, BATCH_SIZE);
     while (!removed.isEmpty()) {
-      List<FileId> deleted = deleteBlobs(removed);
-      store.markPurged(deleted);
-      removed = deleted.size() == BATCH_SIZE ? store.listDeleted(ttl, BATCH_SIZE) : List.of();
+      purge(removed);
+      removed = store.listDeleted(ttl, BATCH_SIZE);
     }
   }
 
-  private List<FileId> deleteBlobs(List<FileId> files) {
+  /** A file that cannot be deleted does not block the rest of its batch. */
+  private void purge(List<FileId> files) {
+    UncheckedIOException failure = null;
     List<FileId> deleted = new ArrayList<>(files.size());
     for (FileId file : files) {
       try {
         blobStore.delete(file);
         deleted.add(file);
       } catch (IOException e) {
-        task.failed(new IOException("Cannot delete file " + file, e));
+        failure = new UncheckedIOException("Cannot delete file " + file, e);
       }
     }
-    return deleted;
-  }
-
-  @Override
-  public void close() {
-    task.close();
+    store.markPurged(deleted);
+    if (failure != null) {
+      throw failure;
+    }
   }
 }

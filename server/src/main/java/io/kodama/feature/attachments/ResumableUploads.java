@@ -1,5 +1,7 @@
 package io.kodama.feature.attachments;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
 import io.kodama.feature.attachments.UploadLocks.UploadLock;
@@ -13,9 +15,11 @@ import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.BufferPool;
 import io.kodama.platform.blob.BufferPool.Lease;
 import io.kodama.platform.blob.UploadPartStore;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,15 +35,26 @@ import org.slf4j.LoggerFactory;
  * through the {@link FileReceiver} like any other file. Each request may reach a different server,
  * so all shared state is in the store and the parts. Thread-safe and blocking.
  */
-public final class ResumableUploads implements AutoCloseable {
+public final class ResumableUploads {
 
   /** How long an inactive upload is kept. */
   public static final Duration TTL = Duration.ofDays(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(ResumableUploads.class);
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
-  private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
-  private static final Duration SWEEP_INTERVAL = Duration.ofHours(12);
+  private static final Job EXPIRY =
+      Job.of(
+              "upload-expiry",
+              Duration.ofMinutes(1),
+              "Deletes abandoned resumable uploads.",
+              DELAYED)
+          .formerly("upload-remover");
+  private static final Job PART_CLEANUP =
+      Job.of(
+              "upload-part-cleanup",
+              Duration.ofHours(12),
+              "Deletes upload parts that a crash left behind.")
+          .formerly("upload-sweeper");
   private static final int BATCH_SIZE = 100;
 
   private final UploadPartWriter.Dependencies dependencies;
@@ -47,10 +62,6 @@ public final class ResumableUploads implements AutoCloseable {
   private final FileReceiver receiver;
   private final BufferPool buffers = new BufferPool();
   private final UploadLocks locks = new UploadLocks(LOCK_TIMEOUT);
-  private final PeriodicTask cleanupTask =
-      new PeriodicTask("upload-remover", CLEANUP_INTERVAL, this::deleteExpired);
-  private final PeriodicTask sweepTask =
-      new PeriodicTask("upload-sweeper", SWEEP_INTERVAL, this::deleteOrphanedParts);
 
   /**
    * @param ids generates system-wide unique ids
@@ -100,9 +111,9 @@ public final class ResumableUploads implements AutoCloseable {
   }
 
   /** Starts the periodic cleanup. */
-  public void start() {
-    cleanupTask.startDelayed();
-    sweepTask.start();
+  public void start(JobRunner jobs) {
+    jobs.schedule(EXPIRY, this::deleteExpired);
+    jobs.schedule(PART_CLEANUP, this::deleteOrphanedParts);
   }
 
   /**
@@ -270,36 +281,26 @@ public final class ResumableUploads implements AutoCloseable {
     List<UploadId> expired =
         dependencies.store().listExpired(dependencies.clock().instant(), BATCH_SIZE);
     while (!expired.isEmpty()) {
-      int removed = 0;
+      UncheckedIOException failure = null;
       for (UploadId upload : expired) {
         try {
           remove(upload);
-          removed++;
+
         } catch (IOException e) {
-          cleanupTask.failed(new IOException("Cannot delete upload " + upload, e));
+          failure = new UncheckedIOException("Cannot delete upload " + upload, e);
         }
       }
-      expired =
-          removed == BATCH_SIZE
-              ? dependencies.store().listExpired(dependencies.clock().instant(), BATCH_SIZE)
-              : List.of();
+      if (failure != null) {
+        throw failure;
+      }
+      expired = dependencies.store().listExpired(dependencies.clock().instant(), BATCH_SIZE);
     }
   }
 
   /** Deletes orphaned parts left by a crash. */
-  private void deleteOrphanedParts() {
-    try {
-      dependencies
-          .parts()
-          .deleteUnmodifiedSince(dependencies.clock().instant().minus(TTL.multipliedBy(2)));
-    } catch (IOException e) {
-      sweepTask.failed(e);
-    }
-  }
-
-  @Override
-  public void close() {
-    cleanupTask.close();
-    sweepTask.close();
+  private void deleteOrphanedParts() throws IOException {
+    dependencies
+        .parts()
+        .deleteUnmodifiedSince(dependencies.clock().instant().minus(TTL.multipliedBy(2)));
   }
 }

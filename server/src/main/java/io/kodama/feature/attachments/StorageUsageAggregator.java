@@ -2,7 +2,9 @@ package io.kodama.feature.attachments;
 
 import io.kodama.feature.attachments.StorageUsageStore.Usage;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Periodically aggregates storage usage and exposes it as metrics. Several instances can run
  * concurrently.
  */
-final class StorageUsageAggregator implements AutoCloseable {
+final class StorageUsageAggregator {
 
   private static final Meter.Gauge FILES =
       new Meter.Gauge("kodama.files.stored", "Number of files stored on the server");
@@ -24,11 +26,12 @@ final class StorageUsageAggregator implements AutoCloseable {
       new Meter.Gauge(
           "kodama.files.quota.bytes", "Storage quota of the server in bytes; 0 means unlimited");
 
-  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Job JOB =
+      Job.of("storage-usage", Duration.ofSeconds(5), "Adds up the storage usage.")
+          .formerly("file-tally");
 
   private final StorageUsageStore usage;
   private final Supplier<TeamConfig> rules;
-  private final PeriodicTask task = new PeriodicTask("file-tally", INTERVAL, this::aggregate);
   private volatile @Nullable Usage total;
   private volatile long quota;
 
@@ -40,21 +43,16 @@ final class StorageUsageAggregator implements AutoCloseable {
     this.rules = rules;
   }
 
-  void start(Metrics metrics) {
+  void start(Metrics metrics, JobRunner jobs, ChangeSignal commits) {
     metrics.register(FILES, () -> total == null ? Double.NaN : total.files());
     metrics.register(BYTES, () -> total == null ? Double.NaN : total.bytes());
     metrics.register(QUOTA, () -> quota);
-    task.start();
+    jobs.onChange(JOB, commits, this::aggregate);
   }
 
   private void aggregate() {
     usage.aggregate();
     quota = rules.get().fileQuota();
     total = usage.totalUsage();
-  }
-
-  @Override
-  public void close() {
-    task.close();
   }
 }

@@ -23,7 +23,6 @@ final class CallExpiry {
   private final InstantSource clock;
   private Instant lastRun = Instant.MIN;
   private Instant graceEnd = Instant.MAX;
-  private volatile boolean foundCalls;
 
   CallExpiry(CallStore store, CallService calls, InstantSource clock) {
     this.store = store;
@@ -31,14 +30,9 @@ final class CallExpiry {
     this.clock = clock;
   }
 
-  /** Returns whether the last run found any stored call. Callable from any thread. */
-  boolean foundCalls() {
-    return foundCalls;
-  }
-
   /** Returns whether any call is stored. */
   boolean runOnce() {
-    foundCalls = store.hasCalls();
+    boolean foundCalls = store.hasCalls();
     List<CallStore.Outdated> due = foundCalls ? store.listOutdated() : List.of();
     recordProgress();
     for (CallStore.Outdated call : due) {

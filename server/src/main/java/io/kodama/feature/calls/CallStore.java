@@ -8,6 +8,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.Backlog;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -29,6 +30,7 @@ record CallStore(Database database) implements CallDirectory {
   /** How long a participant stays in a call without a connection. */
   static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(30);
 
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql HAS_CALLS = Sql.of("has_calls");
   private static final Sql LIST = Sql.of("list_calls");
   private static final Sql RENEW = Sql.of("renew_participants");
@@ -155,5 +157,9 @@ record CallStore(Database database) implements CallDirectory {
 
   private static @Nullable Long idOf(@Nullable RoomId room) {
     return room == null ? null : room.value();
+  }
+
+  Backlog backlog() {
+    return database.query(GET_BACKLOG).single(Backlog::read);
   }
 }

@@ -43,3 +43,6 @@ UPDATE calls SET posted_at = now() WHERE call_id = :call_id
 
 -- name: delete_call
 DELETE FROM calls WHERE call_id = :call_id
+
+-- name: get_backlog
+SELECT count(*), min(ended_at), min(ended_at) FROM calls WHERE ended_at IS NOT NULL

@@ -1,5 +1,7 @@
 package io.kodama.feature.calls;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.call.CallDirectory;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -7,7 +9,7 @@ import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.notifications.NotificationsFeature;
 import io.kodama.platform.config.ServerRole;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 
@@ -17,8 +19,10 @@ import java.time.Duration;
  */
 @DependsOn(NotificationsFeature.class)
 public record CallsFeature(CoreServices core) implements Feature {
-  private static final Duration EXPIRY_INTERVAL = Duration.ofMillis(500);
-  private static final Duration OUTBOX_INTERVAL = Duration.ofSeconds(1);
+  private static final Job EXPIRY =
+      Job.of("call-expiry", Duration.ofMillis(500), "Applies timeouts to calls.", DELAYED);
+  private static final Job MESSAGES =
+      Job.of("call-messages", Duration.ofSeconds(1), "Posts the messages of ended calls.", DELAYED);
 
   /** Returns the stored calls, for the gateway. It works in any role and before {@link #start}. */
   public CallDirectory directory() {
@@ -29,18 +33,8 @@ public record CallsFeature(CoreServices core) implements Feature {
   public void start() throws StartupException {
     if (core.hasRole(ServerRole.API)) {
       CallExpiry expiry = new CallExpiry(store(), service(), core.clock());
-      startJob(
-          "call expiry",
-          new PeriodicTask(
-              "call-expiry", EXPIRY_INTERVAL, core.database().commits(), expiry::runOnce));
-      CallMessageOutbox outbox = outbox();
-      Runnable sendMessages =
-          () -> {
-            if (expiry.foundCalls()) {
-              outbox.runOnce();
-            }
-          };
-      startJob("call messages", new PeriodicTask("call-messages", OUTBOX_INTERVAL, sendMessages));
+      core.jobs().poll(EXPIRY, core.database().commits(), expiry::runOnce);
+      core.jobs().drain(MESSAGES, core.database(), _ -> store().backlog(), outbox()::runOnce);
     }
   }
 
@@ -56,11 +50,6 @@ public record CallsFeature(CoreServices core) implements Feature {
             api.access(),
             api.limits(),
             core.clock()));
-  }
-
-  private void startJob(String name, PeriodicTask task) {
-    core.lifecycle().onStop(name, task::close);
-    task.startDelayed();
   }
 
   private CallConfig config() {

@@ -28,8 +28,7 @@ public record ComplianceFeature(CoreServices core, AttachmentsFeature attachment
               () -> core.teamSettings().current().retentionDays(),
               core.clock(),
               core.metrics());
-      core.lifecycle().onStop("retention", retention::close);
-      retention.start();
+      core.jobs().inBatches(RetentionJob.JOB, retention::runBatch);
     }
   }
 

@@ -2,7 +2,7 @@ package io.kodama.feature.compliance;
 
 import io.kodama.feature.compliance.RetentionStore.OverdueRoom;
 import io.kodama.model.RoomId;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -11,23 +11,22 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
  * Deletes messages whose retention period has ended. Rooms are processed round-robin, so a room
- * with a million expired messages delays no other, and a pause between batches leaves the disk to
- * writers. Runs on a dedicated virtual thread.
+ * with a million expired messages delays no other.
  */
-final class RetentionJob implements AutoCloseable {
+final class RetentionJob {
 
   private static final Meter.Gauge LAG =
       new Meter.Gauge(
           "kodama.retention.behind.seconds",
           "Seconds since the oldest expired message was due for deletion");
 
-  private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+  static final Job JOB =
+      Job.of("message-retention", Duration.ofMinutes(1), "Deletes expired messages.")
+          .formerly("expiry");
 
   /**
    * After a scan of all rooms finds nothing, the next waits this multiple of its duration, which
@@ -40,34 +39,20 @@ final class RetentionJob implements AutoCloseable {
   private final RetentionStore store;
   private final IntSupplier serverDays;
   private final InstantSource clock;
-  private final Duration batchPause;
-  private final PeriodicTask task = new PeriodicTask("expiry", POLL_INTERVAL, this::runOnce);
-  private final CountDownLatch closing = new CountDownLatch(1);
-  private long nextScanNanos = System.nanoTime();
+  private final Queue<RoomId> pending = new ArrayDeque<>();
+  private Instant nextScan = Instant.MIN;
   private volatile Instant oldest = Instant.MAX;
 
   /**
    * @param serverDays the retention period for rooms without a rule; 0 keeps messages forever
    */
   RetentionJob(RetentionStore store, IntSupplier serverDays, InstantSource clock, Metrics metrics) {
-    this(store, serverDays, clock, metrics, Duration.ofMillis(20));
-  }
 
-  RetentionJob(
-      RetentionStore store,
-      IntSupplier serverDays,
-      InstantSource clock,
-      Metrics metrics,
-      Duration batchPause) {
     this.store = store;
     this.serverDays = serverDays;
     this.clock = clock;
-    this.batchPause = batchPause;
-    metrics.register(LAG, () -> lag().toMillis() / 1e3);
-  }
 
-  void start() {
-    task.start();
+    metrics.register(LAG, () -> lag().toMillis() / 1e3);
   }
 
   /**
@@ -78,60 +63,36 @@ final class RetentionJob implements AutoCloseable {
     return since.equals(Instant.MAX) ? Duration.ZERO : Duration.between(since, clock.instant());
   }
 
-  /** Runs until nothing is left to delete or another process takes over. */
-  void runOnce() {
-    List<OverdueRoom> overdue = findOverdue();
-    while (!overdue.isEmpty() && expire(overdue)) {
-      overdue = findOverdue();
+  /** Deletes one batch. Returns false if nothing is left or another process has taken over. */
+  boolean runBatch() {
+    if (pending.isEmpty()) {
+      findOverdue().forEach(room -> pending.add(room.roomId()));
     }
-  }
-
-  private List<OverdueRoom> findOverdue() {
-    if (System.nanoTime() - nextScanNanos < 0) {
-      return List.of();
+    RoomId room = pending.poll();
+    if (room == null) {
+      return false;
     }
-    long startNanos = System.nanoTime();
-    List<OverdueRoom> overdue =
-        store.listOverdue(serverDays.getAsInt(), clock.instant(), ROOM_BATCH_SIZE);
-    long endNanos = System.nanoTime();
-    nextScanNanos = endNanos + (overdue.isEmpty() ? SCAN_PAUSE_RATIO * (endNanos - startNanos) : 0);
-    oldest = overdue.isEmpty() ? Instant.MAX : overdue.getFirst().since();
-    return overdue;
-  }
-
-  /** Returns true if all these rooms are done, in which case there may be more. */
-  private boolean expire(List<OverdueRoom> overdue) {
-    Queue<RoomId> pending = new ArrayDeque<>(overdue.stream().map(OverdueRoom::roomId).toList());
-    while (!pending.isEmpty()) {
-      RoomId room = pending.remove();
-      switch (store.expire(room, serverDays.getAsInt(), clock.instant())) {
-        case MORE -> pending.add(room);
-        case DONE -> {}
-        case TAKEN -> {
-          return false;
-        }
-      }
-      if (!pause()) {
+    switch (store.expire(room, serverDays.getAsInt(), clock.instant())) {
+      case MORE -> pending.add(room);
+      case DONE -> {}
+      case TAKEN -> {
+        pending.clear();
         return false;
       }
     }
     return true;
   }
 
-  /** Returns false if this task has been closed. */
-  private boolean pause() {
-    try {
-      return !closing.await(batchPause.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
+  private List<OverdueRoom> findOverdue() {
+    if (clock.instant().isBefore(nextScan)) {
+      return List.of();
     }
-  }
-
-  /** Stops after the current batch. */
-  @Override
-  public void close() {
-    closing.countDown();
-    task.close();
+    long startNanos = System.nanoTime();
+    List<OverdueRoom> overdue =
+        store.listOverdue(serverDays.getAsInt(), clock.instant(), ROOM_BATCH_SIZE);
+    long pauseNanos = SCAN_PAUSE_RATIO * (System.nanoTime() - startNanos);
+    nextScan = overdue.isEmpty() ? clock.instant().plusNanos(pauseNanos) : Instant.MIN;
+    oldest = overdue.isEmpty() ? Instant.MAX : overdue.getFirst().since();
+    return overdue;
   }
 }

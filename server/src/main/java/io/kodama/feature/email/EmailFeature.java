@@ -31,12 +31,11 @@ public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsF
     Optional<MailConfig> mail = core.config().get(MailSettings.GROUP);
     if (core.hasRole(ServerRole.API) && mail.isPresent()) {
       Mailer mailer = mailer(new SmtpMailTransport(mail.get()), core.clock());
-      core.lifecycle().onStop("the mailer", mailer::close);
-      mailer.start();
+      core.jobs().process(Mailer.JOB, core.database(), mailer);
     }
   }
 
-  /** Creates the job that sends queued email. The caller starts and closes it. */
+  /** Creates the job that sends queued email. */
   public Mailer mailer(MailTransport transport, InstantSource clock) {
     return new Mailer(
         new Mailer.Dependencies(

@@ -10,6 +10,7 @@ import io.kodama.feature.invitations.InviteStore.Invite;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.jobs.Backlog;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -36,6 +37,7 @@ public record EmailOutbox(ChatDatabase database) {
   /** Password reset emails that unauthenticated requests can cause for one account in any hour. */
   public static final int MAX_RESETS_PER_HOUR = 3;
 
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql ENQUEUE_EMAIL = Sql.of("enqueue_email");
   private static final Sql ENQUEUE_INVITE_EMAILS = Sql.of("enqueue_invite_emails");
   private static final Sql LEASE_NEXT_EMAIL = Sql.of("lease_next_email");
@@ -352,4 +354,8 @@ public record EmailOutbox(ChatDatabase database) {
       long id, Purpose purpose, String language, int attempts, Instant createdAt) {}
 
   public record Recipient(String username, String displayName, String address) {}
+
+  Backlog backlog() {
+    return database.query(GET_BACKLOG).single(Backlog::read);
+  }
 }

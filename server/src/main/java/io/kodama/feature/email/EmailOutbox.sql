@@ -47,3 +47,6 @@ UPDATE codes SET undeliverable = :reason WHERE code_id = :code_id
 -- name: find_user_language
 -- The language of the user's most recently registered push device.
 SELECT language FROM push_devices WHERE user_id = :user_id ORDER BY created_at DESC LIMIT 1
+
+-- name: get_backlog
+SELECT count(*), min(created_at), min(due_at) FROM letters

@@ -8,26 +8,32 @@ import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.invitations.InvitationService;
 import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.model.UserId;
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.mail.MailTransport.Outcome;
-import io.kodama.platform.runtime.PollingWorkerPool;
 import io.kodama.platform.runtime.RetryPolicy;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Sends the email queued in the outbox, a few at a time. Temporary failures, including SMTP
- * outages, are retried with increasing delays for a day. Several processes can share the work. Runs
- * on dedicated virtual threads.
+ * outages, are retried with increasing delays for a day. Several processes can share the work.
  */
-public final class Mailer implements AutoCloseable {
+public final class Mailer implements WorkQueue<QueuedEmail> {
+
+  public static final Job JOB =
+      Job.of("email-delivery", Duration.ofSeconds(1), "Sends invitations and other queued email.")
+          .formerly("mailer");
 
   /** The outcome of sending an email. */
   private enum EmailOutcome {
@@ -70,8 +76,6 @@ public final class Mailer implements AutoCloseable {
   private final String publicUrl;
   private final InstantSource clock;
   private final Metrics metrics;
-  private final PollingWorkerPool workers =
-      new PollingWorkerPool("mailer", CONCURRENCY, this::sendNext);
 
   /**
    * @param publicUrl the base URL of links
@@ -89,17 +93,36 @@ public final class Mailer implements AutoCloseable {
     this.metrics = metrics;
   }
 
-  public void start() {
-    workers.start();
+  @Override
+  public Limits limits() {
+    return new Limits(CONCURRENCY, LEASE);
   }
 
-  private boolean sendNext() {
-    Optional<QueuedEmail> email = dependencies.outbox().leaseNext(clock.instant(), LEASE);
-    email.ifPresent(this::process);
-    return email.isPresent();
+  @Override
+  public Backlog backlog(Instant now) {
+    return dependencies.outbox().backlog();
   }
 
-  private void process(QueuedEmail queued) {
+  @Override
+  public List<QueuedEmail> claim(Instant now, Instant leaseEnd, int limit) {
+    return dependencies.outbox().leaseNext(now, LEASE).stream().toList();
+  }
+
+  @Override
+  public String key(QueuedEmail queued) {
+    return String.valueOf(queued.id());
+  }
+
+  @Override
+  public void setAside(QueuedEmail queued) {
+    metrics.increment(EmailOutcome.REFUSED);
+    dependencies
+        .outbox()
+        .markUndeliverable(queued, "", "An internal error occurred.", clock.instant());
+  }
+
+  @Override
+  public void process(QueuedEmail queued) {
     if (queued.purpose() instanceof Purpose.ForgotPassword
         || queued.purpose() instanceof Purpose.SelfRegistration) {
       Instant now = clock.instant();
@@ -168,11 +191,5 @@ public final class Mailer implements AutoCloseable {
 
   private String teamName() {
     return dependencies.teamSettings().current().name();
-  }
-
-  /** Does not wait for emails in flight. They become due again when their lease expires. */
-  @Override
-  public void close() {
-    workers.close();
   }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 public final class GroupsFeature implements Feature {
 
   private final CoreServices core;
-  private boolean started;
   private volatile Runnable wakeRoomSync = () -> {};
 
   public GroupsFeature(CoreServices core) {
@@ -29,19 +28,10 @@ public final class GroupsFeature implements Feature {
   }
 
   @Override
-  public void start() {
-    started = true; // the room sync needs the publisher, which only registerRoutes receives
-  }
-
-  @Override
   public void registerRoutes(ApiContext api) {
     RoomSync sync =
         new RoomSync(new RoomSyncStore(core.database()), api.membershipPublisher(), core.clock());
-    core.lifecycle().onStop("group room sync", sync::close);
-    wakeRoomSync = sync::wake;
-    if (started) {
-      sync.startPolling();
-    }
+    wakeRoomSync = sync.start(core.jobs())::wake;
     api.add(new GroupRoutes(store(), core.stores(), api.access(), api.views()));
     api.add(new AdminGroupRoutes(store(), core.stores().users(), core.ids(), core.clock()));
   }

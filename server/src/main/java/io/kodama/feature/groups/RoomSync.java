@@ -1,64 +1,42 @@
 package io.kodama.feature.groups;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.model.RoomId;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Adds group members to the groups' rooms, removes former members, and publishes the changes to the
- * gateways. Thread-safe; at most one thread of a process works on the queue.
+ * gateways.
  */
-final class RoomSync implements AutoCloseable {
+record RoomSync(RoomSyncStore store, MembershipPublisher memberships, InstantSource clock) {
 
-  /** Finds the changes of commands and of processes that stopped before applying their own. */
-  private static final Duration POLL_PERIOD = Duration.ofSeconds(2);
+  private static final Job JOB =
+      Job.of(
+              "group-room-sync",
+              Duration.ofSeconds(2),
+              "Applies changes of groups to their rooms.",
+              DELAYED)
+          .formerly("group-rooms");
 
-  private final PeriodicTask poller = new PeriodicTask("group-rooms", POLL_PERIOD, this::drain);
-  private final ReentrantLock running = new ReentrantLock();
-  private final AtomicBoolean waiting = new AtomicBoolean();
-  private final RoomSyncStore store;
-  private final MembershipPublisher memberships;
-  private final InstantSource clock;
-  private volatile boolean closed;
-
-  RoomSync(RoomSyncStore store, MembershipPublisher memberships, InstantSource clock) {
-    this.store = store;
-    this.memberships = memberships;
-    this.clock = clock;
-  }
-
-  void startPolling() {
-    poller.startDelayed();
-  }
-
-  /** Processes the queue in the background. */
-  void wake() {
-    if (waiting.compareAndSet(false, true)) {
-      Thread.ofVirtual().name("group-rooms").start(this::drain);
-    }
+  ScheduledJob start(JobRunner jobs) {
+    return jobs.drain(JOB, store.database(), _ -> store.backlog(), this::drain);
   }
 
   private void drain() {
-    running.lock();
-    try {
-      waiting.set(false);
-      Optional<RoomId> room = store.nextRoom(0);
-      while (room.isPresent() && !closed) {
-        publish(room.get(), store.applyBatch(room.get(), clock.instant()));
-        room = store.nextRoom(room.get().value());
-      }
-    } catch (RuntimeException e) {
-      poller.failed(e);
-    } finally {
-      running.unlock();
+    Optional<RoomId> room = store.nextRoom(0);
+    while (room.isPresent()) {
+      publish(room.get(), store.applyBatch(room.get(), clock.instant()));
+      room = store.nextRoom(room.get().value());
     }
   }
 
@@ -77,11 +55,5 @@ final class RoomSync implements AutoCloseable {
       memberships.publisher().publish(changes);
       memberships.membershipNotifier().membersChanged(id);
     }
-  }
-
-  @Override
-  public void close() {
-    closed = true;
-    poller.close();
   }
 }

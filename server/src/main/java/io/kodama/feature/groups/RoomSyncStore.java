@@ -6,6 +6,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.Backlog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
  */
 record RoomSyncStore(Database database) {
 
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql LOCK_ROOM = Sql.of(MembershipChange.class, "lock_room");
   private static final Sql NEXT_ROOM = Sql.of("next_room");
   private static final Sql DEQUEUE = Sql.of("dequeue");
@@ -103,5 +105,9 @@ record RoomSyncStore(Database database) {
           .update();
     }
     return changed;
+  }
+
+  Backlog backlog() {
+    return database.query(GET_BACKLOG).single(Backlog::read);
   }
 }

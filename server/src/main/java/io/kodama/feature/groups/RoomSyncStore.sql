@@ -52,3 +52,6 @@ WITH room AS (UPDATE rooms SET members_count = members_count + :change WHERE roo
     FROM room, unnest(:user_ids::bigint[]) WITH ORDINALITY AS u (user_id, position)
     RETURNING number)
 DELETE FROM room_events WHERE room_id = :room_id AND number <= (SELECT max(number) FROM added) - :kept
+
+-- name: get_backlog
+SELECT count(*), min(queued_at), min(queued_at) FROM group_sync_queue

@@ -6,6 +6,7 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.AccountDeactivation;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -19,11 +20,18 @@ record AccountExpiry(ChatDatabase database, RevocationCache revocations, Instant
   private static final Sql LOCK_EXPIRED = Sql.of("lock_expired");
   private static final int BATCH_SIZE = 1_000;
 
-  void runOnce() {
+  /** Returns whether an account expires soon. */
+  boolean runOnce() {
     Instant now = clock.instant();
-    while (database.query(LIST_EXPIRED).set("now", now).exists() && deactivateBatch(now)) {
+    boolean expiresSoon = hasExpired(now.plus(ChangeSignal.LOOKAHEAD));
+    while (expiresSoon && hasExpired(now) && deactivateBatch(now)) {
       revocations.refresh();
     }
+    return expiresSoon;
+  }
+
+  private boolean hasExpired(Instant at) {
+    return database.query(LIST_EXPIRED).set("now", at).exists();
   }
 
   private boolean deactivateBatch(Instant now) {

@@ -13,6 +13,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.ScratchFolder;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class DefaultImportExportService implements ImportExportService {
   private static final Duration STALE_AFTER = Duration.ofHours(1);
 
   /** Well below the ten minutes after which the API reports a stale import as failed. */
-  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(30);
+  static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(30);
 
   private final Config config;
   private final CoreStores stores;
@@ -49,13 +50,16 @@ final class DefaultImportExportService implements ImportExportService {
   private final ExportRunStore exports;
 
   DefaultImportExportService(
-      Config config, CoreStores stores, LongSupplier ids, @Nullable BlobStore blobStore) {
+      Config config,
+      CoreStores stores,
+      LongSupplier ids,
+      JobRunner jobs,
+      @Nullable BlobStore blobStore) {
     this.config = config;
     this.stores = stores;
     this.ids = ids;
     this.blobStore = blobStore;
-    this.imports =
-        new ImportQueue(new ImportRunStore(stores.database())::saveRun, CLOCK, HEARTBEAT_INTERVAL);
+    this.imports = new ImportQueue(new ImportRunStore(stores.database())::saveRun, CLOCK, jobs);
     this.exports = new ExportRunStore(stores.database());
     ScratchFolder.deleteAbandoned(TEMP_DIRECTORY);
   }

@@ -38,6 +38,7 @@ public final class ImportExportFeature implements Feature {
                 core.config(),
                 core.stores(),
                 core.ids(),
+                core.jobs(),
                 attachments.files().storage().map(AttachmentServices.Storage::blobs).orElse(null)));
   }
 

@@ -1,17 +1,19 @@
 package io.kodama.feature.importexport;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+import static io.kodama.platform.jobs.Job.Option.LONG_RUNNING;
+
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
-import io.kodama.platform.runtime.BackgroundJob;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.runtime.StartupException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +26,14 @@ final class ImportQueue {
   static final String WAITING = "waiting to start";
 
   private static final String NO_REPORT = "{}";
+  private static final Job JOB =
+      Job.of("import", Duration.ofMinutes(1), "Runs uploaded imports.", LONG_RUNNING);
+  private static final Job HEARTBEAT =
+      Job.of(
+          "import-heartbeat",
+          DefaultImportExportService.HEARTBEAT_INTERVAL,
+          "Marks unfinished imports as alive.",
+          DELAYED);
 
   /** One import. */
   interface Task {
@@ -34,21 +44,16 @@ final class ImportQueue {
 
   private final Consumer<ImportRun> store;
   private final InstantSource clock;
-  private final Duration heartbeat;
-  private final BackgroundJob job = new BackgroundJob("import");
-  private final ExecutorService thread =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Thread.ofPlatform().daemon().name("import").factory());
+  private final Queue<Queued> queue = new ConcurrentLinkedQueue<>();
+  private final ScheduledJob worker;
 
-  ImportQueue(Consumer<ImportRun> store, InstantSource clock, Duration heartbeat) {
+  private record Queued(Status status, ImportUpload upload, Task task) {}
+
+  ImportQueue(Consumer<ImportRun> store, InstantSource clock, JobRunner jobs) {
     this.store = store;
     this.clock = clock;
-    this.heartbeat = heartbeat;
+    this.worker = jobs.schedule(JOB, this::runNext);
+    jobs.schedule(HEARTBEAT, () -> queue.forEach(queued -> queued.status().save()));
   }
 
   /** Queues an import and takes ownership of the upload, even if this method throws. */
@@ -60,19 +65,23 @@ final class ImportQueue {
       upload.close();
       throw e;
     }
-    PeriodicTask heartbeatTask = new PeriodicTask(job, heartbeat, status::save);
-    heartbeatTask.startDelayed();
-    thread.execute(
-        job.guard(
-            () -> {
-              try (upload;
-                  heartbeatTask) {
-                run(status, upload.file(), task);
-              }
-            }));
+    queue.add(new Queued(status, upload, task));
+    worker.wake();
   }
 
-  private void run(Status status, Path file, Task task) {
+  private void runNext() {
+    Queued next = queue.peek();
+    if (next != null) {
+      try (ImportUpload upload = next.upload()) {
+        run(next.status(), upload.file(), next.task());
+      } finally {
+        queue.remove();
+        worker.wake();
+      }
+    }
+  }
+
+  private static void run(Status status, Path file, Task task) {
     try {
       status.set(State.RUNNING, "", NO_REPORT);
       String report = task.run(file, progress -> status.set(State.RUNNING, progress, NO_REPORT));
@@ -81,8 +90,9 @@ final class ImportQueue {
       String reason = String.valueOf(e.getMessage()).replace(file.toString(), "the file");
       status.set(State.FAILED, reason, NO_REPORT);
     } catch (RuntimeException | Error e) {
-      job.failed(e);
+
       status.set(State.FAILED, "The import failed. See the server's log for the cause.", NO_REPORT);
+      throw e;
     }
   }
 

@@ -80,7 +80,7 @@ public final class IntegrationsFeature implements Feature {
               new EgressPolicy(core.config().get(OutboundSettings.ALLOWED_NETWORKS)),
               core.clock());
       core.lifecycle().onStop("outgoing webhooks", dispatcher::close);
-      dispatcher.start();
+      core.jobs().process(OutgoingWebhookDispatcher.JOB, core.database(), dispatcher);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.kodama.feature.ldap;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import com.unboundid.ldap.sdk.LDAPConnection;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -10,7 +12,8 @@ import io.kodama.feature.ldap.GroupTree.ResolvedGroup;
 import io.kodama.feature.ldap.SyncReport.Problem;
 import io.kodama.feature.ldap.SyncReport.State;
 import io.kodama.model.UserId;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +38,12 @@ public final class DirectorySync {
   /** The actor of periodic syncs and first sign-ins in the audit log. */
   static final Actor ACTOR = new Actor(null, "ldap", "");
 
+  private static final Job LEASE_RENEWAL =
+      Job.of(
+          "ldap-lease",
+          SyncStateStore.LEASE.dividedBy(4),
+          "Renews the lease of a running directory sync.",
+          DELAYED);
   private static final Logger LOG = LoggerFactory.getLogger(DirectorySync.class);
 
   /**
@@ -51,13 +60,16 @@ public final class DirectorySync {
   private final DirectoryGroups groups;
   private final LongSupplier ids;
   private final InstantSource clock;
+  private final JobRunner jobs;
 
   public DirectorySync(
       LdapConfig config,
       ChatDatabase database,
       GroupStore groups,
       LongSupplier ids,
-      InstantSource clock) {
+      InstantSource clock,
+      JobRunner jobs) {
+    this.jobs = jobs;
     this.config = config;
     this.accounts = new LdapAccountStore(database);
     this.state = new SyncStateStore(database);
@@ -74,10 +86,7 @@ public final class DirectorySync {
   /** Runs a sync, stores its report and releases the lease. */
   SyncReport run(String lease, Options options) {
     SyncReport report;
-    try (PeriodicTask renewal =
-        new PeriodicTask(
-            "ldap-lease", SyncStateStore.LEASE.dividedBy(4), () -> state.renew(lease))) {
-      renewal.startDelayed();
+    try (var _ = jobs.schedule(LEASE_RENEWAL, () -> state.renew(lease))) {
       report = synchronize(lease, options);
     } catch (DirectoryException e) {
       report = SyncReport.failed(e.explanation(), clock.instant());

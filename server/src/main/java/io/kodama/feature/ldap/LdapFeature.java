@@ -10,7 +10,6 @@ import io.kodama.feature.signin.SignInFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.runtime.PeriodicTask;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,15 +39,14 @@ public final class LdapFeature implements Feature {
     signIn.useDirectory(new LdapSignIn(core, config, signIn.hasher()));
     SyncScheduler syncs =
         new SyncScheduler(
-            new DirectorySync(config, core.database(), groups.store(), core.ids(), core.clock()),
+            new DirectorySync(
+                config, core.database(), groups.store(), core.ids(), core.clock(), core.jobs()),
             new SyncStateStore(core.database()),
             config.sync().interval(),
             core.clock());
     syncs.register(core.metrics());
     scheduler = Optional.of(syncs);
-    PeriodicTask task = new PeriodicTask("ldap-sync", SyncScheduler.POLL_INTERVAL, syncs::runOnce);
-    core.lifecycle().onStop("the LDAP sync", task::close);
-    task.start();
+    core.jobs().schedule(SyncScheduler.JOB, syncs::runOnce);
   }
 
   @Override

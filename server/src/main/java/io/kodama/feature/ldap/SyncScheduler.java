@@ -1,8 +1,11 @@
 package io.kodama.feature.ldap;
 
+import static io.kodama.platform.jobs.Job.Option.LONG_RUNNING;
+
 import io.kodama.feature.ldap.DirectorySync.Options;
 import io.kodama.feature.ldap.SyncReport.State;
 import io.kodama.feature.ldap.SyncStateStore.SyncState;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -17,8 +20,12 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class SyncScheduler {
-  /** How often each API process checks whether a sync is due. */
-  static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
+  static final Job JOB =
+      Job.of(
+          "ldap-sync",
+          Duration.ofSeconds(30),
+          "Runs the directory sync when it is due.",
+          LONG_RUNNING);
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncScheduler.class);
   private static final Meter.Gauge STOPPED =

@@ -3,13 +3,16 @@ package io.kodama.feature.linkpreviews;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.Backlog;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 /** The queue of messages that need previews, and the previews' images. */
 record LinkPreviewStore(Database database) {
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql CLAIM_JOB = Sql.of("claim_job");
   private static final Sql DELETE_JOB = Sql.of("delete_job");
   private static final Sql INSERT_IMAGE = Sql.of("insert_image");
@@ -21,10 +24,11 @@ record LinkPreviewStore(Database database) {
    */
   record Job(long id, RoomId room, long seq, boolean mayFetch) {}
 
-  /** Claims a job. Unless it is completed, it becomes due again after two minutes. */
-  Optional<Job> claim() {
+  /** Claims a job. Unless it is completed, it becomes due again after the lease. */
+  Optional<Job> claim(Duration lease) {
     return database
         .query(CLAIM_JOB)
+        .set("seconds", lease.toSeconds())
         .one(
             row ->
                 new Job(
@@ -59,5 +63,9 @@ record LinkPreviewStore(Database database) {
         .set("seq", seq)
         .setTexts("used", usedTokens, token -> token)
         .update();
+  }
+
+  Backlog backlog() {
+    return database.query(GET_BACKLOG).single(Backlog::read);
   }
 }

@@ -2,7 +2,7 @@
 -- Leases the oldest job for longer than its downloads can take. The jobs of one message run one after another. Nothing is downloaded
 -- for a job that has waited an hour, which bounds the queue. A room holds at most half of a process's 16 slots, so that its
 -- links to slow sites do not delay the previews of other rooms.
-UPDATE link_preview_jobs SET due_at = now() + interval '2 minutes'
+UPDATE link_preview_jobs SET due_at = now() + :seconds * interval '1 s'
 WHERE job_id = (
   SELECT job_id FROM link_preview_jobs j
   WHERE due_at <= now()
@@ -22,3 +22,6 @@ SELECT jpeg FROM link_images WHERE token = :token
 
 -- name: delete_unused_images
 DELETE FROM link_images WHERE room_id = :room_id AND seq = :seq AND token <> ALL (:used::text[])
+
+-- name: get_backlog
+SELECT count(*), min(queued_at), min(due_at) FROM link_preview_jobs

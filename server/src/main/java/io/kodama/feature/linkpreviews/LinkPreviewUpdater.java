@@ -10,7 +10,10 @@ import io.kodama.feature.linkpreviews.LinkPreviewStore.Job;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras.Link;
 import io.kodama.model.MessageText;
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.WorkQueue;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -31,10 +34,37 @@ record LinkPreviewUpdater(
     PreviewLoader loader,
     Optional<URI> publicUrl,
     Consumer<RoomSignal> publisher,
-    InstantSource clock) {
+    InstantSource clock)
+    implements WorkQueue<Job> {
   private static final String IMAGE_URL = Api.BASE + LinkPreviewRoutes.IMAGES_PATH;
 
-  void process(Job job) throws InterruptedException {
+  @Override
+  public Limits limits() {
+    return new Limits(16, Duration.ofMinutes(2));
+  }
+
+  @Override
+  public Backlog backlog(Instant now) {
+    return store.backlog();
+  }
+
+  @Override
+  public List<Job> claim(Instant now, Instant leaseEnd, int limit) {
+    return store.claim(Duration.between(now, leaseEnd)).stream().toList();
+  }
+
+  @Override
+  public String key(Job job) {
+    return String.valueOf(job.id());
+  }
+
+  @Override
+  public void setAside(Job job) {
+    store.complete(job);
+  }
+
+  @Override
+  public void process(Job job) throws InterruptedException {
     List<Link> stored = List.of();
     for (Message message : stores.messages().readRange(job.room(), job.seq(), job.seq(), 1)) {
       if (message.messageType().equals(MessageText.DEFAULT_TYPE)

@@ -9,7 +9,7 @@ import io.kodama.core.user.UserStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.telemetry.Meter;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Blocks, reports and bans. The core enforces the rules for sending: see {@link SendingRules}. */
 public record ModerationFeature(CoreServices core) implements Feature {
+  private static final Job JOB =
+      Job.of("report-expiry", Duration.ofMinutes(1), "Counts open reports and expires old ones.")
+          .formerly("reports");
   private static final Meter.Gauge OPEN_REPORTS =
       new Meter.Gauge(
           "kodama.reports.open", "Number of open message reports, updated every minute");
@@ -29,17 +32,14 @@ public record ModerationFeature(CoreServices core) implements Feature {
     ReportStore reports = new ReportStore(core.database());
     AtomicLong open = new AtomicLong();
     core.metrics().register(OPEN_REPORTS, open::doubleValue);
-    PeriodicTask task =
-        new PeriodicTask(
-            "reports",
-            Duration.ofMinutes(1),
+    core.jobs()
+        .schedule(
+            JOB,
             () -> {
               open.set(reports.countOpen());
               reports.expireInDeletedRooms(
                   core.teamSettings().current().retentionDays(), core.clock().instant());
             });
-    core.lifecycle().onStop("the report monitor", task::close);
-    task.start();
   }
 
   @Override

@@ -7,9 +7,9 @@ import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.feature.notifications.store.DirectPushStore;
 import io.kodama.feature.notifications.store.DirectPushStore.DirectPush;
 import io.kodama.feature.notifications.store.PushResult;
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.outbound.PushOutcome;
-import io.kodama.platform.runtime.BackgroundJob;
-import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -17,16 +17,15 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends reminders, calls and test notifications, each on its own virtual thread. A test is
  * attempted once. The others are retried until they expire.
  */
-final class DirectPushSender implements AutoCloseable {
+final class DirectPushSender implements WorkQueue<DirectPushSender.Leased> {
+
+  record Leased(DirectPush push, Instant at) {}
 
   private enum AttemptOutcome {
     REMINDER_ACCEPTED,
@@ -50,8 +49,6 @@ final class DirectPushSender implements AutoCloseable {
   /** Longer than an attempt, and short enough to repeat a ring after a crash. */
   private static final Duration LEASE = Duration.ofSeconds(30);
 
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
-
   private final PushNotifier.Dependencies ports;
   private final DirectPushStore store;
   private final List<PushService> services;
@@ -59,8 +56,6 @@ final class DirectPushSender implements AutoCloseable {
   private final DirectPushRenderer renderer;
   private final InstantSource clock;
   private final Metrics metrics;
-  private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
-  private final BackgroundJob job = new BackgroundJob("push-direct");
 
   DirectPushSender(
       PushNotifier.Dependencies ports,
@@ -78,46 +73,47 @@ final class DirectPushSender implements AutoCloseable {
     this.metrics = metrics;
   }
 
-  /**
-   * Passes the due notifications to the executor. Returns false if none is due soon. Call it from
-   * one thread.
-   */
-  boolean sendDue(Executor executor) throws InterruptedException {
-    Instant now = clock.instant();
-    if (!store.hasDue(now.plus(ChangeSignal.LOOKAHEAD))) {
-      return false;
-    }
-    List<DirectPush> due = store.leaseDue(now, now.plus(LEASE), permits.availablePermits());
-    for (DirectPush push : due) {
-      permits.acquire();
-      executor.execute(
-          () -> {
-            try {
-              send(push, now);
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
-            } catch (RuntimeException e) {
-              job.failed(e); // the notification becomes due again
-            } finally {
-              permits.release();
-            }
-          });
-    }
-    return true;
+  @Override
+  public Limits limits() {
+    return new Limits(MAX_IN_FLIGHT, LEASE);
   }
 
-  private void send(DirectPush push, Instant leasedAt) throws InterruptedException {
+  @Override
+  public Backlog backlog(Instant now) {
+    return store.backlog();
+  }
+
+  @Override
+  public List<Leased> claim(Instant now, Instant leaseEnd, int limit) {
+    return store.leaseDue(now, leaseEnd, limit).stream()
+        .map(push -> new Leased(push, now))
+        .toList();
+  }
+
+  @Override
+  public String key(Leased leased) {
+    return String.valueOf(leased.push().id());
+  }
+
+  @Override
+  public void setAside(Leased leased) {
+    store.delete(leased.push());
+  }
+
+  @Override
+  public void process(Leased leased) throws InterruptedException {
+    DirectPush push = leased.push();
     Subscription device = push.subscription();
     Optional<PushService> service =
         services.stream().filter(candidate -> candidate.kind() == device.kind()).findFirst();
     if (service.isEmpty()) {
-      release(
+      finish(
           push,
           new PushResult(PushResult.Type.MISCONFIGURED, "the push service is not configured"),
           null);
       return;
     }
-    Optional<PushNotification> notification = renderer.render(push, leasedAt);
+    Optional<PushNotification> notification = renderer.render(push, leased.at());
     if (notification.isEmpty()) {
       store.delete(push);
       return;
@@ -130,7 +126,7 @@ final class DirectPushSender implements AutoCloseable {
               push.userId(), push.deviceId(), device.address(), gone.since());
     }
     Duration delay = push.roomId() == null ? null : retryDelay(result, push.attempts());
-    release(push, result.describe(device.kind()), nextAttempt(push, delay));
+    finish(push, result.describe(device.kind()), nextAttempt(push, delay));
   }
 
   /** A ring is due again when it expires, at the latest, and is then sent as a stop. */
@@ -140,7 +136,7 @@ final class DirectPushSender implements AutoCloseable {
     return push.isRing() && (retryAt == null || retryAt.isAfter(expiresAt)) ? expiresAt : retryAt;
   }
 
-  private void release(DirectPush push, PushResult result, @Nullable Instant retryAt) {
+  private void finish(DirectPush push, PushResult result, @Nullable Instant retryAt) {
     boolean accepted = result.type() == PushResult.Type.ACCEPTED;
     if (push.call() != null) {
       metrics.increment(accepted ? AttemptOutcome.CALL_ACCEPTED : AttemptOutcome.CALL_FAILED);
@@ -170,17 +166,5 @@ final class DirectPushSender implements AutoCloseable {
                 null;
           };
     };
-  }
-
-  /** Waits briefly for the notifications in flight. */
-  @Override
-  public void close() {
-    try {
-      if (permits.tryAcquire(MAX_IN_FLIGHT, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        permits.release(MAX_IN_FLIGHT);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

@@ -7,7 +7,6 @@ import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.feature.notifications.store.PendingNotificationStore.LeaseResult;
 import io.kodama.model.PushKind;
-import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,11 +49,7 @@ final class NotificationDispatcher {
     this.metrics = metrics;
   }
 
-  /** Returns false if no notification is due soon. */
-  boolean dispatch() throws InterruptedException {
-    if (!store.hasDue(clock.instant().plus(ChangeSignal.LOOKAHEAD))) {
-      return false;
-    }
+  void dispatch() throws InterruptedException {
     List<Lease> due;
     boolean hasCapacity = true;
     do {
@@ -64,7 +59,6 @@ final class NotificationDispatcher {
         hasCapacity &= enqueue(ofKind.getKey(), ofKind.getValue(), now);
       }
     } while (due.size() == BATCH_SIZE && hasCapacity);
-    return true;
   }
 
   private boolean enqueue(PushKind kind, List<Lease> notifications, Instant now)

@@ -1,5 +1,7 @@
 package io.kodama.feature.notifications;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.ExternalService;
@@ -29,11 +31,11 @@ import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
 import io.kodama.platform.runtime.InstanceName;
-import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +49,13 @@ import java.util.Optional;
 public record NotificationsFeature(CoreServices core) implements Feature {
 
   private static final String VAPID_KEY = "push.vapid-key";
-  private static final Duration PRUNE_INTERVAL = Duration.ofMinutes(10);
+  private static final Job CLEANUP =
+      Job.of(
+              "notification-cleanup",
+              Duration.ofMinutes(10),
+              "Deletes old notification records.",
+              DELAYED)
+          .formerly("push-pruning");
 
   @Override
   public void start() throws StartupException {
@@ -56,9 +64,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     core.metrics().register(DirectPushSender.ATTEMPTS);
     if (core.hasRole(ServerRole.API)) {
       missedMessageMail().ifPresent(this::startMailer);
-      PeriodicTask pruning = new PeriodicTask("push-pruning", PRUNE_INTERVAL, this::prune);
-      core.lifecycle().onStop("the pruning of notification records", pruning::close);
-      pruning.startDelayed();
+      core.jobs().schedule(CLEANUP, this::prune);
     }
     if (!core.hasRole(ServerRole.PUSH)) {
       return;
@@ -78,7 +84,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             openQueue());
     PushNotifier notifier = new PushNotifier(ports, services, config, core.clock(), core.metrics());
     core.lifecycle().onStop("notifications", notifier::close);
-    notifier.start();
+    notifier.start(core.jobs());
   }
 
   /** Returns empty if the server sends no email for missed messages. */
@@ -107,10 +113,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             firstUse("mail.missed-since"),
             core.clock(),
             core.metrics());
-    PeriodicTask task =
-        new PeriodicTask("missed-message-mailer", mailer.pollInterval(), mailer::runOnce);
-    core.lifecycle().onStop("email for missed messages", task::close);
-    task.start();
+    mailer.start(core.jobs());
   }
 
   private void prune() {

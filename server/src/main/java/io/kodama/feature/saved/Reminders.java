@@ -8,7 +8,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
-import io.kodama.platform.runtime.ChangeSignal;
+import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.telemetry.Meter;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -36,20 +35,14 @@ record Reminders(
           "kodama.reminder.delay",
           "Time from when a reminder is due until its notification is queued");
 
-  private static final Sql FIND_NEXT = Sql.of("find_next_reminder");
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql TAKE_DUE = Sql.of("take_due_reminders");
   private static final int BATCH_SIZE = 200;
 
   private record Reminder(UserId user, RoomId room, long seq, Instant dueAt) {}
 
-  /** Returns false if no reminder is due soon. */
-  boolean runOnce() {
-    Optional<Boolean> nextIsDue =
-        database
-            .query(FIND_NEXT)
-            .set("seconds", ChangeSignal.LOOKAHEAD.toSeconds())
-            .one(row -> row.getBoolean(1));
-    boolean more = nextIsDue.orElse(false);
+  void runOnce() {
+    boolean more = true;
     while (more) {
       List<Reminder> sent = database.transact("send reminders", this::sendBatch);
       sent.forEach(reminder -> delays.accept(Duration.between(reminder.dueAt(), clock.instant())));
@@ -59,7 +52,6 @@ record Reminders(
       }
       more = sent.size() == BATCH_SIZE;
     }
-    return nextIsDue.isPresent();
   }
 
   private List<Reminder> sendBatch(Connection connection) throws SQLException {
@@ -79,5 +71,9 @@ record Reminders(
           connection, reminder.user(), reminder.room(), reminder.seq(), clock.instant());
     }
     return due;
+  }
+
+  Backlog backlog(Instant now) {
+    return database.query(GET_BACKLOG).set("now", now).single(Backlog::read);
   }
 }

@@ -1,6 +1,3 @@
--- name: find_next_reminder
-SELECT remind_at <= now() FROM saved_messages WHERE remind_at <= now() + :seconds * interval '1 s' ORDER BY remind_at LIMIT 1
-
 -- name: take_due_reminders
 -- Removes due reminders and moves their messages to the top of the list.
 WITH due AS (
@@ -9,3 +6,6 @@ WITH due AS (
 UPDATE saved_messages s SET reminded_at = remind_at, remind_at = NULL, number = DEFAULT
 FROM due WHERE (s.room_id, s.seq, s.user_id) = (due.room_id, due.seq, due.user_id)
 RETURNING s.user_id, s.room_id, s.seq, s.reminded_at
+
+-- name: get_backlog
+SELECT count(*), min(remind_at), :now::timestamptz + ((SELECT min(remind_at) FROM saved_messages) - now()) FROM saved_messages WHERE remind_at <= now()

@@ -1,5 +1,7 @@
 package io.kodama.feature.saved;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -11,7 +13,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +23,8 @@ import java.util.List;
 public record SavedMessagesFeature(CoreServices core) implements Feature {
 
   private static final int EXPORT_PAGE_SIZE = 200;
-  private static final Duration REMINDER_INTERVAL = Duration.ofSeconds(1);
+  private static final Job JOB =
+      Job.of("reminders", Duration.ofSeconds(1), "Sends reminders of saved messages.", DELAYED);
 
   @Override
   public void start() throws StartupException {
@@ -31,11 +34,7 @@ public record SavedMessagesFeature(CoreServices core) implements Feature {
       Reminders reminders =
           new Reminders(
               core.database(), publisher, core.clock(), core.metrics().register(Reminders.DELAY));
-      PeriodicTask task =
-          new PeriodicTask(
-              "reminders", REMINDER_INTERVAL, core.database().commits(), reminders::runOnce);
-      core.lifecycle().onStop("reminders", task::close);
-      task.startDelayed();
+      core.jobs().drain(JOB, core.database(), reminders::backlog, reminders::runOnce);
     }
   }
 

@@ -6,6 +6,7 @@ import io.kodama.model.MessageKey;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.jobs.Backlog;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 record DueMessageStore(Database database) {
 
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql LIST_DUE = Sql.of("list_due_messages");
-  private static final Sql HAS_DUE = Sql.of("has_due_message");
   private static final Sql APPLY = Sql.of("apply_transitions");
 
   /**
@@ -72,10 +73,6 @@ record DueMessageStore(Database database) {
       long appends,
       Duration retryAfter) {}
 
-  boolean hasDueWithin(Duration time) {
-    return database.query(HAS_DUE).set("seconds", time.toSeconds()).exists();
-  }
-
   /** Lists due messages in sending order: by time, and then in the order of scheduling. */
   List<DueMessage> list(int limit) {
     return database.query(LIST_DUE).set("limit", limit).all(DueMessageStore::read);
@@ -116,5 +113,9 @@ record DueMessageStore(Database database) {
                 .setLongs("delays", transitions, t -> t.retryAfter().toSeconds())
                 .all(row -> row.getLong(1)));
     return transitions.stream().filter(t -> applied.contains(t.from().id())).toList();
+  }
+
+  Backlog backlog(Instant now) {
+    return database.query(GET_BACKLOG).set("now", now).single(Backlog::read);
   }
 }

@@ -1,6 +1,3 @@
--- name: has_due_message
-SELECT FROM scheduled_messages WHERE due_at <= now() + :seconds * interval '1 s' ORDER BY due_at LIMIT 1
-
 -- name: list_due_messages
 SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason, draft, appends,
   (SELECT left_at FROM room_members m WHERE m.room_id = s.room_id AND m.user_id = s.user_id),
@@ -30,3 +27,7 @@ SET state = t.state, reason = t.reason, appends = t.appends, due_at = CASE WHEN 
   file_ids = CASE WHEN t.state <> 'sent' THEN s.file_ids ELSE '{}' END
 FROM unchanged t WHERE s.scheduled_id = t.scheduled_id
 RETURNING s.scheduled_id
+
+-- name: get_backlog
+-- Messages are due by the database's clock, so the last column is converted to the caller's.
+SELECT count(*), min(send_at), :now::timestamptz + ((SELECT min(due_at) FROM scheduled_messages) - now()) FROM scheduled_messages WHERE due_at <= now()

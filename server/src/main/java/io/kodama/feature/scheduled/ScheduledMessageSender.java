@@ -13,7 +13,6 @@ import io.kodama.model.DraftRejection;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.runtime.ChangeSignal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -62,14 +61,8 @@ record ScheduledMessageSender(
     }
   }
 
-  /**
-   * Sends everything that is due. While the ingest log is down, messages stay editable. Returns
-   * false if no message is due soon.
-   */
-  boolean runOnce() {
-    if (!store.hasDueWithin(ChangeSignal.LOOKAHEAD)) {
-      return false;
-    }
+  /** Sends everything that is due. While the ingest log is down, messages stay editable. */
+  void runOnce() {
     boolean progressed = true;
     while (progressed && log.isReady()) {
       List<DueMessage> due = store.list(BATCH_SIZE);
@@ -87,7 +80,6 @@ record ScheduledMessageSender(
       changed += accept(missing);
       progressed = changed > 0;
     }
-    return true;
   }
 
   /** Checks the waiting messages and saves their drafts. Returns the number of changed rows. */

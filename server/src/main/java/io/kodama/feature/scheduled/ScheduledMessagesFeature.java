@@ -1,5 +1,7 @@
 package io.kodama.feature.scheduled;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.feature.ApiContext;
@@ -9,7 +11,7 @@ import io.kodama.core.feature.UserDataExport;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +22,8 @@ import java.util.function.Consumer;
  */
 public record ScheduledMessagesFeature(CoreServices core) implements Feature {
 
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Job JOB =
+      Job.of("scheduled-messages", Duration.ofSeconds(1), "Sends scheduled messages.", DELAYED);
   private static final int EXPORT_PAGE_SIZE = 200;
 
   @Override
@@ -34,11 +37,7 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
               core.adapters().ingest(),
               new ScheduledMessageMetrics(core.metrics(), core.clock()),
               changeNotifier());
-      PeriodicTask task =
-          new PeriodicTask(
-              "scheduled-messages", POLL_INTERVAL, core.database().commits(), sender::runOnce);
-      core.lifecycle().onStop("scheduled messages", task::close);
-      task.startDelayed();
+      core.jobs().drain(JOB, core.database(), sender.store()::backlog, sender::runOnce);
     }
   }
 

@@ -26,10 +26,11 @@ record StreamExpiry(
     Duration idleTimeout,
     InstantSource clock) {
 
-  /** Ends the idle streams. Runs one query if none is open. */
-  void runOnce() {
+  /** Ends the idle streams. Returns whether any was open. */
+  boolean runOnce() {
     Instant deadline = clock.instant().minus(idleTimeout);
-    for (StreamKey key : store.listOpen()) {
+    List<StreamKey> open = store.listOpen();
+    for (StreamKey key : open) {
       if (buffers.read(key, 0).orElse(Snapshot.EMPTY).appendedAt().isBefore(deadline)) {
         store
             .find(key)
@@ -37,6 +38,7 @@ record StreamExpiry(
             .ifPresent(this::interrupt);
       }
     }
+    return !open.isEmpty();
   }
 
   /** Saves the texts that a shutdown would lose. Without any, it does not use the database. */

@@ -1,19 +1,22 @@
 package io.kodama.feature.streams;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.platform.config.ServerRole;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 
 /** Streaming answers of bots. It stores only messages, so it has no user data of its own. */
 public record StreamsFeature(CoreServices core) implements Feature {
 
-  private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(5);
+  private static final Job JOB =
+      Job.of("stream-expiry", Duration.ofSeconds(5), "Ends abandoned streaming answers.", DELAYED);
 
   @Override
   public void start() throws StartupException {
@@ -22,9 +25,7 @@ public record StreamsFeature(CoreServices core) implements Feature {
     }
     StreamExpiry expiry = expiry();
     core.lifecycle().onStop("open streams", expiry::interruptLocal);
-    PeriodicTask task = new PeriodicTask("stream-expiry", EXPIRY_INTERVAL, expiry::runOnce);
-    core.lifecycle().onStop("stream expiry", task::close);
-    task.startDelayed();
+    core.jobs().poll(JOB, core.database().commits(), expiry::runOnce);
   }
 
   @Override

@@ -1,10 +1,11 @@
 package io.kodama.platform.db;
 
+import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.ChangeSignal;
-import io.kodama.platform.runtime.PeriodicTask;
 import java.time.Duration;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -20,19 +21,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommitMonitor implements AutoCloseable {
 
-  static final Duration INTERVAL = Duration.ofMillis(200);
+  static final Duration INTERVAL = Duration.ofMillis(100);
+
+  /**
+   * Added to the interval while the database is idle. From 500 ms on, the pool would test the
+   * connection with a second query.
+   */
+  private static final Duration IDLE_DELAY = Duration.ofMillis(360);
+
+  /** The database is idle after this many polls without a commit. */
+  private static final int IDLE_POLLS = 20;
 
   private final Supplier<String> snapshots;
   private final ChangeSignal commits = new ChangeSignal();
   private final Duration interval;
-  private final PeriodicTask task;
+  private final Semaphore localUse = new Semaphore(0);
+  private final BackgroundJob failures = new BackgroundJob("commit-monitor");
   private final AtomicBoolean started = new AtomicBoolean();
   private @Nullable String snapshot;
+  private long unchangedPolls;
+  private volatile boolean closed;
 
   CommitMonitor(Supplier<String> snapshots, Duration interval) {
     this.snapshots = snapshots;
     this.interval = interval;
-    this.task = new PeriodicTask("commit-monitor", interval, this::poll);
   }
 
   ChangeSignal commits() {
@@ -42,7 +54,29 @@ final class CommitMonitor implements AutoCloseable {
   /** Idempotent and thread-safe. */
   void start() {
     if (started.compareAndSet(false, true)) {
-      task.start();
+      Thread.ofVirtual().name("commit-monitor").start(this::repeat);
+    }
+  }
+
+  /** Ends the idle delay, because this process may have committed. Does not block. */
+  void onLocalUse() {
+    if (localUse.availablePermits() == 0) {
+      localUse.release();
+    }
+  }
+
+  private void repeat() {
+    try {
+      while (!closed) {
+        failures.run(this::poll);
+        Thread.sleep(interval);
+        if (unchangedPolls >= IDLE_POLLS) {
+          localUse.tryAcquire(IDLE_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        localUse.drainPermits();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -56,9 +90,15 @@ final class CommitMonitor implements AutoCloseable {
             .scheduleWithFixedDelay(commits::signal, millis, millis, TimeUnit.MILLISECONDS);
     try {
       snapshot = snapshots.get();
+    } catch (RuntimeException e) {
+      if (!closed) {
+        throw e;
+      }
     } finally {
       whileHanging.cancel(false);
+      unchangedPolls++;
       if (previous == null || !previous.equals(snapshot)) {
+        unchangedPolls = 0;
         commits.signal();
       }
     }
@@ -66,6 +106,6 @@ final class CommitMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    task.close();
+    closed = true;
   }
 }

@@ -34,6 +34,7 @@ public class Database implements AutoCloseable {
   private static final Sql GET_WAL_POSITION = Sql.of("get_wal_position");
   private static final Sql GET_SNAPSHOT = Sql.of("get_snapshot");
   private static final int MAX_ATTEMPTS = 5;
+  private static final int PROBE_TIMEOUT_MILLIS = 2_000;
 
   /**
    * After a busy period, each connection holds about 10 MB of plans and catalog caches in
@@ -132,14 +133,21 @@ public class Database implements AutoCloseable {
     return probe.isReady();
   }
 
-  /** Returns a signal that follows a commit of any process within 200 ms. */
+  /**
+   * Returns a signal that follows a commit of this process within 100 ms, and of any other within
+   * 500 ms.
+   */
   public ChangeSignal commits() {
     commitMonitor.start();
     return commitMonitor.commits();
   }
 
   String currentSnapshot() {
-    return query(GET_SNAPSHOT).single(row -> row.getString(1));
+    return retryOnRace(
+        GET_SNAPSHOT.name(),
+        () ->
+            inAutocommit(
+                connection -> GET_SNAPSHOT.on(connection).single(row -> row.getString(1))));
   }
 
   public boolean isClosed() {
@@ -204,12 +212,16 @@ public class Database implements AutoCloseable {
 
   /** Runs work as one transaction: committed when it returns, rolled back when it throws. */
   public <T> T transact(String operation, Work<T> work) {
-    return retryOnRace(operation, () -> inTransaction(work));
+    T result = retryOnRace(operation, () -> inTransaction(work));
+    commitMonitor.onLocalUse();
+    return result;
   }
 
   /** Runs a single statement in auto-commit mode, which takes one round trip instead of two. */
   public <T> T autocommit(String operation, Work<T> statement) {
-    return retryOnRace(operation, () -> inAutocommit(statement));
+    T result = retryOnRace(operation, () -> inAutocommit(statement));
+    commitMonitor.onLocalUse();
+    return result;
   }
 
   private interface Attempt<T> {
@@ -321,7 +333,8 @@ public class Database implements AutoCloseable {
   private boolean isHealthy() {
     try (Connection connection = pool.getConnection()) {
       connection.setAutoCommit(true);
-      return connection.isValid(2) && keepsItsSession(connection);
+      connection.setNetworkTimeout(Runnable::run, PROBE_TIMEOUT_MILLIS);
+      return keepsItsSession(connection);
     } catch (SQLException e) {
       LOG.debug("The database is not responding: {}", e.getMessage());
       return false;

@@ -17,6 +17,10 @@ public record Job(
   public enum Option {
     /** The first run starts after one interval. */
     DELAYED,
+    /**
+     * Runs start at multiples of the interval on the wall clock, so that processes agree on them.
+     */
+    ALIGNED,
     /** Slow runs extend the interval, so that the job is active for at most a fifth of the time. */
     THROTTLED,
     /**

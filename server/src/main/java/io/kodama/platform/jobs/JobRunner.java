@@ -95,6 +95,11 @@ public final class JobRunner implements AutoCloseable {
     return start(job, changes, _ -> batch.call() ? Next.BATCH : Next.CHANGE);
   }
 
+  /** Repeats a batch while it returns true, and otherwise once per interval. */
+  public ScheduledJob inBatches(Job job, Callable<Boolean> batch) {
+    return start(job, new ChangeSignal(), _ -> batch.call() ? Next.BATCH : Next.INTERVAL);
+  }
+
   /** Processes the items of a queue as they become due. */
   public ScheduledJob process(Job job, Database database, WorkQueue<?> queue) {
     measureBacklog(job);

@@ -8,6 +8,7 @@ import io.kodama.platform.jobs.ScheduledJob.Next;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,8 +60,8 @@ final class QueueWorker<T> implements ScheduledJob.Work {
     }
     int slots = queue.limits().concurrency() - attempts.size();
     Instant now = clock.instant();
-    List<T> items =
-        slots == 0 ? List.of() : queue.claim(now, now.plus(queue.limits().lease()), slots);
+    Instant leaseEnd = now.plus(queue.limits().lease()).truncatedTo(ChronoUnit.MILLIS);
+    List<T> items = slots == 0 ? List.of() : queue.claim(now, leaseEnd, slots);
     for (T item : items) {
       CountDownLatch proceed = new CountDownLatch(1);
       Attempt<T> attempt = new Attempt<>(item, now, new AtomicBoolean());

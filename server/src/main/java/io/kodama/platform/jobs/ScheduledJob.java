@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ public final class ScheduledJob implements AutoCloseable {
   private static final Duration BATCH_PAUSE = Duration.ofMillis(20);
 
   private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
+  private static final int MAX_JITTER_MILLIS = 300;
   private static final int THROTTLE_RATIO = 4;
   private static final Duration STUCK_AFTER = Duration.ofMinutes(15);
   private static final Duration LONG_RUN_STUCK_AFTER = Duration.ofHours(12);
@@ -50,7 +52,7 @@ public final class ScheduledJob implements AutoCloseable {
 
   final Job job;
   final Thread thread;
-  private final Work work;
+  final Work work;
   private final ChangeSignal changes;
   private final BackgroundJob failures;
   private final InstantSource clock;
@@ -79,15 +81,15 @@ public final class ScheduledJob implements AutoCloseable {
 
   private void repeat() {
     try {
-      pause(has(Job.Option.DELAYED) ? job.interval() : Duration.ZERO);
+      pause(has(Job.Option.DELAYED) ? delayAfter(0) : Duration.ZERO);
       while (!closed) {
         ChangeSignal.Change change = changes.next();
         long startNanos = System.nanoTime();
         Next next = attempt(() -> work.run(this));
         boolean woken =
             pause(next == Next.BATCH ? BATCH_PAUSE : delayAfter(System.nanoTime() - startNanos));
-        if (next == Next.CHANGE && !woken) {
-          change.await(wakeUps);
+        if (next == Next.CHANGE && !woken && change.await(wakeUps)) {
+          pause(jitter());
         }
       }
     } catch (InterruptedException e) {
@@ -95,7 +97,18 @@ public final class ScheduledJob implements AutoCloseable {
     }
   }
 
+  /** If all idle jobs ran at the same moment, each would open a database connection. */
+  private Duration jitter() {
+    long limit = Math.min(job.interval().toMillis() / 5, MAX_JITTER_MILLIS);
+    return Duration.ofMillis(ThreadLocalRandom.current().nextLong(limit + 1));
+  }
+
   private Duration delayAfter(long runNanos) {
+    if (has(Job.Option.ALIGNED)) {
+      long interval = job.interval().toMillis();
+      long remaining = interval - clock.millis() % interval;
+      return Duration.ofMillis(remaining > interval / 4 ? remaining : remaining + interval);
+    }
     long throttle = has(Job.Option.THROTTLED) ? runNanos * THROTTLE_RATIO : 0;
     long minimum = failure == null ? throttle : MIN_RETRY_DELAY.toNanos();
     return Duration.ofNanos(Math.max(minimum, job.interval().toNanos()));
@@ -103,7 +116,7 @@ public final class ScheduledJob implements AutoCloseable {
 
   /** Returns true if the job was woken. */
   private boolean pause(Duration time) throws InterruptedException {
-    boolean woken = wakeUps.tryAcquire(time.toNanos(), TimeUnit.NANOSECONDS);
+    boolean woken = closed || wakeUps.tryAcquire(time.toNanos(), TimeUnit.NANOSECONDS);
     return wakeUps.drainPermits() > 0 || woken;
   }
 

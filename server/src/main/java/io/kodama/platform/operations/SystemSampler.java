@@ -1,6 +1,10 @@
 package io.kodama.platform.operations;
 
-import io.kodama.platform.runtime.BackgroundJob;
+import static io.kodama.platform.jobs.Job.Option.ALIGNED;
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.platform.telemetry.MetricsSnapshot;
 import java.lang.management.ManagementFactory;
@@ -11,9 +15,6 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * interval after its end, when all processes have published. Sampling uses one thread; reads are
  * thread-safe.
  */
-public final class SystemSampler implements AutoCloseable {
+public final class SystemSampler {
 
   public static final Duration INTERVAL = Duration.ofSeconds(2);
 
@@ -34,7 +35,14 @@ public final class SystemSampler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SystemSampler.class);
   private static final int MAX_SAMPLES = (int) RETENTION.dividedBy(INTERVAL);
 
-  private final BackgroundJob job = new BackgroundJob("samples");
+  private static final Job JOB =
+      Job.of(
+              "process-sampling",
+              INTERVAL,
+              "Samples load for the operations page.",
+              DELAYED,
+              ALIGNED)
+          .formerly("samples");
   private final ProcessSample.Identity identity;
   private final Supplier<List<String>> failing;
   private final Supplier<MaintenanceStatus> maintenanceStatus;
@@ -42,9 +50,6 @@ public final class SystemSampler implements AutoCloseable {
   private final ProcessSampleRegistry registry;
   private final InstantSource clock;
   private final Deque<SystemSample> history = new ArrayDeque<>();
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("samples").daemon().factory());
   private MetricsSnapshot previous = MetricsSnapshot.NONE;
   private volatile List<ProcessSample> processes = List.of();
 
@@ -67,10 +72,8 @@ public final class SystemSampler implements AutoCloseable {
     this.clock = clock;
   }
 
-  public void start() {
-    long interval = INTERVAL.toMillis();
-    long first = interval - clock.millis() % interval;
-    timer.scheduleAtFixedRate(this::runOnce, first, interval, TimeUnit.MILLISECONDS);
+  public void start(JobRunner jobs) {
+    jobs.schedule(JOB, this::runOnce);
   }
 
   /** Returns the newest sample of each process. */
@@ -85,27 +88,18 @@ public final class SystemSampler implements AutoCloseable {
     }
   }
 
-  @Override
-  public void close() {
-    timer.shutdownNow();
-  }
-
   /** Aggregates the previous slot and posts the sample for the current one. */
   void runOnce() {
-    try {
-      Instant slot = slot(clock.instant().plusMillis(INTERVAL.toMillis() / 4));
-      registry
-          .list()
-          .whenComplete(
-              (all, failure) -> {
-                if (failure == null) {
-                  add(slot.minus(INTERVAL), all);
-                }
-                publish(slot);
-              });
-    } catch (RuntimeException | Error e) {
-      job.failed(e);
-    }
+    Instant slot = slot(clock.instant().plusMillis(INTERVAL.toMillis() / 4));
+    registry
+        .list()
+        .whenComplete(
+            (all, failure) -> {
+              if (failure == null) {
+                add(slot.minus(INTERVAL), all);
+              }
+              publish(slot);
+            });
   }
 
   private void add(Instant slot, List<ProcessSample> all) {

@@ -25,14 +25,17 @@ public final class ChangeSignal {
 
     private Change() {}
 
-    /** Waits for the change or a permit, but at most for half of {@link #LOOKAHEAD}. */
-    public void await(Semaphore wakeUps) throws InterruptedException {
+    /**
+     * Waits for the change or a permit, but at most for half of {@link #LOOKAHEAD}. Returns true if
+     * the change occurred during the wait.
+     */
+    public boolean await(Semaphore wakeUps) throws InterruptedException {
       waiters.add(wakeUps);
-      if (!hasOccurred()) {
-        wakeUps.tryAcquire(MAX_IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS);
-      }
+      boolean woken =
+          !hasOccurred() && wakeUps.tryAcquire(MAX_IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS);
       waiters.remove(wakeUps);
       wakeUps.drainPermits();
+      return woken && hasOccurred();
     }
 
     public boolean hasOccurred() {

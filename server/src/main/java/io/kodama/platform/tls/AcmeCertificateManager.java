@@ -3,7 +3,8 @@ package io.kodama.platform.tls;
 import io.kodama.platform.config.AcmeConfig;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.HttpConfig;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +26,12 @@ public final class AcmeCertificateManager implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeCertificateManager.class);
 
-  /** Most checks only read local files. */
-  private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
+  private static final Job JOB =
+      Job.of(
+              "certificate-renewal",
+              Duration.ofMinutes(5),
+              "Renews the ACME certificate when it is due.")
+          .formerly("acme");
 
   /** Prevents an order loop if every new certificate is due at once, as with a wrong clock. */
   private static final Duration MIN_AGE = Duration.ofHours(1);
@@ -37,7 +42,6 @@ public final class AcmeCertificateManager implements AutoCloseable {
   private final AcmeChallengeServer challenges;
   private final AcmeClient client;
   private final AcmeBackoff backoff;
-  private final PeriodicTask renewal = new PeriodicTask("acme", CHECK_INTERVAL, this::renewIfDue);
 
   private @Nullable RenewalSchedule schedule;
   private Instant issuedAt = Instant.MIN;
@@ -64,14 +68,14 @@ public final class AcmeCertificateManager implements AutoCloseable {
    *
    * @throws StartupException if there is none and the order fails or is not yet allowed
    */
-  public void start() throws StartupException {
+  public void start(JobRunner jobs) throws StartupException {
     try {
       obtainIfMissing();
     } catch (StartupException e) {
       challenges.close();
       throw e;
     }
-    renewal.start();
+    jobs.schedule(JOB, this::renewIfDue);
   }
 
   synchronized void obtainIfMissing() throws StartupException {
@@ -84,7 +88,7 @@ public final class AcmeCertificateManager implements AutoCloseable {
     }
   }
 
-  synchronized void renewIfDue() {
+  synchronized void renewIfDue() throws StartupException {
     Instant now = clock.instant();
     if (now.isBefore(issuedAt.plus(MIN_AGE)) || backoff.active(now).isPresent()) {
       return;
@@ -96,7 +100,7 @@ public final class AcmeCertificateManager implements AutoCloseable {
         order(planned != null && planned.hasWindow() ? planned.certificate() : null);
       } catch (StartupException e) {
         LOG.error("Certificate renewal failed: {}", e.getMessage());
-        renewal.failed(e);
+        throw e;
       }
     }
   }
@@ -149,7 +153,7 @@ public final class AcmeCertificateManager implements AutoCloseable {
 
   @Override
   public void close() {
-    renewal.close();
+
     challenges.close();
   }
 }

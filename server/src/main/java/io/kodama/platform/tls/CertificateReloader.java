@@ -1,14 +1,16 @@
 package io.kodama.platform.tls;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.HttpConfig;
-import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import javax.net.ssl.X509KeyManager;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,19 +19,24 @@ import org.slf4j.LoggerFactory;
  * If the new files are unusable, the old certificate stays in use. Files are compared by content,
  * so links, copies and mounted secrets all work the same way.
  *
- * <p>Thread-safe. {@link #start} starts a virtual thread.
+ * <p>Thread-safe.
  */
-public final class CertificateReloader implements AutoCloseable {
+public final class CertificateReloader {
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
 
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+  private static final Job JOB =
+      Job.of(
+              "certificate-reload",
+              Duration.ofSeconds(10),
+              "Loads a changed TLS certificate.",
+              DELAYED)
+          .formerly("certificate");
   private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
 
   private final HttpConfig.Tls files;
   private final InstantSource clock;
   private final ReloadingKeyManager current;
-  private final BackgroundJob job = new BackgroundJob("certificate");
 
   private CertificateFiles loaded;
   private ServerCertificate certificate;
@@ -42,7 +49,6 @@ public final class CertificateReloader implements AutoCloseable {
   private List<String> problems = List.of();
 
   private boolean isLogged;
-  private volatile @Nullable Thread thread;
 
   /**
    * Loads the initial certificate.
@@ -74,27 +80,8 @@ public final class CertificateReloader implements AutoCloseable {
   }
 
   /** Starts polling the files. */
-  public void start() {
-    thread = Thread.ofVirtual().name("certificate").start(this::run);
-  }
-
-  @Override
-  public void close() {
-    Thread running = thread;
-    if (running != null) {
-      running.interrupt();
-    }
-  }
-
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(POLL_INTERVAL);
-        job.run(this::check);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  public void start(JobRunner jobs) {
+    jobs.schedule(JOB, this::check);
   }
 
   /**

@@ -98,6 +98,7 @@ import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
 import io.kodama.platform.image.ThumbnailGenerator;
 import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.operations.MaintenanceStatus;
 import io.kodama.platform.operations.ProcessSample;
@@ -263,8 +264,8 @@ public final class ApiFixture {
             metrics);
     database.usePresence(OnlineFilter.of(presence, TIMEOUT));
     worker.start();
-    samples.start();
-    revocations.start(tokenStore, users);
+    samples.start(jobs);
+    revocations.start(tokenStore, users, jobs);
     Runtime.getRuntime().addShutdownHook(new Thread(worker::close));
     Runtime.getRuntime().addShutdownHook(new Thread(previews::close));
     client = serveWith(_ -> {});
@@ -549,10 +550,10 @@ public final class ApiFixture {
   }
 
   /** Starts a mailer for the queued email. The caller must close it. */
-  public Mailer startMailer(MailTransport transport, InstantSource clock) {
-    Mailer mailer = email.mailer(transport, clock);
-    mailer.start();
-    return mailer;
+  public JobRunner startMailer(MailTransport transport, InstantSource clock) {
+    JobRunner runner = TestJobs.running(clock);
+    runner.process(Mailer.JOB, database, email.mailer(transport, clock));
+    return runner;
   }
 
   private record Facts(SystemSampler samples) implements ServerStatus {

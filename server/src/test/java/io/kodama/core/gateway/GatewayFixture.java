@@ -49,6 +49,8 @@ import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.config.PresenceConfig;
 import io.kodama.platform.config.Rate;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -128,6 +130,7 @@ final class GatewayFixture implements AutoCloseable {
   final URI url;
   private final MemoryIngestLog ingest;
   private final MemoryPresence presence;
+  private final JobRunner jobs = TestJobs.running(InstantSource.system());
   private final Worker worker;
   private final Vertx vertx = Vertx.vertx();
 
@@ -178,7 +181,7 @@ final class GatewayFixture implements AutoCloseable {
             new WorkerConfig(500, 32, Duration.ofSeconds(1)),
             metrics);
     worker.start();
-    revocations.start(sessions, users);
+    revocations.start(sessions, users, jobs);
     rules = new SendingRules(new SendingRuleStore(database));
     gateway =
         new Gateway(
@@ -206,7 +209,7 @@ final class GatewayFixture implements AutoCloseable {
             () -> Instant.now().plus(clockOffset),
             metrics,
             periods);
-    gateway.open().toCompletableFuture().join();
+    gateway.open(jobs).toCompletableFuture().join();
     int port =
         vertx
             .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
@@ -430,8 +433,8 @@ final class GatewayFixture implements AutoCloseable {
 
   @Override
   public void close() {
+    jobs.close();
     gateway.close();
-    revocations.close();
     ingest.close();
     worker.close();
     presence.close();

@@ -23,6 +23,7 @@ import io.kodama.feature.mcp.McpTokenStore;
 import io.kodama.feature.signin.password.PasswordResetStore;
 import io.kodama.feature.signin.session.CredentialStore;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.TestJobs;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -280,17 +281,14 @@ class CredentialsIT {
   @Test
   void shouldLimitRelease2BotTokenToItsPermissionsAfterStartup() {
     ApiUser bot = api.createBot("read");
-    try (RevocationCache started =
-        new RevocationCache(Duration.ofHours(1), InstantSource.system())) {
-      started.start(new TokenStore(api.database), api.users);
-      AccessTokens tokens =
-          new AccessTokens(SigningKeys.ephemeral(), started, InstantSource.system());
+    RevocationCache started = new RevocationCache(Duration.ofHours(1), InstantSource.system());
+    started.start(new TokenStore(api.database), api.users, TestJobs.manual(InstantSource.system()));
+    AccessTokens tokens =
+        new AccessTokens(SigningKeys.ephemeral(), started, InstantSource.system());
 
-      Verified verified =
-          tokens.verify(tokens.issue(bot.userId(), null, false, Duration.ofDays(1)));
+    Verified verified = tokens.verify(tokens.issue(bot.userId(), null, false, Duration.ofDays(1)));
 
-      assertThat(((Verified.Valid) verified).botRights()).containsExactly(Right.READ);
-    }
+    assertThat(((Verified.Valid) verified).botRights()).containsExactly(Right.READ);
   }
 
   @Test

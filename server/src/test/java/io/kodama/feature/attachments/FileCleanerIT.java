@@ -33,9 +33,8 @@ class FileCleanerIT {
       blobs.put(id, Files.writeString(blobs.createTempFile(), "plan"));
     }
     Instant restoredAt = StoreFixture.NOW.plus(Duration.ofDays(30));
-    try (StoreFixture store = new StoreFixture();
-        FileCleaner cleaner =
-            new FileCleaner(blobs, store.files(), () -> restoredAt, Duration.ZERO)) {
+    try (StoreFixture store = new StoreFixture()) {
+      FileCleaner cleaner = new FileCleaner(blobs, store.files(), () -> restoredAt, Duration.ZERO);
       UserId ann = store.user();
       Attachment file =
           new Attachment(UNATTACHED, "plan.txt", "text/plain", 4, null, null, List.of());

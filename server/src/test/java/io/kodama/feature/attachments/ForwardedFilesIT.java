@@ -44,11 +44,10 @@ class ForwardedFilesIT {
 
   private void deleteAndClean(int seq) {
     ann.delete(messages + "/" + seq);
-    try (FileCleaner cleaner =
-        new FileCleaner(api.blobStore, store, InstantSource.system(), Duration.ZERO)) {
-      cleaner.runOnce(); // purges the copies
-      cleaner.runOnce();
-    }
+    FileCleaner cleaner =
+        new FileCleaner(api.blobStore, store, InstantSource.system(), Duration.ZERO);
+    cleaner.runOnce(); // purges the copies
+    cleaner.runOnce();
   }
 
   private byte[] download(String file) throws IOException, InterruptedException {

@@ -67,9 +67,8 @@ class PostgresFileStoreIT {
   }
 
   private void removeAt(Instant time, Duration ttl) {
-    try (FileCleaner remover = new FileCleaner(blobStore, files, () -> time, ttl)) {
-      remover.runOnce();
-    }
+    FileCleaner remover = new FileCleaner(blobStore, files, () -> time, ttl);
+    remover.runOnce();
   }
 
   private boolean isAttachable(FileId file, Instant time) {

@@ -65,7 +65,7 @@ class PostgresUploadStoreIT {
 
   @AfterEach
   void close() {
-    uploads.close();
+
     previews.close();
     fixture.close();
   }

@@ -58,7 +58,7 @@ class MessageExpiryTest {
 
   private final FakeRetentionStore store = new FakeRetentionStore();
   private final RetentionJob expiry =
-      new RetentionJob(store, () -> 30, InstantSource.fixed(NOW), new Metrics(), Duration.ZERO);
+      new RetentionJob(store, () -> 30, InstantSource.fixed(NOW), new Metrics());
 
   @Test
   void shouldProcessRoomsRoundRobin() {
@@ -66,7 +66,7 @@ class MessageExpiryTest {
     store.remainingSteps.put(new RoomId(2), 1);
     store.remainingSteps.put(new RoomId(1), 2);
 
-    expiry.runOnce();
+    while (expiry.runBatch()) {}
 
     assertThat(store.done).containsExactly(9L, 2L, 1L, 9L, 1L, 9L, 9L);
     assertThat(expiry.lag()).isZero();
@@ -77,18 +77,16 @@ class MessageExpiryTest {
     store.remainingSteps.put(new RoomId(9), 4);
     store.lockedElsewhere = true;
 
-    expiry.runOnce();
+    while (expiry.runBatch()) {}
 
     assertThat(store.done).isEmpty();
     assertThat(expiry.lag()).isEqualTo(Duration.ofHours(9));
   }
 
   @Test
-  void shouldStopMidwayWhenClosed() {
+  void shouldReturnAfterEachBatch() {
     store.remainingSteps.put(new RoomId(9), 1_000);
-    expiry.close();
-
-    expiry.runOnce();
+    assertThat(expiry.runBatch()).isTrue();
 
     assertThat(store.done).hasSize(1);
   }

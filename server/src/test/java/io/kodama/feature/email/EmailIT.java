@@ -10,6 +10,7 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import io.kodama.platform.config.TeamOverrides;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailTransport;
 import java.time.Duration;
@@ -34,11 +35,11 @@ class EmailIT {
 
   private final ApiFixture api = ApiFixture.shared();
   private final List<Email> sent = new CopyOnWriteArrayList<>();
-  private final List<Mailer> mailers = new ArrayList<>();
+  private final List<JobRunner> mailers = new ArrayList<>();
 
   @AfterEach
   void close() {
-    mailers.forEach(Mailer::close);
+    mailers.forEach(JobRunner::close);
   }
 
   /** Starts a mailer, which processes the queue at once. Its clock is ahead by the given time. */

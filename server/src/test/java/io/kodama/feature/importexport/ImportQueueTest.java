@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.feature.importexport.ImportExportService.NoSpaceException;
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.TestJobs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,10 +32,16 @@ class ImportQueueTest {
 
   private final Map<Long, ImportRun> stored = new ConcurrentHashMap<>();
   private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+  private final JobRunner jobs = TestJobs.running(now::get);
   private final ImportQueue queue =
-      new ImportQueue(run -> stored.put(run.id(), run), now::get, Duration.ofMillis(1));
+      new ImportQueue(run -> stored.put(run.id(), run), now::get, jobs);
 
   @TempDir private Path directory;
+
+  @AfterEach
+  void stopJobs() {
+    jobs.close();
+  }
 
   private ImportUpload upload(String name) throws IOException {
     return ImportUpload.receive(
@@ -56,6 +65,7 @@ class ImportQueueTest {
 
     Instant later = Instant.EPOCH.plus(Duration.ofHours(1));
     now.set(later);
+    TestJobs.run(jobs.find("import-heartbeat").orElseThrow());
 
     await().until(() -> run(1).updatedAt().equals(later) && run(2).updatedAt().equals(later));
     assertThat(run(2).state()).isEqualTo(State.RUNNING);

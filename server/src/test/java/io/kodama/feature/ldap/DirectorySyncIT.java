@@ -13,6 +13,7 @@ import io.kodama.feature.ldap.SyncReport.GroupCounts;
 import io.kodama.feature.ldap.SyncReport.State;
 import io.kodama.feature.ldap.SyncReport.UserCounts;
 import io.kodama.model.UserId;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
@@ -214,7 +215,12 @@ class DirectorySyncIT {
 
   private DirectorySync synchronizer(String... settings) {
     return new DirectorySync(
-        ldap.config(settings), database, new GroupStore(database), ids, () -> now);
+        ldap.config(settings),
+        database,
+        new GroupStore(database),
+        ids,
+        () -> now,
+        TestJobs.manual(() -> now));
   }
 
   private SyncScheduler scheduler() {

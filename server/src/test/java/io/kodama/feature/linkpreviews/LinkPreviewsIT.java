@@ -11,6 +11,9 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.rest.Api;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
+import io.kodama.platform.jobs.TestJobs;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -96,7 +99,7 @@ class LinkPreviewsIT {
     String edited = page("new").toString();
     String message = send(page("old", () -> edit(path(room, "1"), edited)));
 
-    updater.process(store.claim().orElseThrow());
+    updater.process(store.claim(updater.limits().lease()).orElseThrow());
     assertThat(links(message, "title")).isEmpty();
     runJobs();
     assertThat(links(message, "title")).containsExactly("new");
@@ -125,7 +128,7 @@ class LinkPreviewsIT {
     setEnabled(false);
 
     send(page("b"));
-    assertThat(store.claim()).isEmpty();
+    assertThat(store.claim(updater.limits().lease())).isEmpty();
     edit(message, page("c").toString());
     runJobs();
 
@@ -212,15 +215,14 @@ class LinkPreviewsIT {
   }
 
   @Test
-  void shouldNotLetSlowSiteDelayMessagesOrOtherRooms() {
+  void shouldNotLetSlowSiteDelayMessagesOrOtherRooms() throws Exception {
     URI slow = page("slow", slowSiteResponds::join);
     for (int i = 0; i < 20; i++) {
       send(slow);
     }
     String other = send(api.createGroup(owner, ann), page("fast").toString());
 
-    try (var dispatcher = new LinkPreviewDispatcher(updater, NEVER)) {
-      dispatcher.start();
+    try (var _ = start()) {
 
       await().until(() -> links(other, "title").contains("fast"));
       assertThat(read(send(room, "hello")).get("seq").asLong()).isEqualTo(21);
@@ -230,12 +232,11 @@ class LinkPreviewsIT {
   @Test
   void shouldRepeatInterruptedJobWhenItsLeaseEnds() throws Exception {
     String message = send(page("slow", slowSiteResponds::join));
-    try (var dispatcher = new LinkPreviewDispatcher(newUpdater(), NEVER)) {
-      dispatcher.start();
+    try (var _ = start()) {
       await().until(() -> site.requests.contains("/slow"));
     }
     slowSiteResponds.complete(true);
-    assertThat(store.claim()).isEmpty();
+    assertThat(store.claim(updater.limits().lease())).isEmpty();
 
     execute("UPDATE link_preview_jobs SET due_at = due_at - interval '2 minutes'");
     runJobs();
@@ -244,14 +245,12 @@ class LinkPreviewsIT {
   }
 
   @Test
-  void shouldPreviewMessageSentRightAfterTurningOn() {
+  void shouldPreviewMessageSentRightAfterTurningOn() throws Exception {
     setEnabled(false);
-    try (var dispatcher = new LinkPreviewDispatcher(updater, NEVER)) {
-      dispatcher.start();
+    try (var _ = start()) {
       send(page("before"));
       setEnabled(true);
       String message = send(page("after"));
-      dispatcher.onSettingsChanged();
 
       await().until(() -> links(message, "title").contains("after"));
       assertThat(site.requests).containsExactly("/after");
@@ -268,8 +267,23 @@ class LinkPreviewsIT {
         InstantSource.system());
   }
 
+  /** Closing the result interrupts the downloads. */
+  private AutoCloseable start() {
+    JobRunner jobs = TestJobs.running(InstantSource.system());
+    LinkPreviewUpdater queue = newUpdater();
+    ScheduledJob job = jobs.process(LinkPreviewsFeature.JOB, api.database, queue);
+    return () -> {
+      job.close();
+      TestJobs.interrupt(job);
+      queue.loader().close();
+      jobs.close();
+    };
+  }
+
   private void runJobs() throws InterruptedException {
-    for (var job = store.claim(); job.isPresent(); job = store.claim()) {
+    for (var job = store.claim(updater.limits().lease());
+        job.isPresent();
+        job = store.claim(updater.limits().lease())) {
       updater.process(job.get());
     }
   }

@@ -60,10 +60,9 @@ class BlocksIT extends ModerationScenario {
   void shouldBlockDirectRoomThatIsCreatedLater() {
     ann.put(block, Map.of());
     RoomId direct = api.createDirectRoom(ann, ben);
-    try (SendingRules rules = new SendingRules(new SendingRuleStore(api.database))) {
-      rules.refresh();
-      assertThat(rules.of(direct).blocked()).isTrue();
-    }
+    SendingRules rules = new SendingRules(new SendingRuleStore(api.database));
+    rules.refresh();
+    assertThat(rules.of(direct).blocked()).isTrue();
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.kodama.feature.notifications.store.PushResult;
 import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.outbound.PushOutcome;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -90,11 +91,7 @@ class DeliveryReportsIT {
 
   private void run() {
     ahead = ahead.plusMinutes(1);
-    try {
-      notifier.runOnce();
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    notifier.start(TestJobs.manual(clock)).forEach(TestJobs::run);
   }
 
   private String send(RoomId to, String content, Map<String, ?> fields) {
@@ -243,7 +240,7 @@ class DeliveryReportsIT {
     await()
         .until(
             () -> {
-              notifier.runOnce();
+              notifier.start(TestJobs.manual(clock)).forEach(TestJobs::run);
               return test.isDone();
             });
 

@@ -37,6 +37,8 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.PresenceConfig;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
 import io.vertx.core.Handler;
 import java.time.Duration;
@@ -84,6 +86,7 @@ final class NotifierFixture implements AutoCloseable {
 
   private final AtomicLong elapsedNanos = new AtomicLong();
   private PushNotifier notifier;
+  private JobRunner jobs;
 
   private NotifierFixture(Duration wait, Duration pause, boolean manual) {
     this.wait = wait;
@@ -113,11 +116,7 @@ final class NotifierFixture implements AutoCloseable {
   /** Advances the clock, then sends every notification that is due. */
   void run(Duration after) {
     elapsedNanos.addAndGet(after.toNanos());
-    try {
-      notifier.runOnce();
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    notifier.start(TestJobs.manual(this::now)).forEach(TestJobs::run);
   }
 
   /** Runs the notifier until the condition holds, for at most five minutes of the manual clock. */
@@ -161,6 +160,7 @@ final class NotifierFixture implements AutoCloseable {
             Optional.empty(),
             Optional.empty(),
             false);
+    jobs = TestJobs.running(this::now);
     PushNotifier started =
         new PushNotifier(
             new PushNotifier.Dependencies(
@@ -178,7 +178,7 @@ final class NotifierFixture implements AutoCloseable {
             this::nanoTime,
             metrics);
     if (!manual) {
-      started.start();
+      started.start(jobs);
     }
     return started;
   }
@@ -198,6 +198,7 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   void stop() {
+    jobs.close();
     notifier.close();
   }
 
@@ -290,7 +291,7 @@ final class NotifierFixture implements AutoCloseable {
 
   @Override
   public void close() {
-    notifier.close();
+    stop();
     presence.close();
     metrics.close();
     database.close();

@@ -36,10 +36,10 @@ public abstract class ProcessSampleRegistryContractTest {
     AtomicLong now = new AtomicLong(Instant.parse("2026-05-01T12:00:02.017Z").toEpochMilli());
     InstantSource clock = () -> Instant.ofEpochMilli(now.get());
     ProcessSampleRegistry board = board(clock);
-    try (Metrics metrics = new Metrics();
-        SystemSampler samples =
-            new SystemSampler(
-                identity, () -> List.of("redis"), () -> MAINTENANCE, metrics, board, clock)) {
+    try (Metrics metrics = new Metrics()) {
+      SystemSampler samples =
+          new SystemSampler(
+              identity, () -> List.of("redis"), () -> MAINTENANCE, metrics, board, clock);
       metrics.recordAccepted(Duration.ofMillis(2));
       metrics.recordDelivered(7);
       samples.runOnce();

@@ -1,7 +1,6 @@
 package io.kodama.platform.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -26,10 +25,6 @@ class BackgroundJobTest {
 
   private static void fail() {
     throw new IllegalStateException("broken");
-  }
-
-  private static boolean overflow() {
-    throw new StackOverflowError();
   }
 
   @Test
@@ -73,36 +68,5 @@ class BackgroundJobTest {
     parent.run(() -> new BackgroundJob("child").run(BackgroundJobTest::fail));
 
     assertThat(counted).containsExactly("child");
-  }
-
-  @Test
-  void shouldKeepAPeriodicTaskRunningAfterAnError() {
-    try (PeriodicTask task =
-        counted(
-            () -> new PeriodicTask("deep", Duration.ofMillis(1), BackgroundJobTest::overflow))) {
-      task.start();
-
-      await().until(() -> counted.size() > 2);
-    }
-  }
-
-  @Test
-  void shouldKeepWorkersRunningAfterAnError() {
-    try (PollingWorkerPool workers =
-        counted(() -> new PollingWorkerPool("deep", 1, BackgroundJobTest::overflow))) {
-      workers.start();
-
-      await().until(() -> counted.size() > 1);
-    }
-  }
-
-  @Test
-  void shouldIgnoreFailuresOfClosedTask() {
-    PeriodicTask task = counted(() -> new PeriodicTask("closed", Duration.ofDays(1), () -> {}));
-    task.close();
-
-    task.failed(new IllegalStateException("the pool is closed"));
-
-    assertThat(counted).isEmpty();
   }
 }

@@ -18,7 +18,7 @@ class ReleasedMetricsTest {
   private static final Pattern LAZY_METRICS = Pattern.compile("jvm_gc_(pause|concurrent).*");
 
   @Test
-  void shouldKeepAllReleasedMetrics() throws IllegalAccessException {
+  void shouldKeepAllReleasedMetrics() {
     CompatibilityList.assertCompatible(
         "metrics.txt", read(AllMetrics.scrape()), CompatibilityList.SAME_LINES);
   }

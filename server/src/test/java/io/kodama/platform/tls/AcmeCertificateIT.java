@@ -74,7 +74,11 @@ class AcmeCertificateIT {
   /** Runs the periodic check and returns the number of orders so far. */
   private int ordersAt(Duration elapsed) {
     now = START.plus(elapsed);
-    acme.renewIfDue();
+    try {
+      acme.renewIfDue();
+    } catch (StartupException e) {
+      assertThat(authority.orders).as("only an order can fail").isNotEmpty();
+    }
     return authority.orders.size();
   }
 

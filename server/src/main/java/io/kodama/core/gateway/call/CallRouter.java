@@ -1,5 +1,7 @@
 package io.kodama.core.gateway.call;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.call.Call;
 import io.kodama.core.call.CallBus;
 import io.kodama.core.call.CallDirectory;
@@ -11,7 +13,7 @@ import io.kodama.model.DeviceId;
 import io.kodama.model.Ids;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +31,14 @@ import java.util.stream.Collectors;
  * Sends {@code call} frames and relays signals, from a cache of all running calls. Thread-safe.
  * Methods that take a connection must be called on its event loop.
  */
-public final class CallRouter implements CallBus.Listener, AutoCloseable {
+public final class CallRouter implements CallBus.Listener {
+
+  public static final Job JOB =
+      Job.of(
+          "call-reconciliation",
+          Duration.ofSeconds(2),
+          "Reloads calls and renews their participants.",
+          DELAYED);
 
   /** How long a version waits for its predecessors. */
   private static final Duration HOLD_TIME = Duration.ofMillis(500);
@@ -43,7 +52,6 @@ public final class CallRouter implements CallBus.Listener, AutoCloseable {
   private final CallDirectory directory;
   private final String sessionPrefix;
   private final LongFunction<Optional<? extends CallConnection>> connections;
-  private final PeriodicTask reconciliation;
 
   /** Guarded by this object's lock, as are additions to {@link #fanOuts}. */
   private final CallSequencer sequencer = new CallSequencer(this::broadcast, this::afterHoldTime);
@@ -55,19 +63,16 @@ public final class CallRouter implements CallBus.Listener, AutoCloseable {
 
   /**
    * @param connections finds a connection of this gateway by its id
-   * @param period how often the cache is reconciled and participants are renewed
    */
   public CallRouter(
       CallBus bus,
       CallDirectory directory,
       String gatewayId,
-      LongFunction<Optional<? extends CallConnection>> connections,
-      Duration period) {
+      LongFunction<Optional<? extends CallConnection>> connections) {
     this.bus = bus;
     this.directory = directory;
     this.sessionPrefix = gatewayId + Session.ID_SEPARATOR;
     this.connections = connections;
-    this.reconciliation = new PeriodicTask("call-reconciliation", period, this::reconcile);
   }
 
   /** Subscribes to changes and loads the running calls. Blocks. */
@@ -77,7 +82,6 @@ public final class CallRouter implements CallBus.Listener, AutoCloseable {
     synchronized (this) {
       stored.forEach(sequencer::apply);
     }
-    reconciliation.startDelayed();
   }
 
   // --- call frames
@@ -207,7 +211,8 @@ public final class CallRouter implements CallBus.Listener, AutoCloseable {
 
   // --- reconciliation
 
-  private void reconcile() {
+  /** Returns whether any call is running. */
+  public boolean reconcile() {
     List<Call> known;
     synchronized (this) {
       known = sequencer.running();
@@ -217,6 +222,7 @@ public final class CallRouter implements CallBus.Listener, AutoCloseable {
       sequencer.reconcile(known, stored);
     }
     renewParticipants(stored);
+    return !stored.isEmpty() || !known.isEmpty();
   }
 
   /** Renews a participant once more after a close, so that their grace period is not cut short. */
@@ -233,10 +239,5 @@ public final class CallRouter implements CallBus.Listener, AutoCloseable {
       directory.renewParticipants(renewed);
     }
     lastConnected = connected;
-  }
-
-  @Override
-  public void close() {
-    reconciliation.close();
   }
 }

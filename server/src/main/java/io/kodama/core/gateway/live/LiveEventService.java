@@ -1,5 +1,7 @@
 package io.kodama.core.gateway.live;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.core.gateway.live.LivePermissions.PermissionResult;
 import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.LiveEvent;
@@ -7,8 +9,9 @@ import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.store.RoomStore;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.LogThrottle;
-import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.TokenBucket;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
@@ -25,10 +28,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The live event state shared by all connections of one gateway. Thread-safe and non-blocking. */
-public final class LiveEventService implements AutoCloseable {
+public final class LiveEventService {
 
   private static final Logger LOG = LoggerFactory.getLogger(LiveEventService.class);
-  private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(10);
+  private static final Job CLEANUP =
+      Job.of(
+              "live-event-cleanup",
+              Duration.ofSeconds(10),
+              "Evicts cached permissions and rate limits.",
+              DELAYED)
+          .formerly("live-rights");
+  public static final Job COUNTS =
+      Job.of(
+              "subscriber-counts",
+              Duration.ofSeconds(5),
+              "Publishes the numbers of live event subscribers.",
+              DELAYED)
+          .formerly("watchers");
 
   private final LiveEventBus bus;
   private final LiveConfig limits;
@@ -40,11 +56,8 @@ public final class LiveEventService implements AutoCloseable {
   private final Map<EventLoop, LiveEventScheduler> loops = new ConcurrentHashMap<>();
   private final Map<RoomId, TokenBucket> rates = new ConcurrentHashMap<>();
   private final LogThrottle failureLog = new LogThrottle();
-  private final PeriodicTask sweepTask =
-      new PeriodicTask("live rights", SWEEP_INTERVAL, this::sweep);
 
   /**
-   * @param countPeriod how often a changed subscriber count is published
    * @param virtualThreads runs store queries
    * @param delivered receives the number of copies written to connections
    */
@@ -52,7 +65,6 @@ public final class LiveEventService implements AutoCloseable {
       LiveEventBus bus,
       RoomStore store,
       LiveConfig limits,
-      Duration countPeriod,
       InstantSource clock,
       Executor virtualThreads,
       LongConsumer delivered) {
@@ -61,19 +73,14 @@ public final class LiveEventService implements AutoCloseable {
     this.clock = clock;
     this.virtualThreads = virtualThreads;
     this.delivered = delivered;
-    this.rooms = new LiveRoomRegistry(bus, limits, countPeriod, clock);
+    this.rooms = new LiveRoomRegistry(bus, limits, clock);
     this.permissions = new LivePermissions(store);
   }
 
-  public void open() {
-    rooms.open();
-    sweepTask.startDelayed();
-  }
-
-  @Override
-  public void close() {
-    sweepTask.close();
-    rooms.close();
+  public void open(JobRunner jobs, Duration countInterval) {
+    bus.open(rooms);
+    jobs.schedule(COUNTS.withInterval(countInterval), rooms::publishCounts);
+    jobs.schedule(CLEANUP, this::sweep);
   }
 
   /**

@@ -4,8 +4,6 @@ import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.model.RoomId;
-import io.kodama.platform.runtime.PeriodicTask;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * The rooms that have live event subscribers on this gateway. Events of other rooms are not
  * received. Thread-safe and non-blocking.
  */
-public final class LiveRoomRegistry implements LiveEventBus.Receiver, AutoCloseable {
+public final class LiveRoomRegistry implements LiveEventBus.Receiver {
 
   private final LiveEventBus bus;
   private final LiveConfig limits;
@@ -34,23 +32,10 @@ public final class LiveRoomRegistry implements LiveEventBus.Receiver, AutoClosea
   /** Rooms whose subscriber count has changed since it was last published. */
   private final Set<RoomId> changedCounts = ConcurrentHashMap.newKeySet();
 
-  private final PeriodicTask countTask;
-
-  LiveRoomRegistry(LiveEventBus bus, LiveConfig limits, Duration countPeriod, InstantSource clock) {
+  LiveRoomRegistry(LiveEventBus bus, LiveConfig limits, InstantSource clock) {
     this.bus = bus;
     this.limits = limits;
     this.clock = clock;
-    this.countTask = new PeriodicTask("watchers", countPeriod, this::publishCounts);
-  }
-
-  void open() {
-    bus.open(this);
-    countTask.startDelayed();
-  }
-
-  @Override
-  public void close() {
-    countTask.close();
   }
 
   /** Subscribes a connection to a room. Call on the connection's event loop. */
@@ -97,7 +82,7 @@ public final class LiveRoomRegistry implements LiveEventBus.Receiver, AutoClosea
     }
   }
 
-  private void publishCounts() {
+  void publishCounts() {
     for (RoomId roomId : Set.copyOf(changedCounts)) {
       changedCounts.remove(roomId);
       LiveRoom room = rooms.get(roomId);

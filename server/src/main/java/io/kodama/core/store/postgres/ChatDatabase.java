@@ -7,13 +7,13 @@ import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.SessionSettings;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.JobRunner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,20 +26,12 @@ public final class ChatDatabase extends Database {
       SessionSettings.IDLE_IN_TRANSACTION_TIMEOUT.minusSeconds(1);
 
   private final Map<String, Work<Boolean>> cleanupTasks = new ConcurrentHashMap<>();
-  private volatile @Nullable DatabaseSweeper sweeper;
   private volatile @Nullable RemoteTier remote;
   private volatile OnlineFilter presence = OnlineFilter.NONE;
 
   /** Opens the pool. The database does not have to be reachable yet. */
   public ChatDatabase(DbConfig config) {
     super(config);
-  }
-
-  /** Also starts the background cleanup. */
-  @Override
-  public void migrate(Consumer<String> before) {
-    super.migrate(before);
-    startSweeper();
   }
 
   /**
@@ -92,11 +84,9 @@ public final class ChatDatabase extends Database {
     return currentRemote == null ? null : currentRemote.withDeadline();
   }
 
-  /** Starts the background cleanup, which needs the current schema. Idempotent. */
-  void startSweeper() {
-    if (sweeper == null) {
-      sweeper = new DatabaseSweeper(this, cleanupTasks, InstantSource.system());
-    }
+  /** Starts the background cleanup. Call it after {@link #useRemoteStore}. */
+  public void startCleanup(JobRunner jobs, InstantSource clock) {
+    new DatabaseSweeper(this, cleanupTasks, clock).start(jobs);
   }
 
   @Override
@@ -109,10 +99,7 @@ public final class ChatDatabase extends Database {
 
   @Override
   public void close() {
-    DatabaseSweeper running = sweeper;
-    if (running != null) {
-      running.close();
-    }
+
     RemoteTier external = remote;
     if (external != null) {
       external.store().close();

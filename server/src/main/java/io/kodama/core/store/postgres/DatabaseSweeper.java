@@ -1,26 +1,26 @@
 package io.kodama.core.store.postgres;
 
+import static io.kodama.platform.jobs.Job.Option.DELAYED;
+
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Deletes unreachable data in small batches, so that no lock is held for long: the messages of
  * deleted rooms, obsolete copies in the external store ({@link RemoteStoreCleanup}), data of
  * released legal holds, and sessions whose tokens have all expired. Eventually it also deletes
  * single-use codes, expired statuses and the audit log's rejected sign-ins, which any client can
- * generate in bulk. Every server runs one on a dedicated virtual thread, and they share the work
- * through locks.
+ * generate in bulk. Every server runs one, and they share the work through locks.
  */
-final class DatabaseSweeper implements AutoCloseable {
+final class DatabaseSweeper {
 
   private static final Sql LOCK_NEXT_DELETED_ROOM = Sql.of("lock_next_deleted_room");
   private static final Sql DELETE_MESSAGE_BATCH = Sql.of("delete_message_batch");
@@ -42,20 +42,21 @@ final class DatabaseSweeper implements AutoCloseable {
 
   private static final int SESSION_BATCH_SIZE = 1_000;
 
-  /** The pause between steps while there is work. It leaves disk capacity for message writes. */
-  private static final Duration BUSY_INTERVAL = Duration.ofMillis(20);
-
   /** How long codes and rejected sign-ins are retained. */
   private static final Duration RETENTION = Duration.ofDays(90);
 
-  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
+  private static final Job JOB =
+      Job.of(
+              "database-cleanup",
+              Duration.ofSeconds(10),
+              "Deletes deleted rooms and expired records.",
+              DELAYED)
+          .formerly("store-sweeper");
 
-  private final BackgroundJob job = new BackgroundJob("store-sweeper");
   private final ChatDatabase database;
   private final Map<String, Database.Work<Boolean>> featureTasks;
   private final InstantSource clock;
   private final SearchKeyRepair searchKeyRepair;
-  private final CountDownLatch stopped = new CountDownLatch(1);
 
   DatabaseSweeper(
       ChatDatabase database,
@@ -65,44 +66,32 @@ final class DatabaseSweeper implements AutoCloseable {
     this.database = database;
     this.clock = clock;
     this.searchKeyRepair = new SearchKeyRepair(clock);
-    Thread.ofVirtual().name("store-sweeper").start(this::runLoop);
   }
 
-  private void runLoop() {
-    try {
-      boolean more = false;
-      while (!stopped.await(
-          (more ? BUSY_INTERVAL : IDLE_INTERVAL).toMillis(), TimeUnit.MILLISECONDS)) {
-        more = step();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  void start(JobRunner jobs) {
+    if (database.remote() == null) {
+      jobs.inBatches(JOB, database.commits(), this::step);
+    } else {
+      jobs.inBatches(JOB, this::step); // its work also becomes due without a commit
     }
   }
 
   private boolean step() {
-    try {
-      RemoteTier remote = database.remote();
-      boolean room =
-          remote == null
-              ? database.transact("remove messages of a deleted room", DatabaseSweeper::sweepRoom)
-              : new RemoteStoreCleanup(database, remote).step();
-      database.transact("remove old codes and rejections", this::sweepExpired);
-      boolean family = database.transact("remove expired sessions", this::sweepSessions);
-      boolean feature = false;
-      for (var task : featureTasks.entrySet()) {
-        feature |= database.transact(task.getKey(), task.getValue());
-      }
-      return database.transact("repair search keys", searchKeyRepair::step)
-          || room
-          || family
-          || feature;
-    } catch (RuntimeException | Error e) {
-      if (stopped.getCount() > 0) {
-        job.failed(e);
-      }
-      return false;
+    RemoteTier remote = database.remote();
+    boolean room =
+        remote == null
+            ? database.transact("remove messages of a deleted room", DatabaseSweeper::sweepRoom)
+            : new RemoteStoreCleanup(database, remote).step();
+    database.transact("remove old codes and rejections", this::sweepExpired);
+    boolean family = database.transact("remove expired sessions", this::sweepSessions);
+    boolean feature = false;
+    for (var task : featureTasks.entrySet()) {
+      feature |= database.transact(task.getKey(), task.getValue());
     }
+    return database.transact("repair search keys", searchKeyRepair::step)
+        || room
+        || family
+        || feature;
   }
 
   /** Deletes a batch of a deleted room's data. Returns whether more work may remain. */
@@ -142,11 +131,5 @@ final class DatabaseSweeper implements AutoCloseable {
         .set("time", clock.instant())
         .set("limit", SESSION_BATCH_SIZE)
         .updateAny();
-  }
-
-  /** Stops after the current step. */
-  @Override
-  public void close() {
-    stopped.countDown();
   }
 }

@@ -2,16 +2,19 @@ package io.kodama.feature.integrations.outgoing;
 
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
-import io.kodama.feature.integrations.outgoing.LeaseDispatcher.DatabasePermit;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.LeasedWebhook;
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.DatabasePermit;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.WebhookClient;
-import io.kodama.platform.runtime.PollingWorkerPool;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,9 +23,11 @@ import java.util.Optional;
  * WebhookDeliverySlots}, so a slow receiver delays only its own events. Several processes share the
  * work through leases in the store.
  */
-public final class OutgoingWebhookDispatcher implements AutoCloseable {
+public final class OutgoingWebhookDispatcher implements WorkQueue<LeasedWebhook>, AutoCloseable {
 
-  private static final String JOB_NAME = "callout";
+  public static final Job JOB =
+      Job.of("outgoing-webhooks", Duration.ofSeconds(1), "Delivers events to outgoing webhooks.")
+          .formerly("callout");
 
   /**
    * Much longer than a delivery run. After a crash, the webhook waits until its lease has expired.
@@ -39,9 +44,8 @@ public final class OutgoingWebhookDispatcher implements AutoCloseable {
   private final Ports ports;
   private final WebhookClient client;
   private final InstantSource clock;
-  private final LeaseDispatcher<LeasedWebhook> runs =
-      new LeaseDispatcher<>(JOB_NAME, new WebhookDeliveries());
-  private final PollingWorkerPool poller = new PollingWorkerPool(JOB_NAME, 1, this::dispatch);
+  private final WebhookDeliverySlots slots = new WebhookDeliverySlots();
+  private final DatabasePermit database = new DatabasePermit();
 
   /**
    * @param http closed with this object
@@ -53,58 +57,45 @@ public final class OutgoingWebhookDispatcher implements AutoCloseable {
     this.clock = clock;
   }
 
-  public void start() {
-    poller.start();
+  @Override
+  public Limits limits() {
+    return new Limits(WebhookDeliverySlots.MAX_TOTAL, LEASE_DURATION);
   }
 
-  /**
-   * Starts a delivery run for the webhook that has waited longest. Returns false if none can start.
-   */
-  boolean dispatch() {
-    return runs.dispatch();
+  @Override
+  public Backlog backlog(Instant now) {
+    return ports.webhooks().backlog(now);
   }
 
-  /** Returns whether no delivery run is active or about to start. */
-  boolean isIdle() {
-    return runs.isIdle();
+  @Override
+  public List<LeasedWebhook> claim(Instant now, Instant leaseEnd, int limit) {
+    Optional<LeasedWebhook> task = ports.webhooks().leaseNext(now, leaseEnd, slots.excluded());
+    task.ifPresent(slots::acquire);
+    return task.stream().toList();
   }
 
-  private final class WebhookDeliveries implements LeaseDispatcher.Deliveries<LeasedWebhook> {
-    private final WebhookDeliverySlots slots = new WebhookDeliverySlots();
-
-    @Override
-    public Optional<LeasedWebhook> leaseNext() {
-      if (slots.isFull()) {
-        return Optional.empty();
-      }
-      Instant now = clock.instant();
-      Optional<LeasedWebhook> task =
-          ports.webhooks().leaseNext(now, now.plus(LEASE_DURATION), slots.excluded());
-      task.ifPresent(slots::acquire);
-      return task;
-    }
-
-    @Override
-    public void deliver(LeasedWebhook task, DatabasePermit database) throws InterruptedException {
-      new WebhookDeliveryRun(task, ports, client, database, clock).run();
-    }
-
-    @Override
-    public void releaseSlot(LeasedWebhook task) {
-      slots.release(task);
-    }
-
-    @Override
-    public boolean isIdle() {
-      return slots.isIdle();
-    }
+  @Override
+  public String key(LeasedWebhook task) {
+    return task.id() + ":" + task.checkpoint().seq() + ":" + task.checkpoint().rev();
   }
 
-  /** Does not wait for running deliveries; they are repeated when their leases expire. */
+  @Override
+  public void process(LeasedWebhook task) throws Exception {
+    database.holdDuring(new WebhookDeliveryRun(task, ports, client, database, clock)::run);
+  }
+
+  @Override
+  public void setAside(LeasedWebhook task) {
+    ports.webhooks().skipBatch(task, WebhookDeliveryRun.BATCH_SIZE, clock.instant());
+  }
+
+  @Override
+  public void release(LeasedWebhook task) {
+    slots.release(task);
+  }
+
   @Override
   public void close() {
-    poller.close();
-    runs.close();
     client.close();
   }
 }

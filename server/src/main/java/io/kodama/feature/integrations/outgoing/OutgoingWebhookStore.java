@@ -10,6 +10,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.jobs.Backlog;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,6 +35,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
 
   private static final int MAX_LISTED_FAILURES = 1_000;
 
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql INSERT_WEBHOOK = Sql.of("insert_webhook");
   private static final Sql LIST_WEBHOOKS = Sql.of("list_webhooks");
   private static final Sql DELETE_WEBHOOK = Sql.of("delete_webhook");
@@ -360,4 +362,20 @@ public record OutgoingWebhookStore(ChatDatabase database) {
    */
   public record FailedDelivery(
       long seq, long rev, Instant givenUpAt, String error, boolean again) {}
+
+  Backlog backlog(Instant now) {
+    return database.query(GET_BACKLOG).set("now", now).single(Backlog::read);
+  }
+
+  void skipBatch(LeasedWebhook task, int limit, Instant now) {
+    database
+        .query(Sql.of("skip_batch"))
+        .set("listener_id", task.id())
+        .set("lease", task.lease())
+        .set("seq", task.checkpoint().seq())
+        .set("rev", task.checkpoint().rev())
+        .set("limit", limit)
+        .set("now", now)
+        .update();
+  }
 }

@@ -81,3 +81,25 @@ WHERE u.listener_id = :listener_id AND l.listener_id = u.listener_id AND l.room_
 
 -- name: delete_failed_delivery
 DELETE FROM untold WHERE listener_id = :listener_id AND seq = :seq AND rev = :rev
+
+-- name: get_backlog
+-- Paused webhooks are not counted. If the oldest message is in an external store, the room's newest one gives the age.
+SELECT sum(r.last_seq - l.done_seq + r.last_rev - l.done_rev),
+  min(coalesce((SELECT accepted_at FROM messages m WHERE m.room_id = l.room_id AND m.seq = l.done_seq + 1), r.last_message_at))
+    FILTER (WHERE r.last_seq > l.done_seq),
+  min(greatest(l.due_at, :now))
+FROM listeners l JOIN rooms r USING (room_id)
+WHERE l.paused IS NULL
+  AND (r.last_seq > l.done_seq OR r.last_rev > l.done_rev OR EXISTS (SELECT FROM untold WHERE listener_id = l.listener_id AND again))
+
+-- name: skip_batch
+-- Records the next messages and changes as failed deliveries without reading them, cancels redeliveries and ends the lease.
+WITH l AS (
+  UPDATE listeners l SET due_at = :now, done_seq = least(r.last_seq, done_seq + :limit), done_rev = least(r.last_rev, done_rev + :limit)
+  FROM rooms r WHERE r.room_id = l.room_id AND listener_id = :listener_id AND due_at = :lease RETURNING l.*
+), cancelled AS (UPDATE untold SET again = false WHERE listener_id = :listener_id AND again)
+INSERT INTO untold (listener_id, seq, rev, given_up_at, error)
+SELECT listener_id, e.seq, e.rev, :now, 'An internal error occurred.' FROM l, LATERAL (
+  SELECT generate_series(:seq::bigint + 1, done_seq), 0
+  UNION ALL SELECT seq, rev FROM message_changes c WHERE c.room_id = l.room_id AND seq <= :seq AND rev > :rev AND rev <= done_rev) e (seq, rev)
+ON CONFLICT DO NOTHING

@@ -2,11 +2,11 @@ package io.kodama.feature.integrations.outgoing;
 
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.RoomHead;
-import io.kodama.feature.integrations.outgoing.LeaseDispatcher.DatabasePermit;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.FailedDelivery;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.LeasedWebhook;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.DatabasePermit;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.WebhookClient;
 import io.kodama.platform.outbound.WebhookClient.Result;
@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  */
 final class WebhookDeliveryRun {
 
-  private static final int BATCH_SIZE = 20;
+  static final int BATCH_SIZE = 20;
   private static final int HTTP_GONE = 410;
 
   /** No request starts later than this after the start of the run. */

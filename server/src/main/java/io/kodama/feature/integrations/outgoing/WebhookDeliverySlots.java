@@ -22,14 +22,6 @@ final class WebhookDeliverySlots {
   private final FairShareLimiter<UserId> owners = new FairShareLimiter<>(MAX_TOTAL, MAX_PER_OWNER);
   private final Map<UserId, FairShareLimiter<RoomId>> rooms = new HashMap<>();
 
-  synchronized boolean isFull() {
-    return owners.isFull();
-  }
-
-  synchronized boolean isIdle() {
-    return owners.isIdle();
-  }
-
   /** Returns the webhooks that cannot have a slot now. */
   synchronized Exclusions excluded() {
     List<OwnerInRoom> saturated =

@@ -11,6 +11,11 @@ import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
+import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.telemetry.Meter;
@@ -19,10 +24,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +63,11 @@ public record MissedMessageMailer(
           EmailOutcome.class);
 
   private static final Logger LOG = LoggerFactory.getLogger(MissedMessageMailer.class);
-  private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(30);
+  private static final Job SCAN =
+      Job.of(
+          "missed-message-scan",
+          Duration.ofSeconds(30),
+          "Finds unread mentions and direct messages.");
 
   /** A scan ignores older messages, for example after email was turned off for a while. */
   private static final Duration MAX_BACKLOG = Duration.ofHours(1);
@@ -71,10 +81,13 @@ public record MissedMessageMailer(
   /** The delay after a temporary failure. */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
 
-  /** Keeps a long queue from delaying the next scan. */
-  private static final Duration MAX_RUN_TIME = Duration.ofMinutes(5);
+  private static final Job DELIVERY =
+      Job.of("missed-message-email", Duration.ofSeconds(30), "Emails missed messages.")
+          .formerly("missed-message-mailer");
 
-  /** Ends a run, so that an SMTP outage does not cost one timeout per user. */
+  /**
+   * Pauses delivery until the next scan, so that an SMTP outage does not cost one timeout per user.
+   */
   static final int MAX_FAILURES_PER_RUN = 3;
 
   private static final int MAX_MESSAGES_PER_ENTRY = 50;
@@ -84,27 +97,57 @@ public record MissedMessageMailer(
     new MissedMessageQueue(database).prune(now);
   }
 
-  public Duration pollInterval() {
-    return delay.compareTo(MAX_POLL_INTERVAL) < 0 ? delay : MAX_POLL_INTERVAL;
+  public List<ScheduledJob> start(JobRunner jobs) {
+    Duration interval = Collections.min(List.of(delay, SCAN.interval()));
+    Recipients recipients = new Recipients();
+    return List.of(
+        jobs.onChange(SCAN.withInterval(interval), database.commits(), recipients::scan),
+        jobs.process(DELIVERY.withInterval(interval), database, recipients));
   }
 
-  /** Queues new messages and sends the emails that are due. */
-  public void runOnce() {
-    MissedMessageQueue queue = new MissedMessageQueue(database);
-    Instant start = now();
-    Instant recent = start.minus(MAX_BACKLOG);
-    queue.scan(recent.isAfter(enabledSince) ? recent : enabledSince, start, start.plus(delay));
-    int failures = 0;
-    for (Instant now = start;
-        failures < MAX_FAILURES_PER_RUN && now.isBefore(start.plus(MAX_RUN_TIME));
-        now = now()) {
-      Optional<RecipientLease> lease = queue.leaseNext(now, now.plus(LEASE));
-      if (lease.isEmpty()) {
-        return;
+  private final class Recipients implements WorkQueue<RecipientLease> {
+    private final MissedMessageQueue queue = new MissedMessageQueue(database);
+    private final AtomicInteger failures = new AtomicInteger();
+
+    void scan() {
+      Instant now = now();
+      Instant recent = now.minus(MAX_BACKLOG);
+      queue.scan(recent.isAfter(enabledSince) ? recent : enabledSince, now, now.plus(delay));
+      failures.set(0);
+    }
+
+    @Override
+    public Limits limits() {
+      return new Limits(1, LEASE);
+    }
+
+    @Override
+    public Backlog backlog(Instant now) {
+      return queue.backlog(now);
+    }
+
+    @Override
+    public List<RecipientLease> claim(Instant now, Instant leaseEnd, int limit) {
+      return failures.get() < MAX_FAILURES_PER_RUN
+          ? queue.leaseNext(now, leaseEnd).stream().toList()
+          : List.of();
+    }
+
+    @Override
+    public String key(RecipientLease lease) {
+      return lease.user().toString();
+    }
+
+    @Override
+    public void process(RecipientLease lease) {
+      if (send(queue, lease, now()) instanceof MailTransport.Outcome.RetryLater) {
+        failures.incrementAndGet();
       }
-      if (process(queue, lease.get(), now) instanceof MailTransport.Outcome.RetryLater) {
-        failures++;
-      }
+    }
+
+    @Override
+    public void setAside(RecipientLease lease) {
+      queue.finish(lease, queue.list(lease.user()), now());
     }
   }
 
@@ -113,7 +156,7 @@ public record MissedMessageMailer(
   }
 
   /** Returns null if no email is due. */
-  private MailTransport.@Nullable Outcome process(
+  private MailTransport.@Nullable Outcome send(
       MissedMessageQueue queue, RecipientLease lease, Instant now) {
     UserId user = lease.user();
     QuietHours quiet = new DeviceStore(database).getPreferences(user).quiet();

@@ -7,6 +7,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.jobs.Backlog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,7 @@ record MissedMessageQueue(Database database) {
   /** The number of entries in one email, and that pruning keeps per user. */
   static final int MAX_ENTRIES = 500;
 
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql LOCK = Sql.of("lock_missed_scan");
   private static final Sql SCAN = Sql.of("scan_missed_messages");
   private static final Sql PRUNE = Sql.of("prune_missed_messages");
@@ -125,5 +127,9 @@ record MissedMessageQueue(Database database) {
         .set("next_at", nextAt)
         .setLongs("done_ids", done, Entry::id)
         .update();
+  }
+
+  Backlog backlog(Instant now) {
+    return database.query(GET_BACKLOG).set("now", now).single(Backlog::read);
   }
 }

@@ -85,3 +85,6 @@ WHERE d.author_id <> m.user_id AND d.written_at >= m.joined_at
 -- name: release_email_recipient
 WITH deleted AS (DELETE FROM missed_messages WHERE missed_id = ANY (:done_ids))
 UPDATE email_recipients SET next_at = :next_at WHERE user_id = :user_id AND next_at = :until
+
+-- name: get_backlog
+SELECT count(*), min(q.due_at), min(greatest(q.due_at, e.next_at, :now)) FROM missed_messages q JOIN email_recipients e USING (user_id)

@@ -8,6 +8,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.jobs.Backlog;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * because the others may have no route to the push services.
  */
 public record DirectPushStore(Database database) {
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql ENQUEUE = Sql.of("enqueue_direct_push");
   private static final Sql HAS_DUE = Sql.of("has_due_direct_push");
   private static final Sql LEASE = Sql.of("lease_direct_pushes");
@@ -102,16 +104,12 @@ public record DirectPushStore(Database database) {
         .toMap(row -> new DeviceId(row.getString(1)), row -> PushResult.read(row, 2));
   }
 
-  public boolean hasDue(Instant at) {
-    return database.query(HAS_DUE).set("now", at).exists();
-  }
-
   /**
    * Leases due notifications. They become due again at {@code until}, in case the caller crashes.
    */
   public List<DirectPush> leaseDue(Instant now, Instant until, int limit) {
     // Most polls find nothing, and this statement is much cheaper to plan.
-    if (!hasDue(now)) {
+    if (!database.query(HAS_DUE).set("now", now).exists()) {
       return List.of();
     }
     return database
@@ -164,5 +162,9 @@ public record DirectPushStore(Database database) {
   /** Deletes finished notifications. */
   public void prune(Instant now) {
     database.query(PRUNE).set("now", now).update();
+  }
+
+  public Backlog backlog() {
+    return database.query(GET_BACKLOG).single(Backlog::read);
   }
 }

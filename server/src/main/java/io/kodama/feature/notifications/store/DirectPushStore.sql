@@ -43,3 +43,6 @@ SELECT device_id, outcome, detail FROM direct_pushes WHERE push_id = ANY (:push_
 
 -- name: prune_direct_pushes
 DELETE FROM direct_pushes WHERE due_at IS NULL AND created_at < :now::timestamptz - interval '1 minute'
+
+-- name: get_backlog
+SELECT count(*), min(created_at), min(due_at) FROM direct_pushes WHERE due_at IS NOT NULL

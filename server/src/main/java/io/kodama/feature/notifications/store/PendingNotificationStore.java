@@ -16,6 +16,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.jobs.Backlog;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PendingNotificationStore(ChatDatabase database) {
 
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql LIST_PUSH_CANDIDATES = Sql.of("list_push_candidates");
   private static final Sql LIST_NEWEST_MESSAGES = Sql.of("list_newest_messages");
   private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
@@ -207,14 +209,10 @@ public record PendingNotificationStore(ChatDatabase database) {
         .update();
   }
 
-  public boolean hasDue(Instant at) {
-    return database.query(HAS_DUE).set("now", at).exists();
-  }
-
   /** Leases due notifications, longest waiting first. */
   public List<Lease> leaseDue(Instant now, Instant until, int limit) {
     // Most polls find nothing, and this statement is much cheaper than the transaction.
-    if (!hasDue(now)) {
+    if (!database.query(HAS_DUE).set("now", now).exists()) {
       return List.of();
     }
     return database.transact(
@@ -410,5 +408,9 @@ public record PendingNotificationStore(ChatDatabase database) {
 
     public static final long ALL = -1;
     public static final int UNCHANGED = -1;
+  }
+
+  public Backlog backlog() {
+    return database.query(GET_BACKLOG).single(Backlog::read);
   }
 }

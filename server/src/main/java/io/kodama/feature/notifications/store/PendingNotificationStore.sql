@@ -160,3 +160,8 @@ CROSS JOIN LATERAL (
   WHERE newest.user_id <> u.user_id AND newest.accepted_at >= greatest(m.joined_at, :not_before::timestamptz)
     AND NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = u.user_id AND b.blocked_id = newest.user_id)) n
 WHERE n.messages > 0
+
+-- name: get_backlog
+-- A row whose notification was sent stays until its pause has ended.
+SELECT count(*) FILTER (WHERE is_unsent), min(since) FILTER (WHERE is_unsent), min(due_at)
+FROM (SELECT since, due_at, newest_seq > told_seq OR named_seq IS NOT NULL AS is_unsent FROM push_notices) n

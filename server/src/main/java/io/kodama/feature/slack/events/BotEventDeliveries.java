@@ -1,8 +1,6 @@
 package io.kodama.feature.slack.events;
 
 import io.kodama.core.feature.CoreServices;
-import io.kodama.feature.integrations.outgoing.LeaseDispatcher;
-import io.kodama.feature.integrations.outgoing.LeaseDispatcher.DatabasePermit;
 import io.kodama.feature.slack.events.BotEventStore.Lease;
 import io.kodama.feature.slack.events.BotEventStore.Receiver;
 import io.kodama.feature.slack.events.EventTransport.Attempt;
@@ -11,6 +9,9 @@ import io.kodama.feature.slack.socket.BotSockets;
 import io.kodama.model.Message;
 import io.kodama.model.Room;
 import io.kodama.model.UserId;
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.DatabasePermit;
+import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.outbound.FairShareLimiter;
 import io.kodama.platform.outbound.WebhookClient;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
 /** Delivers the events of each subscription in order and at least once. Thread-safe. */
-final class BotEventDeliveries implements LeaseDispatcher.Deliveries<Lease> {
+final class BotEventDeliveries implements WorkQueue<Lease> {
 
   private static final int BATCH_SIZE = 100;
   private static final int MAX_RUNS = 512;
@@ -44,6 +45,7 @@ final class BotEventDeliveries implements LeaseDispatcher.Deliveries<Lease> {
   private final WebhookClient client;
   private final BotSockets sockets;
   private final FairShareLimiter<UserId> slots = new FairShareLimiter<>(MAX_RUNS, MAX_RUNS_PER_BOT);
+  private final DatabasePermit database = new DatabasePermit();
   private final BlockingQueue<Long> lateAcks = new LinkedBlockingQueue<>(MAX_LATE_ACKS);
 
   BotEventDeliveries(
@@ -59,32 +61,60 @@ final class BotEventDeliveries implements LeaseDispatcher.Deliveries<Lease> {
   }
 
   @Override
-  public Optional<Lease> leaseNext() {
-    if (slots.isFull()) {
-      return Optional.empty();
-    }
-    Instant now = now();
-    return store
-        .leaseNext(now, now.plus(LEASE_DURATION), sockets.tokenIds(), slots.saturated())
-        .filter(lease -> slots.tryAcquire(lease.receiver().bot()));
+  public Limits limits() {
+    return new Limits(MAX_RUNS, LEASE_DURATION);
   }
 
   @Override
-  public void releaseSlot(Lease lease) {
+  public Backlog backlog(Instant now) {
+    return store.backlog(now, sockets.connectedTokenIds());
+  }
+
+  @Override
+  public List<Lease> claim(Instant now, Instant leaseEnd, int limit) {
+    flushLateAcks();
+    return store
+        .leaseNext(now, leaseEnd, sockets.tokenIds(), slots.saturated())
+        .filter(lease -> slots.tryAcquire(lease.receiver().bot()))
+        .stream()
+        .toList();
+  }
+
+  @Override
+  public String key(Lease lease) {
+    return lease.subscriptionId() + ":" + lease.queuedSeq();
+  }
+
+  @Override
+  public void process(Lease lease) throws Exception {
+    database.holdDuring(() -> deliver(lease));
+  }
+
+  @Override
+  public void setAside(Lease lease) {
+    List<BotEvent> due = store.listDue(lease, now(), 1);
+    due.forEach(event -> finish(event.id(), BotEventOutcome.SKIPPED));
+    if (due.isEmpty()) { // the next messages cannot be read
+      findRoom(lease)
+          .map(room -> Math.min(room.lastSeq(), lease.queuedSeq() + BATCH_SIZE))
+          .ifPresent(seq -> store.queueMessages(lease, List.of(), _ -> false, seq));
+    }
+    store.release(lease, now());
+  }
+
+  @Override
+  public void release(Lease lease) {
     slots.release(lease.receiver().bot());
   }
 
-  @Override
-  public boolean isIdle() {
-    return slots.isIdle();
+  private void deliver(Lease lease) throws InterruptedException {
+    Optional<EventTransport> transport = findTransport(lease.receiver());
+    Duration backoff = transport.isEmpty() ? Duration.ZERO : sendBatch(lease, transport.get());
+    store.release(lease, now().plus(backoff));
   }
 
-  @Override
-  public void deliver(Lease lease, DatabasePermit database) throws InterruptedException {
-    Optional<EventTransport> transport = findTransport(lease.receiver());
-    Duration backoff =
-        transport.isEmpty() ? Duration.ZERO : sendBatch(lease, transport.get(), database);
-    store.release(lease, now().plus(backoff));
+  private Optional<Room> findRoom(Lease lease) {
+    return Optional.ofNullable(lease.roomId()).flatMap(core.stores().rooms()::find);
   }
 
   private Optional<EventTransport> findTransport(Receiver receiver) {
@@ -96,10 +126,9 @@ final class BotEventDeliveries implements LeaseDispatcher.Deliveries<Lease> {
   }
 
   /** Returns how long the subscription waits before its next run. */
-  private Duration sendBatch(Lease lease, EventTransport transport, DatabasePermit database)
-      throws InterruptedException {
+  private Duration sendBatch(Lease lease, EventTransport transport) throws InterruptedException {
     Instant deadline = now().plus(MAX_RUN_DURATION);
-    Optional<Room> room = Optional.ofNullable(lease.roomId()).flatMap(core.stores().rooms()::find);
+    Optional<Room> room = findRoom(lease);
     SlackEventJson json = formats.apply(lease.receiver().bot());
     for (BotEvent event : nextBatch(lease, room)) {
       Optional<String> payload = json.toPayload(event, lease.receiver().bot(), room);
@@ -116,7 +145,10 @@ final class BotEventDeliveries implements LeaseDispatcher.Deliveries<Lease> {
         case Attempt.Skipped _ -> finish(event.id(), BotEventOutcome.SKIPPED);
         case Attempt.Pending(var acknowledgment, Duration delay) -> {
           postpone(event, "timeout", now().plus(delay));
-          var _ = acknowledgment.thenRun(() -> lateAcks.offer(event.id()));
+          var _ =
+              acknowledgment
+                  .thenRun(() -> lateAcks.offer(event.id()))
+                  .thenRun(core.database().commits()::signal);
         }
         case Attempt.Failed(String reason, Duration delay) -> {
           postpone(event, reason, Instant.EPOCH);

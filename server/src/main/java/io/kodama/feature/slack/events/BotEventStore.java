@@ -9,6 +9,7 @@ import io.kodama.platform.db.Database;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.jobs.Backlog;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -26,7 +27,7 @@ record BotEventStore(Database database) {
 
   private static final int DELETE_BATCH_SIZE = 10_000;
 
-  private static final Sql HAS_HTTP_BOTS = Sql.of("has_http_bots");
+  private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql FIND_RECEIVER = Sql.of("find_receiver");
   private static final Sql LEASE_NEXT = Sql.of("lease_next_subscription");
   private static final Sql CHECK_LEASE = Sql.of("check_lease");
@@ -60,10 +61,6 @@ record BotEventStore(Database database) {
       @Nullable RoomId roomId,
       long queuedSeq,
       Instant expiresAt) {}
-
-  boolean hasHttpBots() {
-    return database.query(HAS_HTTP_BOTS).exists();
-  }
 
   Optional<Receiver> findReceiver(UserId bot) {
     return database.query(FIND_RECEIVER).set("user_id", bot).one(BotEventStore::readReceiver);
@@ -182,5 +179,13 @@ record BotEventStore(Database database) {
               .set("limit", DELETE_BATCH_SIZE)
               .update();
     } while (deleted == DELETE_BATCH_SIZE);
+  }
+
+  Backlog backlog(Instant now, Set<Long> connected) {
+    return database
+        .query(GET_BACKLOG)
+        .set("now", now)
+        .setLongs("connected", connected, id -> id)
+        .single(Backlog::read);
   }
 }

@@ -1,6 +1,3 @@
--- name: has_http_bots
-SELECT FROM bots WHERE protocol = 'slack' AND url IS NOT NULL LIMIT 1
-
 -- name: find_receiver
 SELECT user_id, t.token_id, b.url, b.secret FROM bots b JOIN bot_tokens t USING (user_id) WHERE user_id = :user_id AND t.ended_at IS NULL
 
@@ -59,3 +56,11 @@ DELETE FROM bot_events WHERE event_id = ANY (:event_ids)
 
 -- name: delete_expired_events
 DELETE FROM bot_events WHERE event_id IN (SELECT event_id FROM bot_events WHERE happened_at < :before LIMIT :limit FOR UPDATE SKIP LOCKED)
+
+-- name: get_backlog
+-- Counts only the bots that this node can reach.
+SELECT sum(e.count + m.count), min(e.oldest), min(greatest(s.due_at, CASE WHEN m.count = 0 THEN e.due_at END, :now))
+FROM bot_subscriptions s JOIN bots b USING (user_id) JOIN bot_tokens t USING (user_id),
+  LATERAL (SELECT greatest(0, (SELECT last_seq FROM rooms WHERE room_id = s.room_id) - s.queued_seq) AS count OFFSET 0) m,
+  LATERAL (SELECT count(*), min(happened_at) AS oldest, min(due_at) AS due_at FROM deliverable_bot_events WHERE subscription_id = s.subscription_id) e
+WHERE t.ended_at IS NULL AND (b.url IS NOT NULL OR t.token_id = ANY (:connected::bigint[])) AND e.count + m.count > 0

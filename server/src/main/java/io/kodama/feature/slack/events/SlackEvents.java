@@ -4,10 +4,8 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.BotService;
-import io.kodama.feature.integrations.outgoing.LeaseDispatcher;
 import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackUsers;
-import io.kodama.feature.slack.events.BotEventStore.Lease;
 import io.kodama.feature.slack.messages.SlackMessageJson;
 import io.kodama.feature.slack.socket.BotSockets;
 import io.kodama.feature.slack.socket.SocketModeEndpoint;
@@ -16,39 +14,37 @@ import io.kodama.model.UserId;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.HttpConfig;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.OutboundSettings;
 import io.kodama.platform.outbound.WebhookClient;
-import io.kodama.platform.runtime.PeriodicTask;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Assembles and schedules the delivery to Slack bots on one API node. While the node has no bot to
- * serve, it runs one query per second.
- */
+/** Assembles and schedules the delivery to Slack bots on one API node. */
 public final class SlackEvents {
 
-  private static final String JOB_NAME = "slack-events";
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final Duration BOT_CHECK_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(10);
-  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
+  private static final Job DELIVERY =
+      Job.of("slack-events", Duration.ofMillis(100), "Delivers events to Slack bots.");
+  private static final Job RELAY =
+      Job.of("slack-relay", Duration.ofMillis(100), "Relays Socket Mode requests between nodes.");
+  private static final Job REVOCATION =
+      Job.of("slack-socket-revocation", Duration.ofSeconds(1), "Disconnects revoked Slack bots.")
+          .formerly("slack-bots");
+  private static final Job CLEANUP =
+      Job.of("slack-cleanup", Duration.ofMinutes(10), "Deletes expired Slack events.");
 
   private final CoreServices core;
   private final BotEventStore store;
   private final BotSockets sockets;
   private final WebhookClient client;
   private final BotEventDeliveries deliveries;
-  private final LeaseDispatcher<Lease> dispatcher;
   private final boolean clustered;
 
   /** Has one entry for each bot that has called this node. */
   private final Map<UserId, String> baseUrls = new ConcurrentHashMap<>();
-
-  private volatile boolean hasHttpBots;
 
   public SlackEvents(CoreServices core) {
     this.core = core;
@@ -61,7 +57,6 @@ public final class SlackEvents {
             new EgressPolicy(core.config().get(OutboundSettings.ALLOWED_NETWORKS)),
             core.clock());
     this.deliveries = new BotEventDeliveries(core, this::formatFor, client, sockets);
-    this.dispatcher = new LeaseDispatcher<>(JOB_NAME, deliveries);
   }
 
   /** Records the URL at which a bot reaches the server, for the links in that bot's events. */
@@ -110,29 +105,15 @@ public final class SlackEvents {
       store.releaseAll(); // only a crashed predecessor can hold a lease
     }
     core.lifecycle().onStop("the delivery to Slack bots", this::stop);
-    schedule("slack-bots", BOT_CHECK_INTERVAL, this::checkBots);
-    schedule(JOB_NAME, POLL_INTERVAL, this::poll);
-    schedule("slack-cleanup", CLEANUP_INTERVAL, this::cleanUp);
+    core.jobs().process(DELIVERY, core.database(), deliveries);
+    core.jobs().onChange(RELAY, core.database().commits(), this::relay);
+    core.jobs().onChange(REVOCATION, core.database().commits(), sockets::closeRevoked);
+    core.jobs().schedule(CLEANUP, this::cleanUp);
   }
 
-  private void schedule(String name, Duration interval, Runnable step) {
-    PeriodicTask task = new PeriodicTask(name, interval, step);
-    core.lifecycle().onStop(name, task::close);
-    task.start();
-  }
-
-  private void checkBots() {
-    hasHttpBots = store.hasHttpBots();
-    sockets.closeRevoked();
-  }
-
-  private void poll() {
+  private void relay() {
     deliveries.flushLateAcks();
-    boolean mayHaveWork = hasHttpBots || !sockets.tokenIds().isEmpty();
-    while (mayHaveWork) {
-      sockets.relayCalls();
-      mayHaveWork = dispatcher.dispatch();
-    }
+    sockets.relayCalls();
   }
 
   private void cleanUp() {
@@ -140,10 +121,8 @@ public final class SlackEvents {
     sockets.deleteAbandonedCalls();
   }
 
-  private void stop() throws InterruptedException {
-    try (client;
-        dispatcher) {
-      dispatcher.drain(DRAIN_TIMEOUT);
+  private void stop() {
+    try (client) {
       deliveries.flushLateAcks();
     }
   }

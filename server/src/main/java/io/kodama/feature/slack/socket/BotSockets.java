@@ -51,6 +51,7 @@ public final class BotSockets {
         .stream()
         .skip(MAX_SOCKETS_PER_BOT)
         .forEach(oldest -> oldest.disconnect("too_many_websockets"));
+    store.database().commits().signal(); // wakes the delivery
   }
 
   void remove(long tokenId, BotSocket socket) {
@@ -65,6 +66,10 @@ public final class BotSockets {
   /** Returns a token's writable sockets, newest first, because an older one may be half-open. */
   public List<BotSocket> writable(long tokenId) {
     return sockets.getOrDefault(tokenId, List.of()).stream().filter(BotSocket::isWritable).toList();
+  }
+
+  public Set<Long> connectedTokenIds() {
+    return Set.copyOf(sockets.keySet());
   }
 
   /** Returns the tokens that have a writable socket. */

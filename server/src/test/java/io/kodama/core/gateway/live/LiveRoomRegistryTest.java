@@ -9,7 +9,6 @@ import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.model.RoomId;
 import io.netty.channel.embedded.EmbeddedChannel;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +24,7 @@ class LiveRoomRegistryTest {
 
   private final SlowBus bus = new SlowBus();
   private final LiveRoomRegistry rooms =
-      new LiveRoomRegistry(bus, LiveRoomTest.LIMITS, Duration.ofDays(1), InstantSource.system());
+      new LiveRoomRegistry(bus, LiveRoomTest.LIMITS, InstantSource.system());
 
   /** Returns room snapshots immediately, except for one room, which blocks the others. */
   private static final class SlowBus implements LiveEventBus {
@@ -88,7 +87,7 @@ class LiveRoomRegistryTest {
 
   @AfterEach
   void close() {
-    rooms.close();
+
     List.of(first, second, other).forEach(client -> client.channel.finishAndReleaseAll());
   }
 
@@ -100,7 +99,7 @@ class LiveRoomRegistryTest {
 
   @Test
   void shouldSendSnapshotToWatcherWhoJoinsAsLastOneLeaves() throws InterruptedException {
-    rooms.open();
+    bus.open(rooms);
     LiveSubscription subscription = first.watch(ROOM);
     assertThat(first.connection.drainOutput()).contains("price=1");
 

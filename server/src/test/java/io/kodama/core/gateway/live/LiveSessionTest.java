@@ -44,13 +44,11 @@ class LiveSessionTest {
   @AutoClose
   private final MemoryLiveEventBus bus = new MemoryLiveEventBus(10, 4096, System::nanoTime);
 
-  @AutoClose
   private final LiveEventService service =
       new LiveEventService(
           bus,
           store,
           new LiveConfig(10, RATE, RATE, 4096, 10, 4096, 4096, RATE),
-          Duration.ofHours(1),
           InstantSource.system(),
           queries::add,
           _ -> {});

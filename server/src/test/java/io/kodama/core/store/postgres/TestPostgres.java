@@ -146,7 +146,7 @@ public final class TestPostgres {
     String name = nextName();
     ChatDatabase database = new ChatDatabase(create(name, Template.NAME));
     OPENED.put(name, database);
-    database.startSweeper();
+
     return database;
   }
 

@@ -29,6 +29,9 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.IpNetwork;
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.ScheduledJob;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.StandardWebhook;
@@ -72,6 +75,8 @@ class OutgoingWebhookDeliveryIT {
           new BoundedHttpClient(Duration.ofMinutes(5)),
           new EgressPolicy(List.of(IpNetwork.parse("127.0.0.1"))),
           () -> now);
+  private final ScheduledJob job =
+      TestJobs.manual(() -> now).process(OutgoingWebhookDispatcher.JOB, database, dispatcher);
 
   private final UserId ann = user();
   private final UserId bob = user();
@@ -80,7 +85,7 @@ class OutgoingWebhookDeliveryIT {
   @AfterEach
   void finishTurns() {
     receiver.release();
-    await().until(dispatcher::isIdle);
+    TestJobs.run(job);
     dispatcher.close();
   }
 
@@ -124,18 +129,10 @@ class OutgoingWebhookDeliveryIT {
     assertThat(webhooks.confirm(id, room, ann, Actor.OPERATOR, now)).isEqualTo(ConfirmResult.DONE);
   }
 
-  private void dispatchAll() throws InterruptedException {
-    boolean started = true;
-    while (started) {
-      started = dispatcher.dispatch();
-    }
-  }
-
   /** Advances the clock and performs every delivery that is due. */
   private void deliverAfter(Duration time) throws InterruptedException {
     now = now.plus(time);
-    dispatchAll();
-    await().until(dispatcher::isIdle);
+    TestJobs.run(job);
   }
 
   private void deliver() throws InterruptedException {
@@ -190,7 +187,7 @@ class OutgoingWebhookDeliveryIT {
     receiver.hold(HOOK);
     send("one");
     send("two");
-    dispatchAll();
+    TestJobs.dispatch(job);
     await().until(() -> received().size() == 1);
 
     rooms.removeMember(room, bob, now);
@@ -371,7 +368,7 @@ class OutgoingWebhookDeliveryIT {
       }
       send(crowded, bob, "slow");
     }
-    dispatchAll();
+    TestJobs.dispatch(job);
 
     RoomId quiet = group(bob);
     add(quiet, bob, HOOK);
@@ -380,15 +377,39 @@ class OutgoingWebhookDeliveryIT {
     send(quiet, bob, "same owner, other room");
     send(crowded, bob, "same room, other owner");
     send("other room and owner");
-    dispatchAll();
 
-    await().until(() -> received().size() == 3);
-    assertThat(receiver.requests("/slow")).hasSizeLessThan(WebhookDeliverySlots.MAX_PER_OWNER);
-    receiver.release();
     await()
         .until(
-            () ->
-                receiver.requests("/slow").size()
-                    == 5 * (OutgoingWebhookStore.MAX_WEBHOOKS_PER_ROOM - 1));
+            () -> {
+              TestJobs.dispatch(job);
+              return received().size() == 3;
+            });
+    assertThat(receiver.requests("/slow")).hasSizeLessThan(WebhookDeliverySlots.MAX_PER_OWNER);
+    receiver.release();
+    deliver();
+    assertThat(receiver.requests("/slow"))
+        .hasSize(5 * (OutgoingWebhookStore.MAX_WEBHOOKS_PER_ROOM - 1));
+  }
+
+  @Test
+  void shouldListABatchThatWasSetAsideAndDeliverLaterEvents() throws InterruptedException {
+    long id = add(room, ann, HOOK);
+    send("delivered");
+    deliver();
+    send("skipped");
+    change(new Change.Edit("edited", null));
+    assertThat(dispatcher.backlog(now))
+        .extracting(Backlog::size, Backlog::nextDue)
+        .containsExactly(2L, now);
+
+    dispatcher.claim(now, now.plusSeconds(1), 1).forEach(dispatcher::setAside);
+    send("later");
+    deliver();
+
+    assertThat(received()).hasSize(2);
+    assertThat(webhooks.listFailedDeliveries(id, room))
+        .extracting(failed -> failed.seq())
+        .containsExactly(1L, 2L);
+    assertThat(dispatcher.backlog(now)).isEqualTo(Backlog.EMPTY);
   }
 }

@@ -12,6 +12,7 @@ import io.kodama.model.Draft;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
@@ -130,7 +131,8 @@ class MissedMessageEmailIT {
             enabledSince,
             () -> now,
             metrics)
-        .runOnce();
+        .start(TestJobs.manual(() -> now))
+        .forEach(TestJobs::run);
   }
 
   /** Advances the clock, runs the mailer and returns all of Bob's email. */
