@@ -267,7 +267,8 @@ class MissedMessageEmailIT {
           return transport.send(email);
         };
 
-    assertThatThrownBy(() -> run(DELAY, crashing)).hasMessage("crash");
+    run(DELAY, crashing);
+assertThat(run(Duration.ZERO)).as("while the lease lasts").isEmpty();
 
     assertThat(run(DELAY)).hasSize(1);
     assertThat(run(DELAY)).hasSize(1);
