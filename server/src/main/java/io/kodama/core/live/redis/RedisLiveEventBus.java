@@ -7,10 +7,12 @@ import io.kodama.core.live.RetainedValues;
 import io.kodama.model.RoomId;
 import io.kodama.platform.redis.LuaScript;
 import io.kodama.platform.redis.RedisClients;
+import io.kodama.platform.runtime.LogThrottle;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -77,6 +81,7 @@ public final class RedisLiveEventBus implements LiveEventBus {
   private final int maxNames;
   private final int maxBytes;
   private final Map<RoomId, RedisLiveSubscription> rooms = new ConcurrentHashMap<>();
+  private final LogThrottle overdueLog = new LogThrottle();
   private final AtomicLong marks = new AtomicLong();
   private volatile @Nullable Receiver receiver;
   private volatile @Nullable StatefulRedisPubSubConnection<String, byte[]> channels;
@@ -316,6 +321,10 @@ public final class RedisLiveEventBus implements LiveEventBus {
           }
           others.addAll(room.remoteServers());
         });
+    if (!overdue.isEmpty() && overdueLog.isDue()) {
+      LOG.warn(
+          "Redis has not returned the live events of {} rooms; subscribing again", overdue.size());
+    }
     subscribe(overdue);
     others.forEach(this::resyncIfGone);
   }
@@ -343,8 +352,13 @@ public final class RedisLiveEventBus implements LiveEventBus {
   }
 
   private static void logFailure(@Nullable Object done, @Nullable Throwable failure) {
-    if (failure != null) {
-      LOG.atDebug().setCause(failure).log("Redis is unavailable for live events");
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof RedisException
+        || cause instanceof IOException
+        || cause instanceof CancellationException) {
+      LOG.atDebug().setCause(cause).log("Redis is unavailable for live events");
+    } else if (cause != null) {
+      LOG.error("Failed to apply a response from Redis to live events", cause);
     }
   }
 

@@ -41,8 +41,10 @@ final class RedisLiveSubscription {
   /** Whether the receiver has been given the room's state. */
   private boolean synced;
 
-  /** Whether a snapshot request is outstanding. */
-  private boolean snapshotPending;
+  /**
+   * Whether a snapshot is outstanding. True from the start, so that a failed SUBSCRIBE is repeated.
+   */
+  private boolean snapshotPending = true;
 
   private final Map<String, Integer> remoteCounts = new HashMap<>(2);
 

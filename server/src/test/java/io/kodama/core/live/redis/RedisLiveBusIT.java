@@ -16,6 +16,8 @@ import io.kodama.platform.redis.ManualTime;
 import io.kodama.platform.redis.RedisClients;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
+import io.lettuce.core.AclSetuserArgs;
+import io.lettuce.core.protocol.CommandType;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -110,6 +112,25 @@ class RedisLiveBusIT extends LiveBusContractTest {
     TIME.awaitReplies();
     bus.publish(List.of(last("price", "1")));
     eventually().until(() -> receiver.received().contains("price=1"));
+  }
+
+  @Test
+  void shouldRetryFailedSubscriptionAlthoughRedisKeptItsData() {
+    RecordingLiveReceiver receiver = new RecordingLiveReceiver();
+    bus.open(receiver);
+    TIME.awaitReplies();
+    admin.send(commands -> commands.aclLogReset()).join();
+    setPermissions(AclSetuserArgs.Builder.removeCommand(CommandType.SUBSCRIBE));
+    bus.watch(ROOM, 1);
+    eventually().until(() -> !admin.send(commands -> commands.aclLog()).join().isEmpty());
+
+    setPermissions(AclSetuserArgs.Builder.addCommand(CommandType.SUBSCRIBE));
+
+    TIME.runUntil(() -> receiver.received().contains("state [] 0"));
+  }
+
+  private static void setPermissions(AclSetuserArgs change) {
+    admin.send(commands -> commands.aclSetuser("kodama", change)).join();
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.kodama.feature.notifications.email;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.icegreen.greenmail.util.GreenMail;
@@ -268,7 +267,7 @@ class MissedMessageEmailIT {
         };
 
     run(DELAY, crashing);
-assertThat(run(Duration.ZERO)).as("while the lease lasts").isEmpty();
+    assertThat(run(Duration.ZERO)).as("while the lease lasts").isEmpty();
 
     assertThat(run(DELAY)).hasSize(1);
     assertThat(run(DELAY)).hasSize(1);
