@@ -195,7 +195,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
   private NotificationQueue openQueue() throws StartupException {
     Config config = core.config();
     if (config.composition() == Composition.EMBEDDED) {
-      return new MemoryNotificationQueue();
+      return new MemoryNotificationQueue(core.jobs());
     }
     RabbitNotificationQueue queue =
         ExternalService.connect(
@@ -204,7 +204,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             "rabbit.urls",
             () ->
                 new RabbitNotificationQueue(
-                    config.rabbitUrls(), InstanceName.of(config.serverName())));
+                    config.rabbitUrls(), InstanceName.of(config.serverName()), core.jobs()));
     core.readiness().add("push queue", queue::isReady);
     return queue;
   }

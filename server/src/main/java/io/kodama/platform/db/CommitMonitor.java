@@ -23,11 +23,8 @@ final class CommitMonitor implements AutoCloseable {
 
   static final Duration INTERVAL = Duration.ofMillis(100);
 
-  /**
-   * Added to the interval while the database is idle. From 500 ms on, the pool would test the
-   * connection with a second query.
-   */
-  private static final Duration IDLE_DELAY = Duration.ofMillis(360);
+  /** From 500 ms on, the pool would test the connection with a second query. */
+  private static final Duration IDLE_INTERVAL = Duration.ofMillis(475);
 
   /** The database is idle after this many polls without a commit. */
   private static final int IDLE_POLLS = 20;
@@ -37,6 +34,7 @@ final class CommitMonitor implements AutoCloseable {
   private final Duration interval;
   private final Semaphore localUse = new Semaphore(0);
   private final BackgroundJob failures = new BackgroundJob("commit-monitor");
+  private final AtomicBoolean responded = new AtomicBoolean();
   private final AtomicBoolean started = new AtomicBoolean();
   private @Nullable String snapshot;
   private long unchangedPolls;
@@ -54,24 +52,30 @@ final class CommitMonitor implements AutoCloseable {
   /** Idempotent and thread-safe. */
   void start() {
     if (started.compareAndSet(false, true)) {
-      Thread.ofVirtual().name("commit-monitor").start(this::repeat);
+      // Waking a virtual thread from a timer or a socket takes several context switches.
+      Thread.ofPlatform().daemon().name("commit-monitor").start(this::repeat);
     }
   }
 
-  /** Ends the idle delay, because this process may have committed. Does not block. */
+  /** Ends the idle interval, because this process may have committed. Does not block. */
   void onLocalUse() {
     if (localUse.availablePermits() == 0) {
       localUse.release();
     }
   }
 
+  /** Returns whether a poll has succeeded since the previous call. */
+  boolean takeResponse() {
+    return responded.getAndSet(false);
+  }
+
   private void repeat() {
     try {
       while (!closed) {
         failures.run(this::poll);
-        Thread.sleep(interval);
-        if (unchangedPolls >= IDLE_POLLS) {
-          localUse.tryAcquire(IDLE_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+        if (unchangedPolls < IDLE_POLLS
+            || localUse.tryAcquire(IDLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+          Thread.sleep(interval);
         }
         localUse.drainPermits();
       }
@@ -90,6 +94,7 @@ final class CommitMonitor implements AutoCloseable {
             .scheduleWithFixedDelay(commits::signal, millis, millis, TimeUnit.MILLISECONDS);
     try {
       snapshot = snapshots.get();
+      responded.set(true);
     } catch (RuntimeException e) {
       if (!closed) {
         throw e;

@@ -36,6 +36,9 @@ public class Database implements AutoCloseable {
   private static final int MAX_ATTEMPTS = 5;
   private static final int PROBE_TIMEOUT_MILLIS = 2_000;
 
+  /** While the commit monitor gets responses, only one in this many probes runs a query. */
+  private static final int POOLER_CHECK_RATIO = 5;
+
   /**
    * After a busy period, each connection holds about 10 MB of plans and catalog caches in
    * PostgreSQL.
@@ -53,6 +56,7 @@ public class Database implements AutoCloseable {
   private final CommitMonitor commitMonitor;
 
   private volatile @Nullable Standby standby;
+  private int probes;
 
   /** Opens the pool. The database does not need to be available yet. */
   @SuppressWarnings("this-escape") // the probe uses only fields of this class
@@ -331,6 +335,9 @@ public class Database implements AutoCloseable {
   }
 
   private boolean isHealthy() {
+    if (commitMonitor.takeResponse() && ++probes % POOLER_CHECK_RATIO != 0) {
+      return true;
+    }
     try (Connection connection = pool.getConnection()) {
       connection.setAutoCommit(true);
       connection.setNetworkTimeout(Runnable::run, PROBE_TIMEOUT_MILLIS);

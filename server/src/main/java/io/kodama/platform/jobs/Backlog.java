@@ -1,9 +1,9 @@
 package io.kodama.platform.jobs;
 
+import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +18,8 @@ public record Backlog(long size, @Nullable Instant oldest, @Nullable Instant nex
 
   /** Reads a row that has the three components as its columns. */
   public static Backlog read(ResultSet row) throws SQLException {
-    return new Backlog(row.getLong(1), instant(row, 2), instant(row, 3));
-  }
-
-  private static @Nullable Instant instant(ResultSet row, int column) throws SQLException {
-    OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
-    return time == null ? null : time.toInstant();
+    return new Backlog(
+        row.getLong(1), SqlValues.instantOrNull(row, 2), SqlValues.instantOrNull(row, 3));
   }
 
   boolean isDueBy(Instant time) {

@@ -171,7 +171,7 @@ final class NotifierFixture implements AutoCloseable {
                 messages,
                 receipts,
                 presence,
-                manual ? new DirectQueue() : new MemoryNotificationQueue()),
+                manual ? new DirectQueue() : new MemoryNotificationQueue(jobs)),
             List.of(service),
             config,
             this::now,

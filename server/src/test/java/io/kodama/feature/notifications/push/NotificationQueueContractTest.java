@@ -8,7 +8,10 @@ import io.kodama.model.DeviceId;
 import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.TestJobs;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.Test;
 public abstract class NotificationQueueContractTest {
 
   private static final Instant UNTIL = Instant.parse("2030-01-01T00:00:00.123Z");
+
+  protected final JobRunner jobs = TestJobs.running(InstantSource.system());
 
   protected abstract NotificationQueue queue();
 

@@ -9,6 +9,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.model.PushKind;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.LogThrottle;
 import java.io.IOException;
@@ -72,16 +73,17 @@ public final class RabbitNotificationQueue implements NotificationQueue {
    * @param urls the broker's nodes, tried in turn
    * @param name the client name that RabbitMQ shows for this process
    */
-  public RabbitNotificationQueue(List<String> urls, String name) {
-    this(urls, name, CONFIRM_TIMEOUT);
+  public RabbitNotificationQueue(List<String> urls, String name, JobRunner jobs) {
+    this(urls, name, jobs, CONFIRM_TIMEOUT);
   }
 
-  RabbitNotificationQueue(List<String> urls, String name, Duration confirmTimeout) {
+  RabbitNotificationQueue(List<String> urls, String name, JobRunner jobs, Duration confirmTimeout) {
     this.confirmTimeout = confirmTimeout;
     this.publisher =
-        new RabbitReconnectingConnection(urls, name + " push publishing", this::listenForBlocking);
+        new RabbitReconnectingConnection(
+            urls, name + " push publishing", jobs, this::listenForBlocking);
     this.consumer =
-        new RabbitReconnectingConnection(urls, name + " push reading", this::consumeAll);
+        new RabbitReconnectingConnection(urls, name + " push reading", jobs, this::consumeAll);
   }
 
   private static String queue(PushKind kind) {

@@ -5,8 +5,8 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ResolvedInetAddress;
-import io.kodama.platform.runtime.BackgroundJob;
-import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.HostResolver;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -14,28 +14,24 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** A RabbitMQ connection that reconnects within seconds after a loss. Thread-safe. */
 final class RabbitReconnectingConnection implements AutoCloseable {
 
-  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(12);
+  private static final Job JOB =
+      Job.of("push-connection", Duration.ofMillis(500), "Reconnects the push queues to RabbitMQ.");
 
-  private final BackgroundJob job = new BackgroundJob("push-connection");
   private final List<ConnectionFactory> nodes;
   private final String name;
   private final Setup setup;
   private final HostResolver lookup = new HostResolver();
-  private final CountDownLatch closing = new CountDownLatch(1);
-  private final Thread reconnectThread;
+  private int attempts;
   private volatile @Nullable Connection connection;
 
-  /** Initializes a new connection, on the reconnect thread. */
+  /** Initializes a new connection, on the job's thread. */
   interface Setup {
     void apply(Connection opened) throws IOException;
   }
@@ -44,11 +40,11 @@ final class RabbitReconnectingConnection implements AutoCloseable {
    * @param urls the broker's nodes, tried in turn
    * @param name the connection name that RabbitMQ shows
    */
-  RabbitReconnectingConnection(List<String> urls, String name, Setup setup) {
+  RabbitReconnectingConnection(List<String> urls, String name, JobRunner jobs, Setup setup) {
     this.nodes = urls.stream().map(RabbitReconnectingConnection::createFactory).toList();
     this.name = name;
     this.setup = setup;
-    this.reconnectThread = Thread.ofVirtual().name("push-rabbit").start(this::keepConnected);
+    jobs.schedule(JOB, this::keepConnected);
   }
 
   private static ConnectionFactory createFactory(String url) {
@@ -86,25 +82,9 @@ final class RabbitReconnectingConnection implements AutoCloseable {
     return channel;
   }
 
-  private void keepConnected() {
-    Backoff backoff =
-        new Backoff(Duration.ofMillis(200), Duration.ofSeconds(5), RandomGenerator.getDefault());
-    int nextNode = 0;
-    try {
-      while (closing.getCount() > 0) {
-        if (!isOpen()) {
-          try {
-            connect(nodes.get(Math.floorMod(nextNode++, nodes.size())));
-            backoff.reset();
-          } catch (IOException | TimeoutException | RuntimeException | Error e) {
-            job.failed(e);
-            closing.await(backoff.next().toMillis(), TimeUnit.MILLISECONDS);
-          }
-        }
-        closing.await(200, TimeUnit.MILLISECONDS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void keepConnected() throws IOException, TimeoutException {
+    if (!isOpen()) {
+      connect(nodes.get(Math.floorMod(attempts++, nodes.size())));
     }
   }
 
@@ -125,15 +105,10 @@ final class RabbitReconnectingConnection implements AutoCloseable {
         .toList();
   }
 
-  /** Idempotent. Waits for a connection attempt in progress. */
+  /** Idempotent. Close the job runner first. */
   @Override
   public void close() {
-    closing.countDown();
-    try {
-      reconnectThread.join(SHUTDOWN_TIMEOUT);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+
     Connection open = connection;
     if (open != null) {
       open.abort(2_000);

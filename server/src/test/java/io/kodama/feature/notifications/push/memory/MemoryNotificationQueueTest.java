@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 
 class MemoryNotificationQueueTest extends NotificationQueueContractTest {
 
-  private final MemoryNotificationQueue queue = new MemoryNotificationQueue();
+  private final MemoryNotificationQueue queue = new MemoryNotificationQueue(jobs);
 
   @AfterEach
   void close() {
-    queue.close();
+    jobs.close();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.kodama.feature.notifications.push.NotificationQueueContractTest;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.local.RabbitNode;
 import io.kodama.model.PushKind;
+import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.time.Duration;
@@ -36,11 +37,13 @@ class RabbitNotificationQueueIT extends NotificationQueueContractTest {
     // Earlier tests may have left batches in these queues.
     broker.deleteQueue("kodama.push.fcm");
     broker.deleteQueue("kodama.push.apns");
-    queue = new RabbitNotificationQueue(List.of(rabbit.uri()), "test", Duration.ofSeconds(60));
+    queue =
+        new RabbitNotificationQueue(List.of(rabbit.uri()), "test", jobs, Duration.ofSeconds(60));
   }
 
   @AfterEach
   void close() {
+    jobs.all().forEach(ScheduledJob::close);
     queue.close();
   }
 
@@ -73,8 +76,10 @@ class RabbitNotificationQueueIT extends NotificationQueueContractTest {
   @Test
   void shouldKeepConsumingDuringBrokerMemoryAlarm() throws Exception {
     // The first put after the alarm waits for the whole confirm timeout.
+    jobs.all().forEach(ScheduledJob::close);
     queue.close();
-    queue = new RabbitNotificationQueue(List.of(rabbit.uri()), "test", Duration.ofMillis(500));
+    queue =
+        new RabbitNotificationQueue(List.of(rabbit.uri()), "test", jobs, Duration.ofMillis(500));
     int batches = 3 * NotificationQueue.MAX_CONCURRENT_BATCHES;
     Set<Lease> sent = ConcurrentHashMap.newKeySet();
     CountDownLatch alarm = new CountDownLatch(1);
