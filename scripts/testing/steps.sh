@@ -59,7 +59,7 @@ build_and_lint_java() {
 add_web_app() { "${maven[@]}" -P'!gates' -pl server -am -Dmaven.main.skip -Dmdep.skip process-classes; }
 
 lint_shell() {
-  find kodama .ci scripts deploy examples \( -name node_modules -o -name target \) -prune -o \
+  find kodama .ci scripts bench deploy examples \( -name node_modules -o -name target \) -prune -o \
     -type f -exec grep --null -lE '^(#!.*sh$|# shellcheck shell=)' {} + | xargs -0 shellcheck
 }
 
