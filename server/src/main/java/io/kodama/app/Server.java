@@ -283,11 +283,11 @@ public final class Server implements AutoCloseable {
             Version.text(),
             clock.instant());
     Optional<NightlyBackups> nightly =
-        NightlyBackups.of(config, ports.stores().database(), metrics);
+        NightlyBackups.of(config, ports.stores().database(), metrics, clock);
     nightly.ifPresent(
         backups -> {
           lifecycle.onStop("the nightly backups", backups::close);
-          backups.start();
+          backups.start(jobs);
         });
     SystemSampler samples =
         new SystemSampler(

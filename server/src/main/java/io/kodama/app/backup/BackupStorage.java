@@ -3,6 +3,7 @@ package io.kodama.app.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +25,11 @@ public interface BackupStorage extends AutoCloseable {
   void store(Path tempFile, String name) throws IOException;
 
   List<StoredBackup> list() throws IOException;
+
+  /** Returns when an archive was written, by the server's clock. */
+  default Instant createdAt(StoredBackup archive, ZoneId zone) {
+    return archive.createdAt();
+  }
 
   void delete(String name) throws IOException;
 

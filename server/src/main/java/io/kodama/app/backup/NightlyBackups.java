@@ -4,25 +4,26 @@ import io.kodama.app.backup.BackupStorage.StoredBackup;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.attachments.FileStore;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.runtime.FileTree;
-import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,12 +35,14 @@ import org.slf4j.LoggerFactory;
 public final class NightlyBackups implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(NightlyBackups.class);
-  private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+  private static final Job JOB =
+      Job.of(
+          "nightly-backups",
+          Duration.ofMinutes(1),
+          "Writes and verifies the daily backup when it is due, and deletes expired backups.",
+          Job.Option.DELAYED,
+          Job.Option.LONG_RUNNING);
   private static final Duration RETRY_DELAY = Duration.ofHours(1);
-  private static final DateTimeFormatter NAME_FORMAT =
-      DateTimeFormatter.ofPattern("'kodama-'yyyy-MM-dd'T'HH-mm'.tar.gz'");
-  private static final Pattern NAME_PATTERN =
-      Pattern.compile("kodama-\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d\\.tar\\.gz");
 
   /** Space that is kept free for messages. */
   private static final long RESERVE_BYTES = 1L << 30;
@@ -51,9 +54,8 @@ public final class NightlyBackups implements AutoCloseable {
   private final FileStore uploads;
   private final InstantSource clock;
   private final ZoneId zone;
-  private final PeriodicTask pollTask =
-      new PeriodicTask("nightly-backups", POLL_INTERVAL, this::poll);
   private volatile boolean isClosed;
+  private volatile Optional<String> lastFailure = Optional.empty();
   private Instant notBefore = Instant.MIN;
 
   NightlyBackups(
@@ -74,7 +76,8 @@ public final class NightlyBackups implements AutoCloseable {
   /**
    * Returns empty if nightly backups are not configured. The caller starts and closes the result.
    */
-  public static Optional<NightlyBackups> of(Config config, ChatDatabase database, Metrics metrics) {
+  public static Optional<NightlyBackups> of(
+      Config config, ChatDatabase database, Metrics metrics, InstantSource clock) {
     BackupConfig backupConfig = config.get(BackupSettings.GROUP);
     if (backupConfig.at().isEmpty()) {
       return Optional.empty();
@@ -85,15 +88,14 @@ public final class NightlyBackups implements AutoCloseable {
             .<BackupStorage>map(store -> new S3BackupStorage(store, metrics))
             .orElseGet(() -> new FolderBackupStorage(backupConfig.dir()));
     return Optional.of(
-        new NightlyBackups(
-            config, database, storage, InstantSource.system(), ZoneId.systemDefault()));
+        new NightlyBackups(config, database, storage, clock, ZoneId.systemDefault()));
   }
 
   /** Warns immediately if backups cannot be written. The first one starts after a minute. */
-  public void start() {
+  public ScheduledJob start(JobRunner jobs) {
     // A network disk may not respond, which must not delay the server's start.
     Thread.ofPlatform().name("backup-check").daemon().start(this::warnOfProblem);
-    pollTask.startDelayed();
+    return jobs.schedule(JOB, this::backUpIfDue);
   }
 
   private void warnOfProblem() {
@@ -107,47 +109,54 @@ public final class NightlyBackups implements AutoCloseable {
 
   private List<StoredBackup> listOldestFirst() throws IOException {
     return storage.list().stream()
-        .filter(backup -> NAME_PATTERN.matcher(backup.name()).matches())
+        .filter(backup -> BackupNames.isArchive(backup.name()))
+        .map(backup -> new StoredBackup(backup.name(), storage.createdAt(backup, zone)))
         .sorted(Comparator.comparing(StoredBackup::createdAt))
         .toList();
   }
 
-  private void poll() {
+  /** Returns the reason and the remedy if the last attempt failed. Thread-safe; does not block. */
+  public Optional<String> lastFailure() {
+    return lastFailure;
+  }
+
+  private void backUpIfDue() throws IOException {
     if (clock.instant().isBefore(notBefore)) {
       return;
     }
-    // Compression takes minutes and would occupy one of the few carrier threads that serve users.
-    Thread work = Thread.ofPlatform().name("backup").daemon().start(this::backUpIfDue);
     try {
-      work.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Creates a backup if one is due, and deletes expired ones. Must not be called concurrently. */
-  void backUpIfDue() {
-    try {
-      Optional<Instant> newest = times().stream().max(Comparator.naturalOrder());
-      if (newest.isEmpty() || newest.get().isBefore(lastScheduledTime())) {
+      if (times().stream().allMatch(lastScheduledTime()::isAfter)) {
         catalog.adoptOnce(listOldestFirst());
         backUp();
         deleteExpired();
       }
+      lastFailure = Optional.empty();
     } catch (StartupException | IOException | RuntimeException | Error e) {
       if (!isClosed) {
         notBefore = clock.instant().plus(RETRY_DELAY);
-        pollTask.failed(new IOException("the nightly backup failed", e));
-        LOG.error(
-            "The backup failed and will be retried in an hour: {}",
-            storage
-                .problem()
-                .orElseGet(
-                    () ->
-                        e instanceof StartupException
-                            ? e.getMessage()
-                            : StartupException.rootMessage(e)));
+        String reason = storage.problem().orElseGet(() -> explain(e));
+        lastFailure = Optional.of(reason);
+        LOG.error("The backup failed and will be retried in an hour: {}", reason);
+        throw new IOException("the nightly backup failed", e);
       }
+    }
+  }
+
+  private static String explain(Throwable failure) {
+    String reason =
+        failure instanceof StartupException
+            ? String.valueOf(failure.getMessage())
+            : StartupException.rootMessage(failure);
+    return reason
+        + (reason.endsWith(".") ? "" : ".")
+        + " See \"Backups fail\" in docs/admin/troubleshooting.md.";
+  }
+
+  private void stamp(Path archive) {
+    try {
+      Files.setLastModifiedTime(archive, FileTime.from(clock.instant()));
+    } catch (IOException e) {
+      LOG.debug("The file system of {} sets modification times itself", archive, e);
     }
   }
 
@@ -159,7 +168,7 @@ public final class NightlyBackups implements AutoCloseable {
   }
 
   private void backUp() throws StartupException, IOException {
-    String name = NAME_FORMAT.format(clock.instant().atZone(zone));
+    String name = BackupNames.of(clock.instant().atZone(zone));
     Path tempFile = storage.temporaryPath(name);
     Path checkDirectory = config.dataDir().resolve("backup-check");
     try {
@@ -170,6 +179,7 @@ public final class NightlyBackups implements AutoCloseable {
       requireFreeSpace(config.dataDir(), database);
       long messages = RestoreCheck.run(tempFile, checkDirectory);
       long missingUploads = MissingUploads.count(config, uploads);
+      stamp(tempFile);
       storage.store(tempFile, name);
       catalog.add(name, missingUploads);
       LOG.info(
@@ -214,7 +224,7 @@ public final class NightlyBackups implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    pollTask.close();
+
     storage.close();
   }
 }

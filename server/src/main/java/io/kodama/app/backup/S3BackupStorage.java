@@ -6,6 +6,8 @@ import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 
 /** Stores backups in an S3-compatible bucket. */
@@ -35,6 +37,12 @@ final class S3BackupStorage implements BackupStorage {
     return folder.list().stream()
         .map(file -> new StoredBackup(file.name(), file.lastModified()))
         .toList();
+  }
+
+  /** S3 sets modification times itself, and again when a bucket is copied. */
+  @Override
+  public Instant createdAt(StoredBackup archive, ZoneId zone) {
+    return BackupNames.timeOf(archive.name(), zone).orElse(archive.createdAt());
   }
 
   @Override

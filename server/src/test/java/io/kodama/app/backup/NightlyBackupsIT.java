@@ -13,7 +13,9 @@ import io.kodama.model.FileId;
 import io.kodama.model.Placement;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.jobs.ScheduledJob;
+import io.kodama.platform.jobs.TestJobs;
+import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -23,7 +25,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -107,14 +108,12 @@ class NightlyBackupsIT {
     }
   }
 
-  private void runIfDue(NightlyBackups backups) throws IOException {
-    List<String> before = Files.exists(folder.resolve("backups")) ? backupFiles() : List.of();
-    backups.backUpIfDue();
-    for (String name : backupFiles()) {
-      if (!before.contains(name)) {
-        Files.setLastModifiedTime(folder.resolve("backups").resolve(name), FileTime.from(now));
-      }
-    }
+  private ScheduledJob job(NightlyBackups backups) {
+    return backups.start(TestJobs.manual(new Metrics(), () -> now));
+  }
+
+  private void runIfDue(NightlyBackups backups) {
+    TestJobs.run(job(backups));
   }
 
   @Test
@@ -242,25 +241,21 @@ class NightlyBackupsIT {
         new FailingDestination(new FolderBackupStorage(folder.resolve("backups")));
     try (NightlyBackups backups = backups(config, failing)) {
       assertThat(server.port()).isPositive();
-      backups.backUpIfDue();
+      assertThat(job(backups).runNow().failure()).hasRootCauseMessage("the disk is gone");
     }
     assertThat(backupFiles()).isEmpty();
   }
 
   @Test
-  void shouldCountAFailedBackup() throws IOException {
+  void shouldReportAFailedBackup() throws IOException {
     Config config = TestServers.config(folder, Map.of("backup.at", "3:30"));
     BackupStorage destination =
         new FolderBackupStorage(Files.createFile(folder.resolve("not-a-directory")));
-    List<String> failures = new ArrayList<>();
-
-    try (NightlyBackups backups =
-        BackgroundJob.countedBy(
-            job -> () -> failures.add(job), () -> backups(config, destination))) {
-      backups.backUpIfDue();
+    try (NightlyBackups backups = backups(config, destination)) {
+      assertThat(job(backups).runNow().failure()).isNotNull();
+      runIfDue(backups); // not retried within an hour
+      assertThat(backups.lastFailure().orElseThrow()).contains("is a file", "Choose another path");
     }
-
-    assertThat(failures).containsExactly("nightly-backups");
   }
 
   @Test
