@@ -1,5 +1,6 @@
 package io.kodama.app;
 
+import io.kodama.app.backup.BackupNames;
 import io.kodama.platform.runtime.PeriodicTask;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
@@ -89,6 +90,7 @@ final class BackupMonitor implements AutoCloseable {
     String name = entry.getFileName().toString();
     return !name.startsWith(".")
         && !name.equals("unfinished")
+        && !name.equals(BackupNames.UPLOAD_STORE)
         && (Files.isDirectory(entry) || size(entry) > 0);
   }
 

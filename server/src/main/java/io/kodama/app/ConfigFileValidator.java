@@ -1,5 +1,8 @@
 package io.kodama.app;
 
+import io.kodama.app.backup.AgeRecipients;
+import io.kodama.app.backup.BackupConfig;
+import io.kodama.app.backup.BackupSettings;
 import io.kodama.core.auth.SigningKeys;
 import io.kodama.core.store.CassandraConfig;
 import io.kodama.core.store.CassandraSettings;
@@ -52,6 +55,13 @@ public final class ConfigFileValidator {
         .map(CassandraConfig::authority)
         .filter(authority -> !authority.isEmpty())
         .ifPresent(this::validateCertificateAuthority);
+    BackupConfig backup = config.get(BackupSettings.GROUP);
+    backup
+        .recipientsFile()
+        .ifPresent(
+            file ->
+                validate(
+                    "backup.encryption.recipients-file", file, () -> AgeRecipients.of(backup)));
     if (config.roles().contains(ServerRole.PUSH)) {
       config.get(PushSettings.GROUP).fcm().ifPresent(this::validate);
       config.get(PushSettings.GROUP).apns().ifPresent(this::validate);

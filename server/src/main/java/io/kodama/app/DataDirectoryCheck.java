@@ -55,7 +55,7 @@ final class DataDirectoryCheck {
     List<Path> signs =
         new ArrayList<>(FileTree.list(folder, "{before-upgrade,postgres.unfinished}"));
     addIfContains(signs, config.filesDir().orElse(folder.resolve("files")), "[0-9a-f][0-9a-f]");
-    addIfContains(signs, folder.resolve("backups"), "kodama-*.tar.gz");
+    addIfContains(signs, folder.resolve("backups"), "kodama-*.tar.gz{,.age}");
     for (Path index : FileTree.list(folder.resolve("search"), "*")) {
       addIfContains(signs, index, "lucene-*");
     }

@@ -48,4 +48,11 @@ class BackupMonitorTest {
   void shouldFindNoBackupBeforeTheFolderExists() throws IOException {
     assertThat(BackupMonitor.backupTimesIn(folder.resolve("backups"))).isEmpty();
   }
+
+  @Test
+  void shouldNotCountTheUploadStore() throws IOException {
+    Files.createDirectory(folder.resolve("upload-store"));
+
+    assertThat(BackupMonitor.backupTimesIn(folder)).isEmpty();
+  }
 }

@@ -25,7 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,6 +101,13 @@ class ReleasedDataIT {
           assertThat(folder.resolve("before-upgrade"))
               .as("the pre-upgrade backup")
               .isNotEmptyDirectory();
+        }
+        try (Statement sql = database.createStatement();
+            ResultSet marker =
+                sql.executeQuery("SELECT FROM installation WHERE key = 'backup.full-archives'")) {
+          assertThat(marker.next())
+              .as("nightly archives of releases up to 0.3.0 stay self-contained")
+              .isEqualTo(recorded.release().number() <= 3);
         }
         ReleaseArchiveVerifier visit =
             new ReleaseArchiveVerifier(

@@ -70,6 +70,7 @@ class ArchitectureTest {
                   "platform.db.embedded",
                   "feature.users.csv",
                   "feature.importexport.imports")),
+          entry("com.exceptionfactory..", Set.of("app.backup")),
           entry("net.fellbaum..", Set.of("platform.slack")),
           entry("io.modelcontextprotocol..", Set.of("feature.mcp")),
           entry("org.commonmark..", Set.of("feature.importexport.exports")),

@@ -4,6 +4,7 @@ import java.util.Locale;
 
 /** An external program that some tests start. {@code scripts/programs} finds and installs them. */
 public enum Program {
+  AGE,
   ALERTMANAGER,
   CADDY,
   COTURN,

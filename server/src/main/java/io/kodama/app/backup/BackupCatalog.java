@@ -1,11 +1,13 @@
 package io.kodama.app.backup;
 
-import io.kodama.app.backup.BackupStorage.StoredBackup;
+import io.kodama.app.backup.BackupStorage.StoredObject;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Lists the backups that may expire, because later backups of this database supersede them. The
@@ -15,6 +17,8 @@ import java.util.Set;
 record BackupCatalog(Database database) {
 
   private static final String STARTED_KEY = "backup.catalog";
+  private static final String FULL_ARCHIVES_KEY = "backup.full-archives";
+  private static final String UPLOAD_SECRET_KEY = "backup.upload-secret";
   private static final String ENTRY_PREFIX = "backup.written.";
   private static final Sql LIST = Sql.of("list_backups");
   private static final Sql REMOVE = Sql.of("remove_backup");
@@ -24,14 +28,14 @@ record BackupCatalog(Database database) {
    * On the first call for a database, adds the backups from the time in which it was used. Releases
    * up to 0.3.0 kept no catalog. The time is no proof, so the newest backup is never added.
    */
-  void adoptOnce(List<StoredBackup> oldestFirst) {
+  void adoptOnce(List<StoredObject> oldestFirst) {
     if (database.findInstallationValue(STARTED_KEY).isPresent()) {
       return;
     }
-    for (StoredBackup backup : oldestFirst.subList(0, Math.max(0, oldestFirst.size() - 1))) {
+    for (StoredObject backup : oldestFirst.subList(0, Math.max(0, oldestFirst.size() - 1))) {
       if (database
           .query(WAS_IN_USE_AT)
-          .set("time", backup.createdAt())
+          .set("time", backup.modifiedAt())
           .single(row -> row.getBoolean(1))) {
         add(backup.name(), 0);
       }
@@ -39,13 +43,35 @@ record BackupCatalog(Database database) {
     database.getOrSetInstallationValue(STARTED_KEY, "true");
   }
 
-  /** Adds a stored backup. If it lacks more uploads than the previous one, removes that entry. */
-  void add(String name, long missingUploads) {
-    entries().entrySet().stream()
-        .max(Map.Entry.comparingByKey())
-        .filter(previous -> previous.getValue() < missingUploads)
-        .ifPresent(previous -> remove(previous.getKey()));
+  /**
+   * Adds a stored backup. If it lacks more uploads than the previous one, removes that entry and
+   * returns its name.
+   */
+  Optional<String> add(String name, long missingUploads) {
+    Optional<String> moreComplete =
+        entries().entrySet().stream()
+            .max(Map.Entry.comparingByKey())
+            .filter(previous -> previous.getValue() < missingUploads)
+            .map(Map.Entry::getKey);
+    moreComplete.ifPresent(this::remove);
     database.getOrSetInstallationValue(ENTRY_PREFIX + name, String.valueOf(missingUploads));
+    return moreComplete;
+  }
+
+  /**
+   * Returns false for an installation that predates deduplication, whose scripts may copy only the
+   * archive.
+   */
+  boolean deduplicatesByDefault() {
+    return database.findInstallationValue(FULL_ARCHIVES_KEY).isEmpty();
+  }
+
+  /**
+   * Returns the secret from which the ids of stored uploads are derived. A restored database has
+   * the same one.
+   */
+  String uploadSecret() {
+    return database.getOrSetInstallationValue(UPLOAD_SECRET_KEY, UUID.randomUUID().toString());
   }
 
   void remove(String name) {

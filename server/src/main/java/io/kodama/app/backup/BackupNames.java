@@ -11,16 +11,45 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The file names of nightly backups, which contain their local start time. */
-final class BackupNames {
+public final class BackupNames {
+
+  /**
+   * The directory beside deduplicated archives that has their uploads. It is not a backup itself.
+   */
+  public static final String UPLOAD_STORE = "upload-store";
+
+  static final String TEMP_FILE = ".kodama-object.tmp";
+
+  private static final String DEDUPLICATED = ".dedup";
 
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm");
   private static final Pattern ARCHIVE =
-      Pattern.compile("kodama-(\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d)\\.tar\\.gz");
+      Pattern.compile("kodama-(\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d)(\\.dedup)?\\.tar\\.gz(\\.age)?");
+  private static final Pattern TEMP_ARCHIVE =
+      Pattern.compile("\\.%1$s|\\.\\.%1$s\\.unfinished".formatted(ARCHIVE.pattern()));
 
   private BackupNames() {}
 
-  static String of(ZonedDateTime time) {
-    return "kodama-" + TIME.format(time) + ".tar.gz";
+  static String of(ZonedDateTime time, boolean isDeduplicated, boolean isEncrypted) {
+    return "kodama-"
+        + TIME.format(time)
+        + (isDeduplicated ? DEDUPLICATED : "")
+        + ".tar.gz"
+        + suffix(isEncrypted);
+  }
+
+  static String suffix(boolean isEncrypted) {
+    return isEncrypted ? ".age" : "";
+  }
+
+  /** Returns whether a file may need the upload store. An administrator may have renamed it. */
+  static boolean isDeduplicated(String name) {
+    return !name.startsWith(".") && name.contains(DEDUPLICATED + ".tar.gz");
+  }
+
+  /** Returns whether a nightly backup writes the file only temporarily. */
+  static boolean isTemporary(String name) {
+    return name.equals(TEMP_FILE) || TEMP_ARCHIVE.matcher(name).matches();
   }
 
   static boolean isArchive(String name) {

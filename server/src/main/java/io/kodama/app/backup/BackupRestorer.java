@@ -1,20 +1,28 @@
 package io.kodama.app.backup;
 
+import com.exceptionfactory.jagged.PayloadException;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.FileOwner;
 import io.kodama.platform.runtime.FileTree;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.SystemdService;
-import java.io.BufferedInputStream;
+import io.kodama.platform.telemetry.Metrics;
+import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackupRestorer {
 
-  private static final int BUFFER_BYTES = 256 * 1024;
   private static final String STAGING_SUFFIX = ".unfinished";
   private static final String DATABASE = "postgres";
 
   private final Path database;
   private final @Nullable Path keys;
   private final @Nullable Path files;
+  private final List<UploadReference> referencedUploads = new ArrayList<>();
 
   private BackupRestorer(Path data, @Nullable Path keys, @Nullable Path files) {
     this.database = data.resolve(DATABASE);
@@ -43,8 +51,14 @@ public final class BackupRestorer {
   /**
    * Extracts a backup to the configured locations. The database recovers to the time of the backup
    * when the installation is next opened.
+   *
+   * @param location the path or the {@code s3://} URL of an archive
+   * @param keyFiles the age identity files, for an encrypted backup
+   * @return the uploads that were skipped, as paths in {@code files.dir}
    */
-  public static void restore(Config config, Path file) throws StartupException {
+  public static List<String> restore(
+      Config config, String location, List<Path> keyFiles, boolean skipsMissingUploads)
+      throws StartupException {
     if (config.composition() != Composition.EMBEDDED) {
       throw new StartupException(
           "This command restores only an embedded server. For a cluster, see"
@@ -60,30 +74,85 @@ public final class BackupRestorer {
                       .map(service -> " (sudo systemctl stop " + service + ")")
                       .orElse("")));
     }
-    new BackupRestorer(data, config.auth().keyFile(), config.filesDir().orElse(null)).run(file);
+    BackupConfig settings = config.get(BackupSettings.GROUP);
+    BackupRestorer restorer =
+        new BackupRestorer(data, config.auth().keyFile(), config.filesDir().orElse(null));
+    try (BackupSource source = BackupSource.find(settings, location)) {
+      AgeIdentities identities = AgeIdentities.read(keyFiles);
+      FileOwner owner = FileOwner.of(nearestExisting(data));
+      try {
+        restorer.extract(source, identities);
+        List<String> missing = restorer.fetchUploads(source.storage(), settings, identities);
+        if (!missing.isEmpty() && !skipsMissingUploads) {
+          throw new StartupException(
+              "Failed to restore %s: %d of its %d uploads, such as %s, are missing or damaged in the directory %s. Copy that directory next to the archive, or add --skip-missing-uploads to restore without them."
+                  .formatted(
+                      location,
+                      missing.size(),
+                      restorer.referencedUploads.size(),
+                      missing.getFirst(),
+                      BackupNames.UPLOAD_STORE));
+        }
+        restorer.moveIntoPlace(owner);
+        return missing;
+      } finally {
+        restorer.deleteStaging();
+      }
+    } catch (IOException e) {
+      boolean isDamaged =
+          e instanceof PayloadException || e instanceof ZipException || e instanceof EOFException;
+      throw new StartupException(
+          "Failed to restore %s (%s).%s"
+              .formatted(
+                  location,
+                  StartupException.rootMessage(e),
+                  isDamaged
+                      ? " The file is damaged or is not a backup. Use another copy or an earlier backup."
+                      : ""),
+          e);
+    }
   }
 
   /** Extracts only the database, for verification. The whole archive is still read. */
-  static void restoreDatabase(Path data, Path file) throws StartupException {
-    new BackupRestorer(data, null, null).run(file);
+  static void restoreDatabase(Path data, Path file, AgeIdentities identities) throws IOException {
+    BackupRestorer restorer = new BackupRestorer(data, null, null);
+    FileOwner owner = FileOwner.of(nearestExisting(data.toAbsolutePath()));
+    try (BackupSource source = BackupSource.of(file)) {
+      restorer.extract(source, identities);
+      restorer.moveIntoPlace(owner);
+    }
   }
 
-  private void run(Path file) throws StartupException {
-    try {
-      try {
-        FileOwner owner = FileOwner.of(nearestExisting(database));
-        deleteStaging(); // leftovers of an interrupted restore
-        extract(file);
-        if (FileOwner.of(stagingPath(database)).isRoot()) {
-          changeOwner(owner);
-        }
-        moveIntoPlace();
-      } finally {
-        deleteStaging();
+  /**
+   * Looks beside the archive, and then in the configured storage, from which it may have been
+   * downloaded. Returns the paths of the missing uploads.
+   */
+  private List<String> fetchUploads(
+      BackupStorage beside, BackupConfig settings, AgeIdentities identities) throws IOException {
+    if (files == null) {
+      return List.of();
+    }
+    Path staging = stagingPathIn(files);
+    List<UploadReference> missing =
+        new UploadRestorer(new BackupUploadStore(beside), identities, staging)
+            .restore(referencedUploads);
+    if (!missing.isEmpty() && (settings.s3().isPresent() || !settings.dir().toString().isEmpty())) {
+      try (BackupStorage configured = BackupStorage.of(settings, new Metrics())) {
+        missing =
+            new UploadRestorer(new BackupUploadStore(configured), identities, staging)
+                .restore(missing);
       }
-    } catch (IOException e) {
-      throw new StartupException(
-          "Failed to restore %s (%s).".formatted(file, StartupException.rootMessage(e)), e);
+    }
+    return missing.stream().map(UploadReference::path).sorted().toList();
+  }
+
+  private void readUploadIndex(InputStream index) throws IOException {
+    BufferedReader lines = new BufferedReader(new InputStreamReader(index, StandardCharsets.UTF_8));
+    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+      UploadReference upload = UploadReference.parse(line);
+      if (files != null) {
+        referencedUploads.add(upload);
+      }
     }
   }
 
@@ -127,11 +196,13 @@ public final class BackupRestorer {
     }
   }
 
-  private void extract(Path file) throws IOException {
+  private void extract(BackupSource source, AgeIdentities identities) throws IOException {
+    deleteStaging(); // leftovers of an interrupted restore
     boolean hasDatabase = false;
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES);
-        TarArchiveInputStream tar =
-            new TarArchiveInputStream(new GZIPInputStream(in, BUFFER_BYTES))) {
+    try (InputStream in = source.storage().open(source.archive());
+        InputStream content =
+            new GZIPInputStream(identities.openArchive(in), BackupWriter.BUFFER_BYTES);
+        TarArchiveInputStream tar = new TarArchiveInputStream(content)) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         String name = entry.getName();
         if (name.startsWith(BackupWriter.DATABASE)) {
@@ -144,15 +215,21 @@ public final class BackupRestorer {
         } else if (name.startsWith(BackupWriter.FILES) && files != null) {
           extractEntry(
               tar, entry, stagingPathIn(files), name.substring(BackupWriter.FILES.length()));
+        } else if (name.equals(BackupWriter.UPLOAD_INDEX)) {
+          readUploadIndex(tar);
         }
       }
+      content.transferTo(OutputStream.nullOutputStream()); // the checksum is at the end
     }
     if (!hasDatabase) {
       throw new IOException("the archive contains no database");
     }
   }
 
-  private void moveIntoPlace() throws IOException {
+  private void moveIntoPlace(FileOwner owner) throws IOException {
+    if (FileOwner.of(stagingPath(database)).isRoot()) {
+      changeOwner(owner);
+    }
     if (keys != null && Files.exists(stagingPath(keys))) {
       if (Files.exists(keys) && Files.mismatch(keys, stagingPath(keys)) >= 0) {
         throw new IOException(
@@ -182,12 +259,7 @@ public final class BackupRestorer {
   private static void extractEntry(
       TarArchiveInputStream tar, TarArchiveEntry entry, Path folder, String name)
       throws IOException {
-    Path root = folder.toAbsolutePath().normalize();
-    Path path = root.resolve(name).normalize();
-    if (!path.startsWith(root)) {
-      throw new IOException(
-          "the archive contains a path outside the target directory: " + entry.getName());
-    }
+    Path path = resolveInside(folder, name);
     if (entry.isDirectory()) {
       Files.createDirectories(path);
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
@@ -196,5 +268,14 @@ public final class BackupRestorer {
     Files.createDirectories(path.getParent());
     Files.copy(tar, path);
     Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+  }
+
+  static Path resolveInside(Path folder, String name) throws IOException {
+    Path root = folder.toAbsolutePath().normalize();
+    Path path = root.resolve(name).normalize();
+    if (!path.startsWith(root)) {
+      throw new IOException("the archive contains a path outside the target directory: " + name);
+    }
+    return path;
   }
 }

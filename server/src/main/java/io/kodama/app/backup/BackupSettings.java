@@ -3,7 +3,9 @@ package io.kodama.app.backup;
 import static io.kodama.platform.config.SettingType.duration;
 import static io.kodama.platform.config.SettingType.flag;
 import static io.kodama.platform.config.SettingType.matching;
+import static io.kodama.platform.config.SettingType.optional;
 import static io.kodama.platform.config.SettingType.path;
+import static io.kodama.platform.config.SettingType.stringList;
 
 import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.Composition;
@@ -11,6 +13,7 @@ import io.kodama.platform.config.Config;
 import io.kodama.platform.config.Setting;
 import io.kodama.platform.config.SettingValues;
 import io.kodama.platform.config.SettingsGroup;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -70,6 +73,28 @@ public final class BackupSettings {
               + " rollback. It is stored in `before-upgrade` in `data.dir` and kept until the next"
               + " copy replaces it.");
 
+  private static final Setting<Optional<Boolean>> DEDUPLICATE =
+      GROUP.add(
+          "backup.deduplicate",
+          "",
+          optional(flag()),
+          "Whether scheduled backups share one copy of each upload, in `upload-store` beside the"
+              + " archives. If false, each archive contains all uploads. If empty, it is true unless"
+              + " the installation was first started with release 0.3.0 or older.");
+  private static final Setting<List<String>> RECIPIENTS =
+      GROUP.add(
+          "backup.encryption.recipients",
+          "",
+          stringList(),
+          "The age public keys (age1…) to which an embedded server encrypts all backups. A restore"
+              + " needs the private key of one of them.");
+  private static final Setting<Path> RECIPIENTS_FILE =
+      GROUP.add(
+          "backup.encryption.recipients-file",
+          "",
+          path(),
+          "File with more age public keys, one per line. It is read for each backup.");
+
   private BackupSettings() {}
 
   private static BackupConfig read(SettingValues v) {
@@ -83,15 +108,25 @@ public final class BackupSettings {
         usesDefaultDir ? v.dataDir().resolve("backups") : configured,
         at,
         v.get(KEEP),
-        v.get(BUCKET).isEmpty()
-            ? Optional.empty()
-            : Optional.of(S3Settings.bucketConfig(v, v.get(BUCKET), v.get(PREFIX))),
-        v.get(BEFORE_UPGRADE));
+        S3Settings.bucketConfig(v, v.get(BUCKET), v.get(PREFIX)),
+        v.get(BEFORE_UPGRADE),
+        v.get(DEDUPLICATE),
+        v.get(RECIPIENTS),
+        v.findPath(RECIPIENTS_FILE));
   }
 
   private static void validate(Config config, List<String> problems) {
     BackupConfig backup = config.get(GROUP);
     backup.s3().ifPresent(store -> S3Settings.requireKeys(problems, "backup.s3.bucket", store));
+    try {
+      AgeRecipients.parse(backup.recipients());
+    } catch (IOException e) {
+      problems.add(RECIPIENTS.key() + ": " + e.getMessage());
+    }
+    if (config.composition() == Composition.CLUSTER && backup.isEncrypted()) {
+      problems.add(
+          "backup.encryption: only an embedded server encrypts its backups; for a cluster, remove the setting and encrypt the backup disk");
+    }
     if (config.composition() == Composition.CLUSTER && backup.at().isPresent()) {
       problems.add(
           "backup.at: scheduled backups are available only on an embedded server; for a cluster,"

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -35,31 +34,37 @@ public final class BackupWriter {
   static final String DATABASE = "postgres/";
   static final String KEYS = "keys.json";
   static final String FILES = "files/";
+  static final String UPLOAD_INDEX = "uploads.txt";
+  static final int BUFFER_BYTES = 256 * 1024;
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupWriter.class);
-  private static final int BUFFER_BYTES = 256 * 1024;
 
-  /** What a backup includes. */
-  enum Contents {
-    ALL,
-    /** Excludes uploaded files. */
-    DATABASE
+  /** Adds the uploaded files, or an index of them, to an archive. */
+  interface Uploads {
+    void addTo(TarArchiveOutputStream tar) throws IOException;
   }
 
   private BackupWriter() {}
 
   /**
-   * Writes a full backup.
+   * Writes a self-contained backup, encrypted if recipients are configured.
    *
    * @param config the configuration of an installation whose database is running
    * @param file replaced only once the new backup is complete
    * @return the uncompressed size in bytes
    */
   public static long write(Config config, Path file) throws StartupException {
-    return write(config, file, Contents.ALL);
+    try {
+      return write(
+          config, file, AgeRecipients.of(config.get(BackupSettings.GROUP)), allUploads(config));
+    } catch (IOException e) {
+      throw new StartupException(
+          "backup.encryption.recipients-file: " + StartupException.rootMessage(e), e);
+    }
   }
 
-  static long write(Config config, Path file, Contents contents) throws StartupException {
+  static long write(Config config, Path file, AgeRecipients recipients, Uploads uploads)
+      throws StartupException {
     if (config.composition() != Composition.EMBEDDED) {
       throw new StartupException(
           "This command backs up only an embedded server. For a cluster, see"
@@ -68,11 +73,7 @@ public final class BackupWriter {
     Path target = file.toAbsolutePath();
     Path tempFile = target.resolveSibling("." + target.getFileName() + ".unfinished");
     try {
-      Files.deleteIfExists(tempFile);
-      Files.createFile(
-          tempFile,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      long bytes = writeArchive(config, tempFile, contents);
+      long bytes = writeArchive(config, createPrivateFile(tempFile), recipients, uploads);
       try (FileChannel channel = FileChannel.open(tempFile, StandardOpenOption.WRITE)) {
         channel.force(true);
       }
@@ -105,43 +106,44 @@ public final class BackupWriter {
     }
   }
 
-  private static long writeArchive(Config config, Path file, Contents contents) throws IOException {
+  private static long writeArchive(
+      Config config, Path file, AgeRecipients recipients, Uploads uploads) throws IOException {
     Optional<RunningPostgres> running = RunningPostgres.find(config.dataDir());
     if (running.isEmpty()) {
       throw new IOException("the database stopped during the backup");
     }
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES);
-        TarArchiveOutputStream tar = new TarArchiveOutputStream(new FastGzipOutputStream(out))) {
+        FastGzipOutputStream gzip = new FastGzipOutputStream(recipients.encrypt(out));
+        TarArchiveOutputStream tar =
+            new TarArchiveOutputStream(new BufferedOutputStream(gzip, BUFFER_BYTES))) {
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
       tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
       BaseBackup.write(
           config.dataDir(),
           running.get(),
-          (name, size, content) -> addEntry(tar, DATABASE + name, size, content));
+          (name, size, content) -> {
+            gzip.setCompressing(!name.endsWith(".txz"));
+            addEntry(tar, DATABASE + name, size, content);
+          });
+      gzip.setCompressing(true);
       addFile(tar, KEYS, config.auth().keyFile());
       // A file is stored before a message refers to it, so every file referenced by the database
       // copy is included.
-      if (config.filesDir().isPresent() && contents == Contents.ALL) {
-        addFiles(tar, config.filesDir().get());
-      }
+      uploads.addTo(tar);
       tar.finish();
       return tar.getBytesWritten();
     }
   }
 
-  private static void addFiles(TarArchiveOutputStream tar, Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return;
-    }
-    try (DirectoryStream<Path> shards = Files.newDirectoryStream(folder, "[0-9a-f][0-9a-f]")) {
-      for (Path shard : shards) {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(shard)) {
-          for (Path file : files) {
-            addFile(tar, FILES + shard.getFileName() + "/" + file.getFileName(), file);
-          }
-        }
-      }
-    }
+  static Uploads allUploads(Config config) {
+    return tar -> UploadFiles.forEach(config, (path, file) -> addFile(tar, FILES + path, file));
+  }
+
+  /** Creates an empty file that only its owner can read, in place of any existing one. */
+  static Path createPrivateFile(Path file) throws IOException {
+    Files.deleteIfExists(file);
+    return Files.createFile(
+        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
   }
 
   /** Skips a file that was deleted during the backup. */
@@ -156,12 +158,16 @@ public final class BackupWriter {
 
   private static void addEntry(
       TarArchiveOutputStream tar, String name, long size, InputStream content) throws IOException {
+    beginEntry(tar, name, size);
+    content.transferTo(tar);
+    tar.closeArchiveEntry();
+  }
+
+  static void beginEntry(TarArchiveOutputStream tar, String name, long size) throws IOException {
     TarArchiveEntry entry = new TarArchiveEntry(name);
     entry.setSize(size);
     entry.setMode(name.endsWith("/") ? 0700 : 0600);
     tar.putArchiveEntry(entry);
-    content.transferTo(tar);
-    tar.closeArchiveEntry();
   }
 
   /**
@@ -172,7 +178,11 @@ public final class BackupWriter {
 
     FastGzipOutputStream(OutputStream out) throws IOException {
       super(out, BUFFER_BYTES);
-      def.setLevel(Deflater.BEST_SPEED);
+      setCompressing(true);
+    }
+
+    void setCompressing(boolean compresses) {
+      def.setLevel(compresses ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
     }
   }
 }

@@ -32,7 +32,8 @@ public final class PreUpgradeBackup {
    *     migrated
    */
   public static void write(Config config, String schema) throws StartupException {
-    if (!config.get(BackupSettings.GROUP).beforeUpgrade()) {
+    BackupConfig settings = config.get(BackupSettings.GROUP);
+    if (!settings.beforeUpgrade()) {
       return;
     }
     Path folder = config.dataDir().resolve("before-upgrade");
@@ -46,10 +47,14 @@ public final class PreUpgradeBackup {
                 .formatted(folder, free / 1_000_000, needed / 1_000_000));
       }
       List<Path> earlier =
-          FileTree.list(folder, "{kodama-schema-*.tar.gz,.kodama-schema-*.unfinished}");
-      Path file = folder.resolve("kodama-schema-" + schema + ".tar.gz");
+          FileTree.list(
+              folder,
+              "{kodama-schema-*.tar.gz,kodama-schema-*.tar.gz.age,.kodama-schema-*.unfinished}");
+      Path file =
+          folder.resolve(
+              "kodama-schema-" + schema + ".tar.gz" + BackupNames.suffix(settings.isEncrypted()));
       LOG.info("Copying the database to {} before migrating it: {} MB", file, needed / 1_000_000);
-      BackupWriter.write(config, file, BackupWriter.Contents.DATABASE);
+      BackupWriter.write(config, file, AgeRecipients.of(settings), _ -> {});
       for (Path old : earlier) {
         if (!old.equals(file) && schemaOf(old) <= schemaOf(file)) {
           Files.deleteIfExists(old);

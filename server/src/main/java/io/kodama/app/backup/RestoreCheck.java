@@ -15,14 +15,20 @@ final class RestoreCheck {
    * Runs the check.
    *
    * @param tempDirectory a temporary folder with space for a second database
+   * @param dataDirectory has the PostgreSQL programs, which are copied faster than unpacked
    * @return the number of messages in the backup
    * @throws StartupException if the backup is incomplete or corrupt
    */
-  static long run(Path file, Path tempDirectory) throws StartupException {
+  static long run(Path file, AgeIdentities identities, Path tempDirectory, Path dataDirectory)
+      throws StartupException {
     try {
       FileTree.delete(tempDirectory);
       try {
-        BackupRestorer.restoreDatabase(tempDirectory, file);
+        BackupRestorer.restoreDatabase(tempDirectory, file, identities);
+        for (Path programs : FileTree.list(dataDirectory.resolve("postgres"), "programs-[0-9]*")) {
+          FileTree.copy(
+              programs.toRealPath(), tempDirectory.resolve("postgres/" + programs.getFileName()));
+        }
         return DatabaseIntegrityCheck.run(tempDirectory);
       } finally {
         FileTree.delete(tempDirectory);

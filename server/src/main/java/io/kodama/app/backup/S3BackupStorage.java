@@ -4,6 +4,7 @@ import io.kodama.platform.blob.s3.S3Config;
 import io.kodama.platform.blob.s3.S3Folder;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -14,16 +15,21 @@ import java.util.List;
 final class S3BackupStorage implements BackupStorage {
 
   private final S3Folder folder;
-  private final Path tempDirectory;
+  private final S3Config config;
 
   S3BackupStorage(S3Config config, Metrics metrics) {
     this.folder = new S3Folder(config, metrics);
-    this.tempDirectory = config.drafts();
+    this.config = config;
   }
 
   @Override
-  public Path temporaryPath(String name) throws IOException {
-    return Files.createDirectories(tempDirectory).resolve("." + name);
+  public boolean isRemote() {
+    return true;
+  }
+
+  @Override
+  public Path stagingDirectory() throws IOException {
+    return Files.createDirectories(config.drafts());
   }
 
   @Override
@@ -33,16 +39,21 @@ final class S3BackupStorage implements BackupStorage {
   }
 
   @Override
-  public List<StoredBackup> list() throws IOException {
-    return folder.list().stream()
-        .map(file -> new StoredBackup(file.name(), file.lastModified()))
+  public List<StoredObject> list(String directory) throws IOException {
+    return folder.list(directory).stream()
+        .map(file -> new StoredObject(file.name(), file.size(), file.lastModified()))
         .toList();
+  }
+
+  @Override
+  public InputStream open(StoredObject object) throws IOException {
+    return folder.open(object.name(), object.size());
   }
 
   /** S3 sets modification times itself, and again when a bucket is copied. */
   @Override
-  public Instant createdAt(StoredBackup archive, ZoneId zone) {
-    return BackupNames.timeOf(archive.name(), zone).orElse(archive.createdAt());
+  public Instant createdAt(StoredObject archive, ZoneId zone) {
+    return BackupNames.timeOf(archive.name(), zone).orElse(archive.modifiedAt());
   }
 
   @Override
@@ -53,5 +64,10 @@ final class S3BackupStorage implements BackupStorage {
   @Override
   public void close() {
     folder.close();
+  }
+
+  @Override
+  public String toString() {
+    return "s3://" + config.bucket() + "/" + config.prefix();
   }
 }

@@ -1,4 +1,4 @@
-/** Single-file backup and restore of an embedded server. */
+/** Backup and restore of an embedded server. */
 @NullMarked
 package io.kodama.app.backup;
 

@@ -1,6 +1,7 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
+import io.kodama.app.backup.BackupSettings;
 import io.kodama.app.backup.BackupWriter;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Back up an embedded server's database, signing keys and files to one archive.",
       "The server can keep running. Use the restore command to restore the archive. Store it"
-          + " securely, because it gives access to all data."
+          + " securely, because it gives access to all data, or set backup.encryption.recipients."
     },
     sortOptions = false)
 final class BackupCommand extends InstallationCommand {
@@ -27,8 +28,10 @@ final class BackupCommand extends InstallationCommand {
   int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
     long bytes = BackupWriter.write(config, file);
     out.printf(
-        "Wrote %s (%,d MB before compression). It does not include the configuration.%n",
-        file, bytes / 1_000_000);
+        "Wrote %s (%,d MB before compression%s). It does not include the configuration.%n",
+        file,
+        bytes / 1_000_000,
+        config.get(BackupSettings.GROUP).isEncrypted() ? ", encrypted with age" : "");
     return 0;
   }
 }

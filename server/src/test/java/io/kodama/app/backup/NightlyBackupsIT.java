@@ -15,6 +15,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.jobs.TestJobs;
+import io.kodama.platform.runtime.FileTree;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -71,30 +72,16 @@ class NightlyBackupsIT {
   }
 
   /** A destination whose disk fails when the finished backup is moved to it. */
-  private record FailingDestination(FolderBackupStorage destination) implements BackupStorage {
+  private static final class FailingDestination extends FolderBackupStorage {
 
-    @Override
-    public Path temporaryPath(String name) throws IOException {
-      return destination.temporaryPath(name);
+    FailingDestination(Path folder) {
+      super(folder);
     }
 
     @Override
     public void store(Path draft, String name) throws IOException {
       throw new IOException("the disk is gone");
     }
-
-    @Override
-    public List<StoredBackup> list() throws IOException {
-      return destination.list();
-    }
-
-    @Override
-    public void delete(String name) throws IOException {
-      destination.delete(name);
-    }
-
-    @Override
-    public void close() {}
   }
 
   /** Creates the backup job with the test clock, which determines the age of the files. */
@@ -118,6 +105,7 @@ class NightlyBackupsIT {
 
   @Test
   void shouldKeepOneVerifiedBackupPerDayForRetentionPeriod() throws Exception {
+    store.database.getOrSetInstallationValue("backup.full-archives", "true");
 
     Config config =
         TestServers.config(
@@ -151,7 +139,10 @@ class NightlyBackupsIT {
     assertThat(data).isDirectoryNotContaining(path -> path.toString().contains("check"));
     assertThat(
             RestoreCheck.run(
-                folder.resolve("backups/kodama-2026-05-07T04-00.tar.gz"), folder.resolve("again")))
+                folder.resolve("backups/kodama-2026-05-07T04-00.tar.gz"),
+                AgeIdentities.NONE,
+                folder.resolve("again"),
+                data))
         .isZero();
   }
 
@@ -188,7 +179,12 @@ class NightlyBackupsIT {
 
     assertThat(backupFiles())
         .containsExactly(
-            lastWithAllUploads, unknownToTheDatabase, "kodama-2026-05-04T04-00.tar.gz");
+            "." + lastWithAllUploads + ".keep",
+            "." + unknownToTheDatabase + ".keep",
+            lastWithAllUploads,
+            unknownToTheDatabase,
+            "kodama-2026-05-04T04-00.dedup.tar.gz",
+            "upload-store");
   }
 
   @Test
@@ -210,10 +206,10 @@ class NightlyBackupsIT {
 
     catalog.adoptOnce(
         List.of(
-            new BackupStorage.StoredBackup("before the first user", Instant.EPOCH),
-            new BackupStorage.StoredBackup("in use", MONDAY.minusSeconds(1)),
-            new BackupStorage.StoredBackup("after the last message", MONDAY.plusSeconds(1)),
-            new BackupStorage.StoredBackup("newest", MONDAY.plusSeconds(2))));
+            new BackupStorage.StoredObject("before the first user", 0, Instant.EPOCH),
+            new BackupStorage.StoredObject("in use", 0, MONDAY.minusSeconds(1)),
+            new BackupStorage.StoredObject("after the last message", 0, MONDAY.plusSeconds(1)),
+            new BackupStorage.StoredObject("newest", 0, MONDAY.plusSeconds(2))));
 
     assertThat(catalog.names()).containsExactly("in use");
   }
@@ -237,8 +233,7 @@ class NightlyBackupsIT {
   void shouldLeaveNoFilesWhenDestinationFails() throws Exception {
 
     Config config = TestServers.config(data, Map.of("backup.at", "3:30"));
-    BackupStorage failing =
-        new FailingDestination(new FolderBackupStorage(folder.resolve("backups")));
+    BackupStorage failing = new FailingDestination(folder.resolve("backups"));
     try (NightlyBackups backups = backups(config, failing)) {
       assertThat(server.port()).isPositive();
       assertThat(job(backups).runNow().failure()).hasRootCauseMessage("the disk is gone");
@@ -269,8 +264,43 @@ class NightlyBackupsIT {
       bytes.seek(bytes.length() / 2);
       bytes.write(one ^ 1);
     }
-    assertThatThrownBy(() -> RestoreCheck.run(file, folder.resolve("trial")))
+    assertThatThrownBy(
+            () -> RestoreCheck.run(file, AgeIdentities.NONE, folder.resolve("trial"), data))
         .hasMessageContaining("kodama.tar.gz");
     assertThat(folder.resolve("trial")).doesNotExist();
+  }
+
+  @Test
+  void shouldDeleteExpiredBackupsToMakeRoom() throws IOException {
+    Path disk = folder.resolve("backups");
+    for (int day = 1; day <= 3; day++) {
+      Path old = disk.resolve(storeOldBackup(day));
+      FileTime time = Files.getLastModifiedTime(old);
+      try (RandomAccessFile file = new RandomAccessFile(old.toFile(), "rw")) {
+        file.setLength(70 << 20);
+      }
+      Files.setLastModifiedTime(old, time);
+    }
+    Files.createFile(disk.resolve("..kodama-2026-01-04T04-00.tar.gz.unfinished"));
+    BackupStorage small =
+        new FolderBackupStorage(disk) {
+          @Override
+          public long freeBytes() throws IOException {
+            return (1_200L << 20) - FileTree.size(disk);
+          }
+        };
+
+    try (NightlyBackups backups =
+        backups(
+            TestServers.config(data, Map.of("backup.at", "3:30", "backup.deduplicate", "false")),
+            small)) {
+      runIfDue(backups);
+    }
+
+    assertThat(backupFiles())
+        .containsExactly(
+            ".kodama-2026-01-03T04-00.tar.gz.keep",
+            "kodama-2026-01-03T04-00.tar.gz",
+            "kodama-2026-05-04T04-00.tar.gz");
   }
 }

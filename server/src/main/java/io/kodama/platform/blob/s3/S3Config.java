@@ -75,6 +75,25 @@ public record S3Config(
                 : url.getScheme() + "://" + bucket + "." + url.getAuthority());
   }
 
+  /** Returns the configuration of another location in the same service. */
+  public S3Config withLocation(String otherBucket, String otherPrefix) {
+    return new S3Config(
+        endpoint,
+        region,
+        otherBucket,
+        otherPrefix,
+        credentials,
+        accessKey,
+        secretKey,
+        sessionToken,
+        pathStyle,
+        checksums,
+        timeout,
+        publicEndpoint,
+        drafts,
+        isPrimary);
+  }
+
   /** Omits the keys. */
   @Override
   public String toString() {

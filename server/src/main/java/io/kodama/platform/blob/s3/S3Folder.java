@@ -2,6 +2,7 @@ package io.kodama.platform.blob.s3;
 
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,10 +23,15 @@ public final class S3Folder implements AutoCloseable {
   }
 
   /** A completely stored object. */
-  public record Entry(String name, Instant lastModified) {}
+  public record Entry(String name, long size, Instant lastModified) {}
 
-  /** Lists the objects. Returns an empty list if the bucket does not exist. */
-  public List<Entry> list() throws IOException {
+  /**
+   * Lists the objects that are directly in a directory. Returns an empty list if the bucket does
+   * not exist.
+   *
+   * @param directory empty, or ends with a slash
+   */
+  public List<Entry> list(String directory) throws IOException {
     List<Entry> all = new ArrayList<>();
     String[] next = new String[1];
     try {
@@ -36,14 +42,17 @@ public final class S3Folder implements AutoCloseable {
                     client.listObjectsV2(
                         list ->
                             list.bucket(config.bucket())
-                                .prefix(config.prefix())
+                                .prefix(config.prefix() + directory)
+                                .delimiter("/")
                                 .continuationToken(next[0])));
         page.contents()
             .forEach(
                 file ->
                     all.add(
                         new Entry(
-                            file.key().substring(config.prefix().length()), file.lastModified())));
+                            file.key().substring(config.prefix().length()),
+                            file.size(),
+                            file.lastModified())));
         next[0] = page.nextContinuationToken();
       } while (next[0] != null);
     } catch (S3RequestExecutor.NotFoundException absent) {
@@ -57,6 +66,21 @@ public final class S3Folder implements AutoCloseable {
     S3Buckets.ensureExists(client, requests, config.bucket());
     new S3Uploader(client, requests, config.bucket(), config.timeout())
         .upload(config.prefix() + name, file);
+  }
+
+  /** Downloads an object of a known size, and resumes after an interruption. */
+  public InputStream open(String name, long size) throws IOException {
+    return new S3DownloadStream(
+        first ->
+            requests.execute(
+                () ->
+                    client.getObject(
+                        get ->
+                            get.bucket(config.bucket())
+                                .key(config.prefix() + name)
+                                .range("bytes=" + first + "-" + (size - 1)))),
+        0,
+        size);
   }
 
   public void delete(String name) throws IOException {

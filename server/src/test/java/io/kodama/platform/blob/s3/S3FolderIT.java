@@ -26,15 +26,15 @@ class S3FolderIT {
         S3Folder other =
             new S3Folder(
                 TestS3Server.config(TestS3Server.port(), prefix + "2", drafts), new Metrics())) {
-      assertThat(folder.list()).isEmpty();
+      assertThat(folder.list("")).isEmpty();
 
       folder.put("monday.tar.gz", small);
       folder.put("tuesday.tar.gz", file);
       other.put("monday.tar.gz", small);
       folder.delete("monday.tar.gz");
 
-      assertThat(folder.list()).extracting(Entry::name).containsExactly("tuesday.tar.gz");
-      assertThat(other.list()).extracting(Entry::name).containsExactly("monday.tar.gz");
+      assertThat(folder.list("")).extracting(Entry::name).containsExactly("tuesday.tar.gz");
+      assertThat(other.list("")).extracting(Entry::name).containsExactly("monday.tar.gz");
     }
   }
 }

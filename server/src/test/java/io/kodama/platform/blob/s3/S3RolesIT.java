@@ -136,7 +136,7 @@ class S3RolesIT {
       roundTrip(blobStore);
       backups.put("backup.tar", Files.writeString(folder.resolve("backup.tar"), "backup"));
 
-      assertThat(backups.list()).extracting(S3Folder.Entry::name).containsExactly("backup.tar");
+      assertThat(backups.list("")).extracting(S3Folder.Entry::name).containsExactly("backup.tar");
     }
     assertThat(service.paths()).isNotEmpty().allMatch(requested -> requested.matches(path));
   }
