@@ -2,9 +2,16 @@ package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
 import io.kodama.feature.search.PostgresSearchStore;
+import io.kodama.feature.search.PostgresSearchStore.Confirmation;
+import io.kodama.feature.search.SearchSettings;
+import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.runtime.WritableDirectory;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,13 +43,48 @@ final class SearchCommand implements Runnable {
       sortOptions = false)
   static final class Rebuild extends InstallationCommand {
 
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration EMBEDDED_TIMEOUT = Duration.ofMinutes(2);
+
+    /** The number of running servers is unknown, so each gets this long to report a failure. */
+    private static final Duration CLUSTER_WAIT = Duration.ofSeconds(10);
+
     @Override
-    int execute(Installation installation, Config config, PrintWriter out) {
-      new PostgresSearchStore(installation.stores().database()).requestIndexRebuild();
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      PostgresSearchStore store = new PostgresSearchStore(installation.stores().database());
+      long generation = store.requestIndexRebuild();
+      Optional<String> failure = Optional.empty();
+      if (config.composition() == Composition.CLUSTER) {
+        StartupException.pause(CLUSTER_WAIT);
+      } else if (installation.isServerRunning()) {
+        awaitConfirmation(store, generation);
+      } else {
+        failure =
+            WritableDirectory.findProblem(config.get(SearchSettings.GROUP))
+                .map(problem -> "search.dir: " + problem);
+      }
+      Optional<Confirmation> confirmation = store.findConfirmation(generation);
+      failure = failure.or(() -> confirmation.map(Confirmation::failure));
+      if (failure.isPresent()) {
+        throw new StartupException(
+            "The rebuild cannot start until this is fixed: " + failure.get());
+      }
       out.println(
-          "Requested a rebuild of the search index on every server. Search remains available during"
-              + " the rebuild.");
+          confirmation.isPresent()
+              ? "The rebuild of the search index has started. Search remains available."
+              : "Requested a rebuild of the search index. No server has confirmed it yet; a stopped server rebuilds its index at its next start.");
       return 0;
+    }
+
+    private static void awaitConfirmation(PostgresSearchStore store, long generation)
+        throws StartupException {
+      long deadline = System.nanoTime() + EMBEDDED_TIMEOUT.toNanos();
+      while (store.findConfirmation(generation).isEmpty()) {
+        if (System.nanoTime() - deadline > 0) {
+          throw new StartupException("The server has not started the rebuild. Check its log.");
+        }
+        StartupException.pause(POLL_INTERVAL);
+      }
     }
   }
 }

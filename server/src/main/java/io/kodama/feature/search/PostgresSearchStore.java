@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
 
   private static final Sql GET_INDEX_GENERATION = Sql.of("get_index_generation");
   private static final Sql INCREMENT_INDEX_GENERATION = Sql.of("increment_index_generation");
+  private static final Sql CONFIRM_REBUILD = Sql.of("confirm_rebuild");
+  private static final Sql FIND_CONFIRMATION = Sql.of("find_rebuild_confirmation");
   private static final Sql LIST_ACTIVE_ROOMS = Sql.of("list_active_rooms");
   private static final Sql LIST_NEW_MESSAGES = Sql.of("list_new_messages");
   private static final Sql LIST_CHANGED_MESSAGES = Sql.of("list_changed_messages");
@@ -51,9 +54,33 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
     return database.query(GET_INDEX_GENERATION).one(row -> row.getLong(1)).orElse(0L);
   }
 
+  /** Makes every server rebuild its index, and returns the new generation. */
+  public long requestIndexRebuild() {
+    return database.query(INCREMENT_INDEX_GENERATION).single(row -> row.getLong(1));
+  }
+
   @Override
-  public void requestIndexRebuild() {
-    database.query(INCREMENT_INDEX_GENERATION).update();
+  public void confirmRebuild(long generation, @Nullable String failure) {
+    database
+        .query(CONFIRM_REBUILD)
+        .set("key", failure == null ? "search.rebuild-started" : "search.rebuild-failed")
+        .set("value", generation + " " + (failure == null ? "" : failure))
+        .update();
+  }
+
+  /**
+   * The servers' response to a rebuild request.
+   *
+   * @param failure why one of them cannot rebuild its index, or null
+   */
+  public record Confirmation(@Nullable String failure) {}
+
+  /** Returns empty until a server has responded to this request or a later one. */
+  public Optional<Confirmation> findConfirmation(long generation) {
+    return database
+        .query(FIND_CONFIRMATION)
+        .set("generation", generation)
+        .one(row -> new Confirmation(row.getString(1)));
   }
 
   private record Row(@Nullable RoomId room, RoomHead head, String watermark) {}

@@ -5,8 +5,20 @@ SELECT room_id FROM room_members WHERE user_id = :user_id AND room_id = ANY (:ro
 SELECT value::bigint FROM installation WHERE key = 'search.edition'
 
 -- name: increment_index_generation
-INSERT INTO installation (key, value) VALUES ('search.edition', '1')
-ON CONFLICT (key) DO UPDATE SET value = (installation.value::bigint + 1)::text
+-- Based on the time, because after a restore a counter could repeat the number of an existing index.
+INSERT INTO installation (key, value) VALUES ('search.edition', extract(epoch FROM now())::bigint::text)
+ON CONFLICT (key) DO UPDATE SET value = greatest(installation.value::bigint + 1, excluded.value::bigint)::text
+RETURNING value::bigint
+
+-- name: confirm_rebuild
+-- The value is the generation, a space, and the reason for a failure.
+INSERT INTO installation (key, value) VALUES (:key, :value) ON CONFLICT (key) DO UPDATE SET value = excluded.value
+
+-- name: find_rebuild_confirmation
+-- A failure sorts first.
+SELECT substring(value FROM ' (.+)') FROM installation
+WHERE CASE WHEN key IN ('search.rebuild-failed', 'search.rebuild-started') THEN split_part(value, ' ', 1)::bigint >= :generation END
+ORDER BY key LIMIT 1
 
 -- name: list_active_rooms
 -- Rooms whose row was written by a transaction that the previous query could not see. This compares transaction IDs, so

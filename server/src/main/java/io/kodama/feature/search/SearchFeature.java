@@ -4,51 +4,50 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
-import io.kodama.platform.runtime.StartupException;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Full-text search. Each API process keeps a Lucene index of all messages. */
 public final class SearchFeature implements Feature {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SearchFeature.class);
-
   private final CoreServices core;
-  private final Supplier<Optional<SearchService>> service;
+  private final Supplier<Optional<SearchService>> sharedService;
+  private volatile @Nullable SearchIndexManager indexes;
 
   public SearchFeature(CoreServices core) {
-    this(core, () -> open(core));
+    this(core, Optional::empty);
   }
 
-  public SearchFeature(CoreServices core, Supplier<Optional<SearchService>> service) {
+  /** Uses the supplied service, if there is one, instead of opening an index. */
+  public SearchFeature(CoreServices core, Supplier<Optional<SearchService>> sharedService) {
     this.core = core;
-    this.service = service;
+    this.sharedService = sharedService;
   }
 
   @Override
   public void registerRoutes(ApiContext api) {
-    api.add(new SearchRoutes(service.get(), core.stores().changes(), core.clock()));
+    api.add(
+        new SearchRoutes(
+            sharedService.get().orElseGet(this::open), core.stores().changes(), core.clock()));
   }
 
-  /** Opens the index and starts to fill it. If that fails, the server runs without search. */
-  private static Optional<SearchService> open(CoreServices core) {
-    Path folder = core.config().get(SearchSettings.GROUP);
+  /**
+   * Describes why this process's index is damaged or unusable, from the detection until the
+   * repaired index has caught up. Empty during a first build or a requested rebuild, and in a
+   * process without the API role. Thread-safe and non-blocking.
+   */
+  public Optional<String> problem() {
+    return Optional.ofNullable(indexes).flatMap(SearchIndexManager::problem);
+  }
+
+  private SearchService open() {
     SearchStore store = new PostgresSearchStore(core.database());
-    try {
-      SearchIndexManager indexes =
-          SearchIndexManager.open(new LuceneIndexDirectory(folder), store, core.metrics());
-      core.lifecycle().onStop("the search index", indexes::close);
-      return Optional.of(new SearchService(store, indexes::activeIndex));
-    } catch (IOException e) {
-      LOG.warn(
-          "Search is disabled: cannot use the directory {} ({}). Check search.dir",
-          folder,
-          StartupException.rootMessage(e));
-      return Optional.empty();
-    }
+    var directory = new LuceneIndexDirectory(core.config().get(SearchSettings.GROUP));
+    var manager = new SearchIndexManager(directory, store, core.metrics(), core.clock());
+    core.lifecycle().onStop("the search index", manager::close);
+    manager.start(core.jobs());
+    indexes = manager;
+    return new SearchService(store, manager);
   }
 }

@@ -1,144 +1,312 @@
 package io.kodama.feature.search;
 
+import io.kodama.feature.search.index.DamagedIndexException;
 import io.kodama.feature.search.index.IndexDirectory;
 import io.kodama.feature.search.index.SearchIndex;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
+import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.runtime.LogThrottle;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages this server's search index and, during a rebuild, its next generation. The old index
- * serves queries and stays up to date until the new one has caught up.
+ * Opens, verifies and repairs this server's search index. During a requested rebuild, the old
+ * generation serves queries and stays up to date until the new one has caught up. A damaged
+ * generation is deleted at once.
+ *
+ * <p>Thread-safe. Only the maintenance job replaces generations. It verifies and builds them
+ * without this object's lock, so that it does not delay a shutdown.
  */
-public final class SearchIndexManager implements AutoCloseable {
+public final class SearchIndexManager implements SearchService.Indexes, AutoCloseable {
+
+  static final Job INDEXING =
+      Job.of(
+              "search-indexing",
+              Duration.ofMillis(500),
+              "Adds new and changed messages to the search index")
+          .formerly("search-index");
+
+  /** The interval is also the time that a running search has to finish on a replaced index. */
+  static final Job MAINTENANCE =
+      Job.of(
+              "search-index-maintenance",
+              Duration.ofSeconds(5),
+              "Verifies, repairs and rebuilds the search index",
+              Job.Option.LONG_RUNNING)
+          .formerly("search-editions");
+
+  /** Finds corruption that changes neither the size nor the modification time of a file. */
+  static final Duration FULL_CHECK_INTERVAL = Duration.ofDays(1);
+
+  /** Reopening verifies the whole index, and fails again for as long as the disk is full. */
+  static final Duration REOPEN_INTERVAL = Duration.ofSeconds(30);
 
   private static final Meter.Gauge MESSAGES =
       new Meter.Gauge("kodama.search.messages", "Number of messages in the search index");
   private static final Meter.Gauge BYTES =
       new Meter.Gauge("kodama.search.bytes", "Size of the search index on disk, in bytes");
-
   private static final Logger LOG = LoggerFactory.getLogger(SearchIndexManager.class);
-
-  /** Also the time that a running search has to finish on a replaced index. */
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
   private enum Purpose {
     SEARCH
   }
 
-  /** An index generation and its indexer. */
-  private record Generation(long number, SearchIndex index, SearchIndexer indexer) {
-
-    void close() {
-      indexer.close();
-      try {
-        index.close();
-      } catch (IOException e) {
-        LOG.warn("Failed to close the search index: {}", e.toString());
-      }
-    }
-  }
-
-  private final IndexDirectory directory;
-  private final SearchStore store;
-  private final PeriodicTask pollTask =
-      new PeriodicTask("search editions", POLL_INTERVAL, this::poll);
-  private volatile Generation active;
-  private volatile @Nullable Generation next;
-  private @Nullable Generation replaced;
-  private boolean isClosed;
-
-  private SearchIndexManager(IndexDirectory directory, SearchStore store, Generation active) {
-    this.directory = directory;
-    this.store = store;
-    this.active = active;
-  }
-
-  /**
-   * Opens the index and starts indexing.
-   *
-   * @throws IOException if its folder cannot be used
-   */
-  public static SearchIndexManager open(
-      IndexDirectory directory, SearchStore store, Metrics metrics) throws IOException {
-    List<Long> existing = directory.listGenerations();
-    long first = existing.isEmpty() ? store.indexGeneration() : existing.getFirst();
-    SearchIndexManager manager =
-        new SearchIndexManager(directory, store, startGeneration(directory, store, first));
-    metrics.registerConsumerLag(Purpose.SEARCH, manager, all -> all.active.indexer().backlog());
-    metrics.register(MESSAGES, () -> manager.active.index().messageCount());
-    metrics.register(BYTES, () -> manager.active.index().sizeInBytes());
-    manager.pollTask.start();
-    return manager;
-  }
-
-  private static Generation startGeneration(
-      IndexDirectory directory, SearchStore store, long number) throws IOException {
-    SearchIndex index = directory.open(number);
-    SearchIndexer indexer = new SearchIndexer(store, index);
-    indexer.start();
-    return new Generation(number, index, indexer);
-  }
-
   /**
    * The index to query during the next few seconds.
    *
-   * @param isComplete false until it has caught up with the store for the first time since the
-   *     start, and while it has the format of an earlier release
+   * @param isComplete false until it has caught up with the store for the first time, while it
+   *     cannot be written, and while it has the format of an earlier release
    */
   public record ActiveIndex(SearchIndex index, boolean isComplete) {}
 
-  /** Returns the index to query. Thread-safe. */
-  public ActiveIndex activeIndex() {
-    Generation current = active;
-    Generation upcoming = next;
+  private final IndexDirectory directory;
+  private final SearchStore store;
+  private final InstantSource clock;
+  private final RebuildRequests requests;
+
+  /**
+   * Counts the failures that {@link #problem} reports, so that the job is not also reported as
+   * stuck.
+   */
+  private final BackgroundJob failures;
+
+  private final LogThrottle searchFailures = new LogThrottle();
+  private final AtomicBoolean isSuspect = new AtomicBoolean();
+  private volatile List<ScheduledJob> jobs = List.of();
+  private volatile @Nullable IndexGeneration active;
+  private volatile @Nullable IndexGeneration next;
+  private volatile @Nullable String problem;
+  private @Nullable IndexGeneration replaced;
+  private Instant nextFullCheck = Instant.MIN;
+  private Instant nextReopen = Instant.MIN;
+  private boolean isClosed;
+
+  public SearchIndexManager(
+      IndexDirectory directory, SearchStore store, Metrics metrics, InstantSource clock) {
+    this.directory = directory;
+    this.store = store;
+    this.clock = clock;
+    this.requests = new RebuildRequests(store);
+    this.failures =
+        new BackgroundJob(
+            MAINTENANCE.name(), metrics.registerJobFailures(MAINTENANCE.failureLabel()));
+    metrics.registerConsumerLag(
+        Purpose.SEARCH, this, _ -> measure(each -> each.indexer().backlog()));
+    metrics.register(MESSAGES, () -> measure(each -> each.index().messageCount()));
+    metrics.register(BYTES, () -> measure(each -> each.index().sizeInBytes()));
+  }
+
+  private long measure(ToLongFunction<IndexGeneration> value) {
+    IndexGeneration current = active;
+    return current == null ? 0 : value.applyAsLong(current);
+  }
+
+  /** Opens the index and starts the jobs. If it cannot be opened, the maintenance job retries. */
+  public void start(JobRunner runner) {
+    try {
+      openGenerations(requests.latest());
+    } catch (IOException e) {
+      reportUnusable(e);
+    }
+    jobs =
+        List.of(
+            runner.poll(INDEXING, store.changes(), this::index),
+            runner.schedule(MAINTENANCE, this::maintain));
+  }
+
+  /** See {@link SearchFeature#problem}. */
+  Optional<String> problem() {
+    return Optional.ofNullable(problem);
+  }
+
+  @Override
+  public ActiveIndex activeIndex() throws IOException {
+    IndexGeneration current = active;
+    IndexGeneration upcoming = next;
+    if (current == null) {
+      throw new IOException("The search index is not open");
+    }
     boolean isOutdated = current.number() < 0;
     if (isOutdated && upcoming != null) {
       upcoming.indexer().prioritize();
     }
     current.indexer().onSearch();
-    return new ActiveIndex(current.index(), !isOutdated && current.indexer().hasCaughtUp());
+    return new ActiveIndex(
+        current.index(), !isOutdated && current.isWritable() && current.indexer().hasCaughtUp());
   }
 
-  /** Starts, promotes or deletes a generation as needed. */
-  synchronized void poll() {
+  @Override
+  public void onReadFailure(IOException failure) {
+    if (searchFailures.isDue()) {
+      LOG.warn("Failed to read the search index; verifying its checksums", failure);
+      isSuspect.set(true);
+      jobs.forEach(ScheduledJob::wake);
+    }
+  }
+
+  /** One run of {@link #INDEXING}. */
+  boolean index() {
+    IndexGeneration current = active;
+    if (current != null && problem != null) {
+      current.indexer().prioritize();
+    }
+    return current != null && current.update();
+  }
+
+  /** One run of {@link #MAINTENANCE}. */
+  void maintain() {
+    long requested = requests.latest();
+    try {
+      verifyGenerations();
+      openGenerations(requested);
+      IndexGeneration upcoming = next;
+      if (upcoming != null) {
+        upcoming.indexer().commit(); // proves that the rebuild can write
+      }
+      requests.confirm(requested, null);
+      if (upcoming != null) {
+        upcoming.update();
+      }
+      finishRebuild();
+    } catch (IOException e) {
+      reportUnusable(e);
+      requests.confirm(requested, problem);
+    }
+  }
+
+  private List<IndexGeneration> generations() {
+    return Stream.concat(Stream.ofNullable(active), Stream.ofNullable(next)).toList();
+  }
+
+  private void verifyGenerations() throws IOException {
+    Instant now = clock.instant();
+    boolean isFullCheck = isSuspect.getAndSet(false) || !now.isBefore(nextFullCheck);
+    if (isFullCheck) {
+      nextFullCheck = now.plus(FULL_CHECK_INTERVAL);
+    }
+    for (IndexGeneration generation : generations()) {
+      Throwable failure = generation.index().writeFailure().orElse(null);
+      try {
+        // A merge that finds corruption also fails the writer.
+        generation.index().verify(isFullCheck || (failure != null && problem == null));
+      } catch (DamagedIndexException e) {
+        closeGeneration(generation);
+        deleteDamaged(generation.number(), e);
+        continue;
+      }
+      if (failure != null) {
+        if (now.isBefore(nextReopen)) {
+          throw new IOException(failure);
+        }
+        reportUnusable(failure);
+        closeGeneration(generation);
+        nextReopen = now.plus(REOPEN_INTERVAL);
+      }
+    }
+  }
+
+  private synchronized void closeGeneration(IndexGeneration generation) {
+    if (generation.equals(active)) {
+      active = null;
+    } else {
+      next = null;
+    }
+    generation.close();
+  }
+
+  /** Opens the generations that are needed, and deletes all others. */
+  private synchronized void openGenerations(long requested) throws IOException {
     if (isClosed) {
       return;
     }
+    IndexGeneration old = replaced;
+    if (old != null) {
+      replaced = null;
+      old.close();
+      directory.delete(old.number());
+    }
+    IndexGeneration current = active;
+    IndexGeneration upcoming = next;
+    if (upcoming != null && (current == null || upcoming.number() != requested)) {
+      closeGeneration(upcoming);
+    }
+    List<Long> existing = directory.listGenerations();
+    if (current == null) {
+      current = open(existing.isEmpty() ? requested : existing.getFirst());
+      active = current;
+      store.changes().signal();
+    }
+    // The requested number is lower after the database has been restored.
+    if (next == null && current.number() != requested) {
+      next = open(requested);
+      LOG.info("Rebuilding the search index");
+    }
+    for (long number : existing) {
+      if (number != current.number() && number != requested) {
+        directory.delete(number);
+      }
+    }
+  }
+
+  private IndexGeneration open(long number) throws IOException {
+    SearchIndex index;
     try {
-      if (!active.index().isOpen()) {
-        LOG.warn("Failed to write the search index; reopening it");
-        active.close();
-        active = startGeneration(directory, store, active.number());
-      }
-      Generation old = replaced;
-      if (old != null) {
-        replaced = null;
-        old.close();
-        directory.delete(old.number());
-      }
-      Generation upcoming = next;
-      if (upcoming == null) {
-        long requested = store.indexGeneration();
-        if (requested > active.number()) {
-          LOG.info("Rebuilding the search index");
-          next = startGeneration(directory, store, requested);
-        }
-      } else if (upcoming.indexer().hasCaughtUp()) {
-        LOG.info(
-            "The rebuilt search index is in use: {} messages", upcoming.index().messageCount());
-        replaced = active;
-        active = upcoming;
-        next = null;
-      }
-    } catch (IOException e) {
-      pollTask.failed(e);
+      index = directory.open(number);
+    } catch (DamagedIndexException e) {
+      deleteDamaged(number, e);
+      index = directory.open(number);
+    }
+    return new IndexGeneration(number, index, new SearchIndexer(store, index, clock));
+  }
+
+  private synchronized void finishRebuild() throws IOException {
+    IndexGeneration upcoming = next;
+    IndexGeneration newest = upcoming == null && problem != null ? active : upcoming;
+    if (isClosed || newest == null || !newest.indexer().hasCaughtUp()) {
+      return;
+    }
+    newest.indexer().commit(); // on a full disk, an index catches up only in memory
+    if (upcoming != null) {
+      replaced = active;
+      active = upcoming;
+      next = null;
+      store.changes().signal();
+    }
+    problem = null;
+    searchFailures.reset();
+    LOG.info("The rebuilt search index is in use: {} messages", newest.index().messageCount());
+  }
+
+  private synchronized void deleteDamaged(long number, DamagedIndexException damage)
+      throws IOException {
+    if (!isClosed) {
+      problem = damage.getMessage() + " and is being rebuilt";
+      failures.failed(new IOException(problem, damage.getCause()));
+      directory.delete(number);
+    }
+  }
+
+  private synchronized void reportUnusable(Throwable cause) {
+    if (!isClosed) {
+      problem =
+          "Cannot use the search index (%s). search.dir must be writable, have free space and belong to one process"
+              .formatted(StartupException.rootMessage(cause));
+      failures.failed(new IOException(problem, cause));
     }
   }
 
@@ -146,11 +314,10 @@ public final class SearchIndexManager implements AutoCloseable {
   @Override
   public synchronized void close() {
     isClosed = true;
-    pollTask.close();
-    for (Generation generation : new Generation[] {next, replaced, active}) {
-      if (generation != null) {
-        generation.close();
-      }
+    jobs.forEach(ScheduledJob::close);
+    generations().forEach(IndexGeneration::commitAndClose);
+    if (replaced != null) {
+      replaced.close();
     }
   }
 }

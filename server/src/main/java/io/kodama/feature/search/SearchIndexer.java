@@ -9,10 +9,12 @@ import io.kodama.feature.search.index.IndexCheckpoints.Checkpoint;
 import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -23,15 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this server's search index in sync with the store, on a dedicated virtual thread. The index
- * can always be rebuilt from the store, so no write waits for it. It falls behind while the machine
- * is busy and catches up afterwards.
+ * Keeps this server's search index in sync with the store. The index can always be rebuilt from the
+ * store, so no write waits for it. It falls behind while the machine is busy and catches up
+ * afterwards.
  */
 final class SearchIndexer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchIndexer.class);
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  /** A longer pass continues in the next run, so that its job does not appear to hang. */
+  private static final Duration MAX_RUN_TIME = Duration.ofSeconds(30);
 
   /**
    * Polling takes at most one part in this many of the time, but the delay between polls is capped.
@@ -62,15 +65,17 @@ final class SearchIndexer implements AutoCloseable {
 
   private final SearchStore store;
   private final SearchIndex index;
+  private final InstantSource clock;
   private final IndexCheckpoints positions;
   private final IndexThrottle throttle;
   private final Duration searchTimeout;
-  private final PeriodicTask task;
   private final Map<RoomId, RoomHead> pendingRooms = new LinkedHashMap<>();
   private @Nullable String pollCursor;
   private long nextPollNanos = System.nanoTime();
   private long nextFullScanNanos = nextPollNanos;
-  private long lastCommitNanos = System.nanoTime();
+  private Instant lastCommit;
+  private @Nullable IndexBatchReader unfinishedPass;
+  private long passSize;
   private boolean dirty;
   private long previousPassSize = Long.MAX_VALUE;
   private volatile long lastSearch = System.nanoTime() - PRIORITY_DURATION.toNanos();
@@ -87,26 +92,27 @@ final class SearchIndexer implements AutoCloseable {
   /**
    * @throws IOException if the index cannot be read
    */
-  SearchIndexer(SearchStore store, SearchIndex index) throws IOException {
-    this(store, index, IndexThrottle.forSystemLoad(), DEFAULT_SEARCH_TIMEOUT);
+  SearchIndexer(SearchStore store, SearchIndex index, InstantSource clock) throws IOException {
+    this(store, index, clock, IndexThrottle.forSystemLoad(), DEFAULT_SEARCH_TIMEOUT);
   }
 
   /**
    * @param searchTimeout how long a search waits for the index to catch up
    */
   SearchIndexer(
-      SearchStore store, SearchIndex index, IndexThrottle throttle, Duration searchTimeout)
+      SearchStore store,
+      SearchIndex index,
+      InstantSource clock,
+      IndexThrottle throttle,
+      Duration searchTimeout)
       throws IOException {
     this.searchTimeout = searchTimeout;
     this.store = store;
     this.index = index;
     this.positions = index.checkpoints();
     this.throttle = throttle;
-    this.task = new PeriodicTask("search index", POLL_INTERVAL, store.changes(), this::runOnce);
-  }
-
-  void start() {
-    task.start();
+    this.clock = clock;
+    this.lastCommit = clock.instant();
   }
 
   /**
@@ -155,12 +161,11 @@ final class SearchIndexer implements AutoCloseable {
     if (closing || System.nanoTime() - nextPollNanos < 0) {
       return true;
     }
-    long pass = passesStarted + 1;
-    passesStarted = pass;
+    boolean isResumed = unfinishedPass != null;
+    long deadlineNanos = System.nanoTime() + MAX_RUN_TIME.toNanos();
     try {
-      pollHeads();
-      long passSize = backlog;
-      IndexBatchReader batches = new IndexBatchReader(store, pendingRanges());
+      IndexBatchReader batches = unfinishedPass == null ? startPass() : unfinishedPass;
+      unfinishedPass = null;
       while (!closing) {
         Optional<Batch> batch = batches.next();
         if (batch.isEmpty()) {
@@ -171,11 +176,16 @@ final class SearchIndexer implements AutoCloseable {
         backlog = countBacklog();
         commitIfDue();
         throttle.pauseAfterWork(System.nanoTime() - startNanos, this::isPrioritized);
+        if (System.nanoTime() - deadlineNanos > 0) {
+          unfinishedPass = batches;
+          return true;
+        }
       }
-      updateCaughtUp(passSize);
-      ended = pass;
+      updateCaughtUp();
+      ended = passesStarted;
       commitIfDue();
-      return !caughtUp || backlog > 0;
+      // A resumed pass has missed the changes that were signaled between its runs.
+      return isResumed || !caughtUp || backlog > 0;
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to write the search index", e);
     }
@@ -185,12 +195,20 @@ final class SearchIndexer implements AutoCloseable {
    * A long pass misses the messages that arrived during it. The index has caught up after a short
    * pass, or when passes no longer get shorter, which is the normal lag of a busy server.
    */
-  private void updateCaughtUp(long passSize) throws IOException {
+  private void updateCaughtUp() throws IOException {
     if (!caughtUp && !closing && (passSize <= SHORT_PASS_SIZE || passSize >= previousPassSize)) {
       index.refresh();
       caughtUp = true;
     }
     previousPassSize = passSize;
+  }
+
+  private IndexBatchReader startPass() throws IOException {
+    long pass = passesStarted + 1;
+    passesStarted = pass;
+    pollHeads();
+    passSize = backlog;
+    return new IndexBatchReader(store, pendingRanges());
   }
 
   private void pollHeads() throws IOException {
@@ -303,34 +321,38 @@ final class SearchIndexer implements AutoCloseable {
   }
 
   private void commitIfDue() throws IOException {
-    if (dirty && System.nanoTime() - lastCommitNanos > COMMIT_INTERVAL.toNanos()) {
+    if (dirty
+        && Duration.between(lastCommit, clock.instant()).abs().compareTo(COMMIT_INTERVAL) > 0) {
       commit();
     }
   }
 
-  private void commit() throws IOException {
+  synchronized void commit() throws IOException {
     index.commit(positions);
-    lastCommitNanos = System.nanoTime();
+    lastCommit = clock.instant();
     dirty = false;
   }
 
-  /** Stops after the current step and commits the index. */
-  @Override
-  public void close() {
+  /** Stops after the current batch, and waits for it. */
+  void stop() {
     closing = true;
-    task.close();
-    commitOnClose();
+    synchronized (this) {
+      unfinishedPass = null;
+    }
   }
 
-  private synchronized void commitOnClose() {
+  /** Stops and commits the index. */
+  @Override
+  public void close() {
+    stop();
     try {
-      if (dirty && index.isOpen()) {
+      if (dirty && index.writeFailure().isEmpty()) {
         commit();
       }
     } catch (IOException e) {
       LOG.warn(
           "Failed to commit the search index; recent messages will be indexed again: {}",
-          e.toString());
+          StartupException.rootMessage(e));
     }
   }
 }

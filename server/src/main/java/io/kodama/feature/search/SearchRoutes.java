@@ -26,21 +26,12 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * Full-text search of messages.
- *
- * @param searchService empty if this server has no search index
- */
-record SearchRoutes(
-    Optional<SearchService> searchService, MessageChangeStore changes, InstantSource clock)
+/** Full-text search of messages. */
+record SearchRoutes(SearchService service, MessageChangeStore changes, InstantSource clock)
     implements Routes {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SearchRoutes.class);
   private static final int MAX_QUERY_LENGTH = 1_000;
   private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
@@ -67,7 +58,7 @@ record SearchRoutes(
       throw ApiException.invalid("q must contain a search term or filter");
     }
     Order order = parseOrder(request.queryText("sort"));
-    SearchService service = searchService.orElseThrow(SearchRoutes::unavailable);
+
     try {
       return ApiResponse.ok(
           toResponse(
@@ -79,7 +70,7 @@ record SearchRoutes(
                   request.queryText("cursor"),
                   request.limit(200, 50))));
     } catch (IOException e) {
-      LOG.atError().setCause(e).log("Failed to read the search index");
+      // SearchIndexManager logs the cause.
       throw unavailable();
     }
   }

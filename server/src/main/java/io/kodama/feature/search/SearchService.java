@@ -22,16 +22,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Searches messages for a user. The index only supplies candidates. Results are read from the store
  * and filtered by the user's current room memberships. Thread-safe and blocking.
- *
- * @param indexes supplies the index to query
  */
-public record SearchService(SearchStore store, Supplier<ActiveIndex> indexes) {
+public record SearchService(SearchStore store, Indexes indexes) {
+
+  /** Supplies the index to query. */
+  public interface Indexes {
+    ActiveIndex activeIndex() throws IOException;
+
+    default void onReadFailure(IOException failure) {}
+  }
 
   /** Extra candidates per round, because some have changed since they were indexed. */
   private static final int EXTRA_CANDIDATES = 5;
@@ -72,7 +76,7 @@ public record SearchService(SearchStore store, Supplier<ActiveIndex> indexes) {
       return new Page(List.of(), null, true);
     }
     List<Criteria> selections = interpretations.stream().map(Interpretation::selection).toList();
-    ActiveIndex active = indexes.get();
+    ActiveIndex active = indexes.activeIndex();
     HitPager pager =
         order == Order.NEWEST
             ? new NewestFirstPager(active.index(), selections, cursor)
@@ -80,7 +84,7 @@ public record SearchService(SearchStore store, Supplier<ActiveIndex> indexes) {
     Map<MessageId, SearchResult> results = new LinkedHashMap<>();
     String last = null;
     for (int round = 0; round < MAX_ROUNDS && results.size() <= limit; round++) {
-      List<Hit> hits = pager.next(limit + EXTRA_CANDIDATES);
+      List<Hit> hits = readHits(pager, limit + EXTRA_CANDIDATES);
       if (hits.isEmpty()) {
         return new Page(List.copyOf(results.values()), null, active.isComplete());
       }
@@ -99,6 +103,15 @@ public record SearchService(SearchStore store, Supplier<ActiveIndex> indexes) {
     }
     List<SearchResult> full = page.subList(0, limit);
     return new Page(List.copyOf(full), full.getLast().cursor(), active.isComplete());
+  }
+
+  private List<Hit> readHits(HitPager pager, int count) throws IOException {
+    try {
+      return pager.next(count);
+    } catch (IOException e) {
+      indexes.onReadFailure(e);
+      throw e;
+    }
   }
 
   private List<SearchResult> verifyHits(

@@ -24,8 +24,8 @@ public interface SearchStore {
    */
   long indexGeneration();
 
-  /** Makes every server rebuild its index while the current index keeps serving queries. */
-  void requestIndexRebuild();
+  /** Records that a server has started to build a generation, or why it cannot. */
+  void confirmRebuild(long generation, @Nullable String failure);
 
   /**
    * Rooms with new activity.

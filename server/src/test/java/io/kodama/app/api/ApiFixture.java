@@ -477,10 +477,11 @@ public final class ApiFixture {
   private SearchService createSearchService() {
     try {
       SearchStore store = new PostgresSearchStore(database);
-      SearchIndexManager indexes =
-          SearchIndexManager.open(
-              new LuceneIndexDirectory(folder("kodama-search")), store, metrics);
-      return new SearchService(store, indexes::activeIndex);
+      var indexes =
+          new SearchIndexManager(
+              new LuceneIndexDirectory(folder("kodama-search")), store, metrics, CLOCK);
+      indexes.start(jobs);
+      return new SearchService(store, indexes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -10,12 +10,16 @@ import io.kodama.feature.search.index.SearchIndex.Hit;
 import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +31,7 @@ class IndexerTest {
 
   @TempDir private Path folder;
   private final MemorySearchStore store = new MemorySearchStore();
+  @AutoClose private final JobRunner jobs = new JobRunner(new Metrics(), InstantSource.system());
 
   private static List<Long> found(SearchIndex index, String word) throws IOException {
     Criteria selection =
@@ -54,7 +59,8 @@ class IndexerTest {
 
   private void withIndex(IndexAction work) throws IOException {
     try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
-        SearchIndexer indexer = new SearchIndexer(store, index, throttle(0), SEARCH_TIMEOUT)) {
+        SearchIndexer indexer =
+            new SearchIndexer(store, index, InstantSource.system(), throttle(0), SEARCH_TIMEOUT)) {
       indexer.runOnce();
       work.run(index);
     }
@@ -116,7 +122,8 @@ class IndexerTest {
   void shouldFindEverythingAsSoonAsCaughtUp() throws IOException {
     store.append(ROOM, "plum");
     try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
-        SearchIndexer indexer = new SearchIndexer(store, index, throttle(0), SEARCH_TIMEOUT)) {
+        SearchIndexer indexer =
+            new SearchIndexer(store, index, InstantSource.system(), throttle(0), SEARCH_TIMEOUT)) {
       assertThat(found(index, "plum")).isEmpty();
       assertThat(indexer.hasCaughtUp()).isFalse();
 
@@ -133,12 +140,13 @@ class IndexerTest {
       store.append(OTHER, "fig");
     }
     try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
-        SearchIndexer indexer = new SearchIndexer(store, index, throttle(0), SEARCH_TIMEOUT)) {
+        SearchIndexer indexer =
+            new SearchIndexer(store, index, InstantSource.system(), throttle(0), SEARCH_TIMEOUT)) {
       indexer.runOnce();
       store.append(ROOM, "plum");
       assertThat(indexer.hasCaughtUp()).isFalse();
 
-      indexer.start();
+      jobs.poll(SearchIndexManager.INDEXING, store.changes(), indexer::runOnce);
 
       await().until(indexer::hasCaughtUp);
       assertThat(found(index, "plum")).containsExactly(5001L);
@@ -154,8 +162,9 @@ class IndexerTest {
       store.append(ROOM, "fig ".repeat(100) + i);
     }
     try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
-        SearchIndexer indexer = new SearchIndexer(store, index, throttle, SEARCH_TIMEOUT)) {
-      indexer.start();
+        SearchIndexer indexer =
+            new SearchIndexer(store, index, InstantSource.system(), throttle, SEARCH_TIMEOUT)) {
+      jobs.poll(SearchIndexManager.INDEXING, store.changes(), indexer::runOnce);
       await().until(() -> index.messageCount() == count && throttle.isBusy());
       store.append(OTHER, "plum");
 

@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory store in which one user writes and reads all messages. */
@@ -32,17 +31,6 @@ final class MemorySearchStore implements SearchStore {
 
   /** The number of candidates that searches have loaded. */
   int loaded;
-
-  private volatile CompletableFuture<Boolean> resumed = CompletableFuture.completedFuture(true);
-
-  /** Blocks {@link #findActiveRooms} until {@link #resume}. */
-  void pause() {
-    resumed = new CompletableFuture<>();
-  }
-
-  void resume() {
-    resumed.complete(true);
-  }
 
   synchronized void append(RoomId room, String text) {
     TreeMap<Long, Message> roomMessages = rooms.computeIfAbsent(room, _ -> new TreeMap<>());
@@ -92,15 +80,10 @@ final class MemorySearchStore implements SearchStore {
   }
 
   @Override
-  public void requestIndexRebuild() {}
+  public void confirmRebuild(long generation, @Nullable String failure) {}
 
   @Override
-  public ActiveRooms findActiveRooms(@Nullable String mark) {
-    resumed.join();
-    return heads();
-  }
-
-  private synchronized ActiveRooms heads() {
+  public synchronized ActiveRooms findActiveRooms(@Nullable String mark) {
     Map<RoomId, RoomHead> heads = new HashMap<>();
     rooms.forEach(
         (room, roomMessages) ->

@@ -12,12 +12,14 @@ import io.kodama.feature.search.index.SearchQuery;
 import io.kodama.feature.search.index.SearchQueryParser;
 import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
@@ -47,7 +49,11 @@ class SearchServiceTest {
     try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
         SearchIndexer indexer =
             new SearchIndexer(
-                store, index, new IndexThrottle(() -> 0, () -> 0, _ -> {}), Duration.ZERO)) {
+                store,
+                index,
+                InstantSource.system(),
+                new IndexThrottle(() -> 0, () -> 0, _ -> {}),
+                Duration.ZERO)) {
       indexer.runOnce();
       searches.run(new SearchService(store, () -> new ActiveIndex(index, true)));
     }
@@ -236,20 +242,22 @@ class SearchServiceTest {
     Path previous = Files.move(folder.resolve("lucene-2-0"), folder.resolve("lucene-1-0"));
     store.rooms.clear();
     store.append(ROOM, "NullPointerException");
-    store.pause(); // Prevents any index from catching up.
 
     try (SearchIndexManager indexes =
-        SearchIndexManager.open(new LuceneIndexDirectory(folder), store, new Metrics())) {
+        new SearchIndexManager(
+            new LuceneIndexDirectory(folder), store, new Metrics(), InstantSource.system())) {
+      indexes.start(TestJobs.manual(new Metrics(), InstantSource.system()));
       SearchService search = new SearchService(store, indexes::activeIndex);
       Page duringRebuild = page(search, "nullpointer", Order.NEWEST);
-      store.resume();
+
       assertThat(texts(duringRebuild)).containsExactly("NullPointerException");
       assertThat(duringRebuild.isComplete()).isFalse();
 
       await()
           .untilAsserted(
               () -> {
-                indexes.poll();
+                indexes.maintain();
+                indexes.index();
                 assertThat(page(search, "pointer", Order.NEWEST).isComplete()).isTrue();
                 assertThat(found(search, "pointer")).hasSize(1);
                 assertThat(previous).doesNotExist();

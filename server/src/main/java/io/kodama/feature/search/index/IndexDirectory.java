@@ -19,6 +19,7 @@ public interface IndexDirectory {
   /**
    * Opens a generation, creating it if necessary.
    *
+   * @throws DamagedIndexException if a file is missing or corrupt
    * @throws IOException if the directory is unusable or in use by another process
    */
   SearchIndex open(long generation) throws IOException;

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -98,10 +99,18 @@ public interface SearchIndex extends AutoCloseable {
   void commit(IndexCheckpoints checkpoints) throws IOException;
 
   /**
-   * Returns false after a write has failed, for example on a full disk. The index must then be
-   * closed and reopened.
+   * Returns the cause after a write has failed, for example on a full disk. The index can then
+   * still be searched, but must be reopened before the next write.
    */
-  boolean isOpen();
+  Optional<Throwable> writeFailure();
+
+  /**
+   * Verifies the checksums of the committed files. May run concurrently with writes.
+   *
+   * @param includeUnchanged also reads the files that were not modified since the previous call
+   * @throws DamagedIndexException if a file is missing or corrupt
+   */
+  void verify(boolean includeUnchanged) throws IOException;
 
   long messageCount();
 

@@ -14,14 +14,18 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.lucene.document.LongField;
+import org.apache.lucene.index.ConcurrentMergeScheduler;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.KeepOnlyLastCommitDeletionPolicy;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.ReaderUtil;
+import org.apache.lucene.index.SnapshotDeletionPolicy;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
@@ -38,6 +42,7 @@ import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.NRTCachingDirectory;
+import org.apache.lucene.util.IOFunction;
 import org.apache.lucene.util.IOUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -70,10 +75,14 @@ final class LuceneIndex implements SearchIndex {
   private final Directory directory;
   private final IndexWriter writer;
   private final SearcherManager searchers;
+  private final IndexVerifier verifier;
   private final MessageDocuments documents = new MessageDocuments();
+  private volatile @Nullable Throwable commitFailure;
   private volatile long lastRefreshNanos = System.nanoTime() - MAX_STALENESS.toNanos();
 
-  private LuceneIndex(Path folder, Directory directory, IndexWriter writer) throws IOException {
+  private LuceneIndex(Path folder, Directory directory, IndexWriter writer, IndexVerifier verifier)
+      throws IOException {
+    this.verifier = verifier;
     this.folder = folder;
     this.directory = directory;
     this.writer = writer;
@@ -86,7 +95,10 @@ final class LuceneIndex implements SearchIndex {
    * @throws IOException if the directory is unusable or in use by another process
    */
   static LuceneIndex open(Path folder) throws IOException {
-    Files.createDirectories(folder);
+    Path lock = Files.createDirectories(folder).resolve(IndexWriter.WRITE_LOCK_NAME);
+    if (lock.toFile().length() > 0) {
+      Files.delete(lock); // Lucene would reject every write
+    }
     Directory directory =
         new NRTCachingDirectory(FSDirectory.open(folder), CACHED_SEGMENT_MB, SEGMENT_CACHE_MB);
     IndexWriterConfig config = new IndexWriterConfig();
@@ -94,11 +106,20 @@ final class LuceneIndex implements SearchIndex {
     config.setRAMBufferSizeMB(BUFFER_MB);
     config.setMaxFullFlushMergeWaitMillis(0);
     config.setCommitOnClose(false);
+    var commits = new SnapshotDeletionPolicy(new KeepOnlyLastCommitDeletionPolicy());
+    config.setIndexDeletionPolicy(commits);
+    config.setMergeScheduler(
+        new ConcurrentMergeScheduler() {
+          @Override
+          protected void handleMergeException(Throwable failure) {
+            // Reported by writeFailure().
+          }
+        });
     IndexWriter writer = null;
     try {
       writer = new IndexWriter(directory, config);
-      return new LuceneIndex(folder, directory, writer);
-    } catch (IOException e) {
+      return new LuceneIndex(folder, directory, writer, new IndexVerifier(folder, commits));
+    } catch (IOException | RuntimeException e) {
       IOUtils.closeWhileHandlingException(writer, directory);
       throw e;
     }
@@ -107,13 +128,8 @@ final class LuceneIndex implements SearchIndex {
   @Override
   public List<Hit> searchNewest(List<Criteria> selections, MessageId before, int limit)
       throws IOException {
-    IndexSearcher searcher = acquire();
-    try {
-      return toHits(
-          searcher, newest(searcher, LuceneQueries.of(selections), before.value(), limit));
-    } finally {
-      searchers.release(searcher);
-    }
+    Query query = LuceneQueries.of(selections);
+    return search(searcher -> newest(searcher, query, before.value(), limit));
   }
 
   private static ScoreDoc[] newest(IndexSearcher searcher, Query query, long before, int limit)
@@ -129,30 +145,27 @@ final class LuceneIndex implements SearchIndex {
     if (skip >= MAX_RANKED_CANDIDATES) {
       return List.of();
     }
-    IndexSearcher searcher = acquire();
-    try {
-      Query query = LuceneQueries.of(selections);
-      ScoreDoc[] newest = newest(searcher, query, upTo.value() + 1, MAX_RANKED_CANDIDATES);
-      if (newest.length == 0) {
-        return List.of();
-      }
-      long oldest = (Long) ((FieldDoc) newest[newest.length - 1]).fields[0];
-      BooleanQuery.Builder ranked = new BooleanQuery.Builder();
-      ranked.add(query, Occur.FILTER);
-      ranked.add(LongField.newRangeQuery(MessageDocuments.ID, oldest, upTo.value()), Occur.FILTER);
-      RelevanceQueries.of(selections, oldest, upTo.value())
-          .forEach(each -> ranked.add(each, Occur.SHOULD));
-      ScoreDoc[] best =
-          searcher.search(
-                  ranked.build(),
-                  new TopScoreDocCollectorManager(skip + limit, MAX_RANKED_CANDIDATES + 1))
-              .scoreDocs;
-      return skip >= best.length
-          ? List.of()
-          : toHits(searcher, Arrays.copyOfRange(best, skip, best.length));
-    } finally {
-      searchers.release(searcher);
-    }
+    Query query = LuceneQueries.of(selections);
+    return search(
+        searcher -> {
+          ScoreDoc[] newest = newest(searcher, query, upTo.value() + 1, MAX_RANKED_CANDIDATES);
+          if (newest.length == 0) {
+            return newest;
+          }
+          long oldest = (Long) ((FieldDoc) newest[newest.length - 1]).fields[0];
+          BooleanQuery.Builder ranked = new BooleanQuery.Builder();
+          ranked.add(query, Occur.FILTER);
+          ranked.add(
+              LongField.newRangeQuery(MessageDocuments.ID, oldest, upTo.value()), Occur.FILTER);
+          RelevanceQueries.of(selections, oldest, upTo.value())
+              .forEach(each -> ranked.add(each, Occur.SHOULD));
+          ScoreDoc[] best =
+              searcher.search(
+                      ranked.build(),
+                      new TopScoreDocCollectorManager(skip + limit, MAX_RANKED_CANDIDATES + 1))
+                  .scoreDocs;
+          return Arrays.copyOfRange(best, Math.min(skip, best.length), best.length);
+        });
   }
 
   @Override
@@ -164,15 +177,22 @@ final class LuceneIndex implements SearchIndex {
     }
   }
 
-  private IndexSearcher acquire() throws IOException {
+  private List<Hit> search(IOFunction<IndexSearcher, ScoreDoc[]> query) throws IOException {
     try {
-      if (System.nanoTime() - lastRefreshNanos > MAX_STALENESS.toNanos()) {
+      if (System.nanoTime() - lastRefreshNanos > MAX_STALENESS.toNanos()
+          && writeFailure().isEmpty()) {
         lastRefreshNanos = System.nanoTime();
         searchers.maybeRefreshBlocking();
       }
-      return searchers.acquire();
-    } catch (AlreadyClosedException e) {
-      throw new IOException("The search index is closed", e);
+      IndexSearcher searcher = searchers.acquire();
+      try {
+        return toHits(searcher, query.apply(searcher));
+      } finally {
+        searchers.release(searcher);
+      }
+    } catch (RuntimeException | AssertionError | InternalError e) {
+      // Corrupt bytes cause arbitrary exceptions, and a truncated mapped file an InternalError.
+      throw new IOException("Failed to read the search index", e);
     }
   }
 
@@ -197,7 +217,7 @@ final class LuceneIndex implements SearchIndex {
 
   private static long readValue(@Nullable NumericDocValues values, int leafDoc) throws IOException {
     if (values == null || !values.advanceExact(leafDoc)) {
-      throw new IOException("The search index is missing a value. Rebuild the index.");
+      throw new IOException("The search index is missing a value");
     }
     return values.longValue();
   }
@@ -242,18 +262,29 @@ final class LuceneIndex implements SearchIndex {
 
   @Override
   public void commit(IndexCheckpoints checkpoints) throws IOException {
-    writer.setLiveCommitData(Map.of(CHECKPOINTS_KEY, checkpoints.encode()).entrySet());
-    writer.commit();
+    try {
+      writer.setLiveCommitData(Map.of(CHECKPOINTS_KEY, checkpoints.encode()).entrySet());
+      writer.commit();
+    } catch (IOException | RuntimeException e) {
+      commitFailure = e;
+      throw new IOException("Failed to commit the search index", e);
+    }
   }
 
   @Override
-  public boolean isOpen() {
-    return writer.isOpen();
+  public Optional<Throwable> writeFailure() {
+    Throwable tragedy = writer.getTragicException();
+    return Optional.ofNullable(tragedy == null ? commitFailure : tragedy);
+  }
+
+  @Override
+  public void verify(boolean includeUnchanged) throws IOException {
+    verifier.verify(includeUnchanged);
   }
 
   @Override
   public long messageCount() {
-    return writer.getDocStats().numDocs;
+    return writer.isOpen() ? writer.getDocStats().numDocs : 0;
   }
 
   @Override
@@ -261,15 +292,13 @@ final class LuceneIndex implements SearchIndex {
     try (Stream<Path> files = Files.list(folder)) {
       return files.mapToLong(file -> file.toFile().length()).sum();
     } catch (IOException e) {
-      return 0; // the directory is missing; the next search reports that
+      return 0; // the directory is missing
     }
   }
 
   /** Discards uncommitted writes. They are indexed again from the store. */
   @Override
   public void close() throws IOException {
-    searchers.close();
-    writer.rollback();
-    directory.close();
+    IOUtils.close(searchers, writer::rollback, directory);
   }
 }

@@ -2,20 +2,15 @@ package io.kodama.feature.search.index.lucene;
 
 import io.kodama.feature.search.index.IndexDirectory;
 import io.kodama.feature.search.index.SearchIndex;
-import java.io.EOFException;
-import java.io.FileNotFoundException;
+import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.apache.lucene.index.CorruptIndexException;
-import org.apache.lucene.index.IndexFormatTooOldException;
-import org.slf4j.LoggerFactory;
 
 /** Stores each index in a subdirectory that is named after its format and generation. */
 public final class LuceneIndexDirectory implements IndexDirectory {
@@ -67,30 +62,16 @@ public final class LuceneIndexDirectory implements IndexDirectory {
 
   @Override
   public SearchIndex open(long generation) throws IOException {
-    Path folder = Files.createDirectories(folder(generation));
     try {
-      return LuceneIndex.open(folder);
-    } catch (CorruptIndexException
-        | IndexFormatTooOldException
-        | EOFException
-        | FileNotFoundException
-        | NoSuchFileException e) {
-      LoggerFactory.getLogger(LuceneIndexDirectory.class)
-          .warn("Rebuilding the damaged search index in {}: {}", folder, e.getMessage());
-      delete(generation);
-      return LuceneIndex.open(folder);
+      return LuceneIndex.open(folder(generation));
+    } catch (IOException | RuntimeException e) {
+      throw IndexVerifier.classify(folder(generation), e);
     }
   }
 
   @Override
   public void delete(long generation) throws IOException {
-    Path folder = folder(generation);
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-      for (Path file : files) {
-        Files.delete(file);
-      }
-    }
-    Files.delete(folder);
+    FileTree.delete(folder(generation));
   }
 
   private Path folder(long generation) {

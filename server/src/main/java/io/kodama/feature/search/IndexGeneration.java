@@ -1,0 +1,46 @@
+package io.kodama.feature.search;
+
+import io.kodama.feature.search.index.SearchIndex;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An open index and its indexer. */
+record IndexGeneration(long number, SearchIndex index, SearchIndexer indexer) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(IndexGeneration.class);
+
+  boolean isWritable() {
+    return index.writeFailure().isEmpty();
+  }
+
+  /**
+   * Runs the indexer, and returns whether it has more work. A failed write is not thrown, because
+   * {@link SearchIndex#writeFailure} reports it.
+   */
+  boolean update() {
+    try {
+      return isWritable() && indexer.runOnce();
+    } catch (RuntimeException e) {
+      if (isWritable()) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  void commitAndClose() {
+    indexer.close();
+    close();
+  }
+
+  /** Discards uncommitted writes. */
+  void close() {
+    indexer.stop();
+    try {
+      index.close();
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("Failed to close the search index", e);
+    }
+  }
+}
