@@ -115,7 +115,11 @@ public final class MessageChangeService {
           case Change.React react -> react.on();
           case Change.Pin pin -> pin.on();
           case Change.Response response -> response.choices() != 0;
-          case Change.Delete _, Change.ClosePoll _, Change.SetLinks _, Change.RemoveLinks _ ->
+          case Change.Delete _,
+              Change.ClosePoll _,
+              Change.SetLinks _,
+              Change.UpdateFile _,
+              Change.RemoveLinks _ ->
               false;
         };
     if (addsContent && rules.of(room).blocked()) {

@@ -3,6 +3,7 @@ package io.kodama.core.store;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
+import io.kodama.model.Attachment;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras.StreamState;
@@ -69,6 +70,7 @@ public final class MessageChangeRules {
       case Change.ClosePoll() -> MessageExtrasRules.closePoll(message, request);
       case Change.SetLinks links -> MessageExtrasRules.setLinks(message, links);
       case Change.RemoveLinks() -> MessageExtrasRules.removeLinks(message, request.userId());
+      case Change.UpdateFile(Attachment file) -> updateFile(message, file);
       case Change.Delete() -> delete(message, request);
       case Change.React(String reaction, boolean on) when on == reacted ->
           on && message.isDeleted() ? rejected(RejectionReason.DELETED) : new Verdict.Unchanged();
@@ -80,6 +82,16 @@ public final class MessageChangeRules {
               ? new Verdict.Unchanged()
               : new Verdict.Changed(message.pinned(null));
     };
+  }
+
+  private static Verdict updateFile(Message message, Attachment updated) {
+    List<Attachment> files =
+        message.files().stream()
+            .map(file -> file.fileId().equals(updated.fileId()) ? updated : file)
+            .toList();
+    return files.equals(message.files())
+        ? new Verdict.Unchanged()
+        : new Verdict.Changed(message.with(files));
   }
 
   private static Verdict edit(

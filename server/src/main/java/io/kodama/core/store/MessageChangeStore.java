@@ -1,5 +1,6 @@
 package io.kodama.core.store;
 
+import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
@@ -128,6 +129,12 @@ public interface MessageChangeStore {
 
     /** Removes the link previews permanently. */
     record RemoveLinks() implements Change {}
+
+    /**
+     * Replaces the metadata of one of the message's files. The server requests it, so no rights are
+     * checked.
+     */
+    record UpdateFile(Attachment file) implements Change {}
   }
 
   /**

@@ -67,6 +67,7 @@ public final class AttachmentsFeature implements Feature {
     ThumbnailGenerator previews =
         new ThumbnailGenerator(core.config().get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
+    ThumbnailQueue.start(core, blobs);
     FileReceiver receiver =
         new FileReceiver(
             blobs,

@@ -9,7 +9,6 @@ import io.kodama.feature.attachments.FileStore.DownloadableFile;
 import io.kodama.model.FileId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.Blob;
-import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.media.ContentType;
 import io.kodama.platform.media.FileName;
 import java.io.IOException;
@@ -46,14 +45,16 @@ public record FileDownloads(AttachmentServices files) {
   /** Responds with a file that the reader may see, or throws 404. */
   public ApiResponse serve(ApiRequest request, FileId file, UserId reader) {
     DownloadableFile found = files.store().find(file, reader).orElseThrow(FileRoutes::notFound);
-    BlobStore blobStore = files.storage().orElseThrow(FileRoutes::notFound).blobs();
+    AttachmentServices.Storage storage = files.storage().orElseThrow(FileRoutes::notFound);
     Long thumbnailWidth = request.queryNumber("preview");
     try {
       Blob source =
           (thumbnailWidth == null
-                  ? blobStore.find(file)
-                  : blobStore.findThumbnail(
-                      file, (int) Math.min(thumbnailWidth, Integer.MAX_VALUE)))
+                  ? storage.blobs().find(file)
+                  : storage
+                      .receiver()
+                      .thumbnails()
+                      .find(found.file(), (int) Math.min(thumbnailWidth, Integer.MAX_VALUE)))
               .orElseThrow(FileRoutes::notFound);
       String type = thumbnailWidth == null ? found.file().contentType() : THUMBNAIL_TYPE;
       return redirect(request, source, type, found)

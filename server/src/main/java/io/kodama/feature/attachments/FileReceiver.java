@@ -41,7 +41,7 @@ public final class FileReceiver {
    * Space that is kept free, because the database may share the disk and messages take priority
    * over files.
    */
-  private static final long RESERVE_BYTES = 512L << 20;
+  static final long RESERVE_BYTES = 512L << 20;
 
   /** A larger file takes long enough to arrive that the thumbnail generator can warm up. */
   private static final long WARM_UP_THRESHOLD_BYTES = 256L << 10;
@@ -50,6 +50,7 @@ public final class FileReceiver {
   private final FileStore store;
   private final StorageQuotas quotas;
   private final ThumbnailService previewService;
+  private final ThumbnailRepair thumbnails;
   private final LongSupplier ids;
   private final InstantSource clock;
   private final BufferPool buffers = new BufferPool();
@@ -74,6 +75,11 @@ public final class FileReceiver {
     this.previewService = new ThumbnailService(blobStore, previews);
     this.ids = ids;
     this.clock = clock;
+    this.thumbnails = new ThumbnailRepair(previewService, store, clock);
+  }
+
+  ThumbnailRepair thumbnails() {
+    return thumbnails;
   }
 
   /**
@@ -244,6 +250,9 @@ public final class FileReceiver {
             incoming.sender(),
             ByteBuffer.wrap(storedDigest).asReadOnlyBuffer(),
             clock.instant().truncatedTo(ChronoUnit.MILLIS)));
+    if (media.needsRetry()) {
+      thumbnails.retryLater(id);
+    }
     return file;
   }
 

@@ -2,6 +2,7 @@ package io.kodama.feature.attachments;
 
 import io.kodama.model.Attachment.Dimensions;
 import io.kodama.model.FileId;
+import io.kodama.platform.blob.Blob;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.image.ImageSize;
 import io.kodama.platform.image.ThumbnailGenerator;
@@ -10,6 +11,8 @@ import io.kodama.platform.media.FileName;
 import io.kodama.platform.media.HeifImage;
 import io.kodama.platform.media.VideoMetadata;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -19,12 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Extracts display metadata from files and generates their thumbnails. Thread-safe and blocking.
  */
 record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
 
+  private static final Logger LOG = LoggerFactory.getLogger(ThumbnailService.class);
   private static final String PDF_TYPE = "application/pdf";
 
   /**
@@ -47,8 +53,15 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
    * @param shape null for a file without dimensions
    * @param durationMs null for a file that is not audio or video
    * @param previews the widths of the thumbnails in the blob store
+   * @param needsRetry whether the thumbnails failed for a reason that may be temporary
    */
-  record MediaInfo(@Nullable Dimensions shape, @Nullable Long durationMs, List<Integer> previews) {}
+  record MediaInfo(
+      @Nullable Dimensions shape,
+      @Nullable Long durationMs,
+      List<Integer> previews,
+      boolean needsRetry) {
+    static final MediaInfo NONE = new MediaInfo(null, null, List.of(), false);
+  }
 
   /**
    * Inspects a file and stores its thumbnails.
@@ -61,18 +74,13 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
       return new MediaInfo(
           video.width() == 0 ? null : new Dimensions(video.width(), video.height()),
           video.durationMs() == 0 ? null : video.durationMs(),
-          List.of());
+          List.of(),
+          false);
     }
     if (type.equals(PDF_TYPE)) {
-      Optional<ImageSize> page = generateThumbnails(id, draft, ThumbnailGenerator.WIDTHS);
-      return new MediaInfo(
-          page.map(ThumbnailService::toShape).orElse(null),
-          null,
-          page.isPresent() ? ThumbnailGenerator.WIDTHS : List.of());
+      return withThumbnails(id, draft, null, ThumbnailGenerator.WIDTHS);
     }
-    return ContentType.isImage(type)
-        ? inspectImage(id, draft)
-        : new MediaInfo(null, null, List.of());
+    return ContentType.isImage(type) ? inspectImage(id, draft) : MediaInfo.NONE;
   }
 
   private MediaInfo inspectImage(FileId id, Path draft) throws IOException {
@@ -83,15 +91,70 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
             : HeifImage.size(draft).map(size -> new Dimensions(size.width(), size.height()));
     Dimensions shape = dimensions.or(() -> heifDimensions).orElse(null);
     if (shape == null) {
-      return new MediaInfo(null, null, List.of());
+      return MediaInfo.NONE;
     }
     // Not every browser displays HEIF, so such images also get a full-size rendition.
     List<Integer> widths =
         ThumbnailGenerator.WIDTHS.stream()
             .filter(width -> width < shape.width() || heifDimensions.isPresent())
             .toList();
-    boolean generated = !widths.isEmpty() && generateThumbnails(id, draft, widths).isPresent();
-    return new MediaInfo(shape, null, generated ? widths : List.of());
+    return widths.isEmpty()
+        ? new MediaInfo(shape, null, widths, false)
+        : withThumbnails(id, draft, shape, widths);
+  }
+
+  private MediaInfo withThumbnails(
+      FileId id, Path file, @Nullable Dimensions shape, List<Integer> widths) {
+    try {
+      return generateThumbnails(id, file, widths)
+          .map(size -> new MediaInfo(shape == null ? toShape(size) : shape, null, widths, false))
+          .orElseGet(() -> new MediaInfo(shape, null, List.of(), false));
+    } catch (IOException e) {
+      return failed(id, shape, e);
+    }
+  }
+
+  private static MediaInfo failed(FileId id, @Nullable Dimensions shape, IOException cause) {
+    LOG.warn("Failed to generate the thumbnails of file {}: {}", id, cause.toString());
+    return new MediaInfo(
+        shape, null, List.of(), !(cause instanceof ThumbnailGenerator.TooLargeException));
+  }
+
+  /** Generates the thumbnails of a stored file again. */
+  MediaInfo regenerate(FileId id, String type) {
+    try {
+      Blob original = blobStore.find(id).orElse(null);
+      if (original == null) {
+        return MediaInfo.NONE;
+      }
+      MediaInfo media =
+          original instanceof Blob.Local local
+              ? inspect(id, local.path(), type)
+              : inspectCopy(id, original, type);
+      if (blobStore.find(id).isEmpty()) {
+        blobStore.delete(id); // purged meanwhile, so nothing else would delete the new thumbnails
+        return MediaInfo.NONE;
+      }
+      return media;
+    } catch (IOException e) {
+      return failed(id, null, e);
+    }
+  }
+
+  private MediaInfo inspectCopy(FileId id, Blob original, String type) throws IOException {
+    if (blobStore.freeBytes() - original.size() < FileReceiver.RESERVE_BYTES) {
+      throw new IOException("the disk has no space for a temporary copy");
+    }
+    Path copy = blobStore.createTempFile();
+    try {
+      try (InputStream in = original.read(0, original.size());
+          OutputStream out = blobStore.openTempFile(copy)) {
+        in.transferTo(out);
+      }
+      return inspect(id, copy, type);
+    } finally {
+      Files.deleteIfExists(copy);
+    }
   }
 
   private static Dimensions toShape(ImageSize size) {

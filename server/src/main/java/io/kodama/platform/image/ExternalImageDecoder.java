@@ -26,7 +26,8 @@ final class ExternalImageDecoder {
   private static final Set<String> BRANDS =
       Set.of("heic", "heix", "heim", "heis", "hevc", "hevx", "mif1", "msf1", "avif", "avis");
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+  /** Applies only if the server has died. Its own timeout is shorter, and causes a retry. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** Enough for 50 million pixels. */
   private static final List<String> RESOURCE_LIMITS =

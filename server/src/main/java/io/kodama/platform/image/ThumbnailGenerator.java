@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Generates thumbnails of uploaded images and of the first page of PDFs in a child process, which a
- * malicious file may crash. The process runs while there is work and handles one file at a time. A
- * file that would wait too long gets no thumbnail. Thread-safe; blocks.
+ * malicious file may crash. The process runs while there is work and handles one file at a time.
+ * Thread-safe; blocks.
  */
 public final class ThumbnailGenerator implements AutoCloseable {
 
@@ -37,6 +37,18 @@ public final class ThumbnailGenerator implements AutoCloseable {
   /** How long the process stays alive without work. */
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
+  /** The exit status of {@code -XX:+ExitOnOutOfMemoryError}. */
+  private static final int OUT_OF_MEMORY = 3;
+
+  /** The image needs more memory than the process has, so a retry would fail too. */
+  public static final class TooLargeException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    TooLargeException() {
+      super("the thumbnail process ran out of memory");
+    }
+  }
+
   private final List<String> decoders;
   private final Duration timeout;
   private final Semaphore permit = new Semaphore(1, true);
@@ -50,7 +62,7 @@ public final class ThumbnailGenerator implements AutoCloseable {
     this(decoders, TIMEOUT);
   }
 
-  ThumbnailGenerator(List<String> decoders, Duration timeout) {
+  public ThumbnailGenerator(List<String> decoders, Duration timeout) {
     this.decoders = List.copyOf(decoders);
     this.timeout = timeout;
   }
@@ -59,32 +71,51 @@ public final class ThumbnailGenerator implements AutoCloseable {
    * @param targets the output files by width, widest first; they must exist and be empty
    * @return the size of the image from which the widest thumbnail was generated; empty unless all
    *     were generated, in which case the content of the targets is undefined
+   * @throws IOException if the process is busy, times out or crashes
    */
-  public Optional<ImageSize> generate(Path image, SequencedMap<Integer, Path> targets) {
+  public Optional<ImageSize> generate(Path image, SequencedMap<Integer, Path> targets)
+      throws IOException {
     try {
       if (!permit.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        return Optional.empty();
+        throw new IOException(
+            "timed out after %d s of waiting for other files".formatted(timeout.toSeconds()));
+      }
+      try {
+        return generateInTime(ensureRunning(), image, targets);
+      } catch (IOException | InterruptedException e) {
+        stop();
+        throw e;
+      } finally {
+        release();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Optional.empty();
+      throw new IOException("interrupted", e);
     }
+  }
+
+  private Optional<ImageSize> generateInTime(
+      ThumbnailWorker current, Path image, SequencedMap<Integer, Path> targets)
+      throws IOException, InterruptedException {
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    // On timeout the process is killed, which also ends the blocking calls below.
+    Thread watchdog = Thread.ofVirtual().start(() -> killAfter(timeout, current));
     try {
-      ThumbnailWorker current = ensureRunning();
-      // On timeout the process is killed, which also ends the blocking read below.
-      Thread watchdog = Thread.ofVirtual().start(() -> killAfter(timeout, current));
-      try {
-        return current.generate(image, targets);
-      } finally {
-        watchdog.interrupt();
+      Optional<ImageSize> size = current.generate(image, targets);
+      if (System.nanoTime() - deadlineNanos < 0) {
+        return size;
       }
     } catch (IOException e) {
-      LOG.info("Failed to generate a thumbnail: {}", e.toString());
-      stop();
-      return Optional.empty();
+      int status = current.process().waitFor();
+      if (System.nanoTime() - deadlineNanos < 0) {
+        throw status == OUT_OF_MEMORY
+            ? new TooLargeException()
+            : new IOException("the thumbnail process exited with status " + status, e);
+      }
     } finally {
-      release();
+      watchdog.interrupt();
     }
+    throw new IOException("timed out after %d s".formatted(timeout.toSeconds()));
   }
 
   /**

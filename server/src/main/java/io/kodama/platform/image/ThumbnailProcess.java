@@ -77,7 +77,7 @@ final class ThumbnailProcess {
       // Scale from the previous result: targets are requested from widest to narrowest.
       read = read.map(pixels -> pixels.scaleToWidth(maxWidth));
       if (read.isPresent()) {
-        write(read.get().toJpeg(), target);
+        write(JpegChecksum.addTo(read.get().toJpeg()), target);
       }
       out.writeBoolean(read.isPresent());
     }

@@ -235,6 +235,25 @@ public abstract class ChangeStoreContractTest {
   }
 
   @Test
+  void shouldUpdateAFileOnceWithoutMarkingTheMessageAsEdited() {
+    FileId id = file("a.pdf");
+    send("Plan", id);
+    var update =
+        new Change.UpdateFile(
+            new Attachment(id, "a.pdf", "text/plain", 4, null, null, List.of(360)));
+
+    Message updated = change(1, ann, update);
+
+    assertThat(updated.files()).containsExactly(update.file());
+    assertThat(updated.revision().rev()).isOne();
+    assertThat(updated.revision().editedAt()).isNull();
+    assertThat(change(1, ann, update)).isEqualTo(updated);
+    assertThat(history().messages()).containsExactly(updated);
+    Message deleted = change(1, ann, new Change.Delete());
+    assertThat(change(1, ann, update)).isEqualTo(deleted);
+  }
+
+  @Test
   void shouldKeepFilesWhenTextIsRemoved() {
     String name = "plan.txt";
     send("Here it is, @user" + bob.value(), file(name));

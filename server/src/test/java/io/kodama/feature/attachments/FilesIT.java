@@ -107,7 +107,7 @@ public class FilesIT {
     }
   }
 
-  private static byte[] createImage(int width, int height) throws IOException {
+  static byte[] createImage(int width, int height) throws IOException {
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB), "png", png);
     return png.toByteArray();

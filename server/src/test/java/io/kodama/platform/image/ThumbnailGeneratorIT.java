@@ -3,6 +3,7 @@ package io.kodama.platform.image;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
@@ -139,8 +140,7 @@ class ThumbnailGeneratorIT {
       try (PDPageContentStream content = new PDPageContentStream(document, document.getPage(0))) {
         content.drawForm((PDFormXObject) resources.getXObject(COSName.getPDFName("X")));
       }
-      assertThat(render(save(document))).isEmpty();
-
+      assertThatThrownBy(() -> render(save(document))).hasMessage("timed out after 1 s");
       previews.close();
       previews = new ThumbnailGenerator(List.of(), TIMEOUT);
       assertThat(render(good)).isPresent();

@@ -43,6 +43,7 @@ public final class ChangeBatch {
   private static final Sql WRITE_MESSAGES =
       Sql.combine(Sql.of("update_room_revs"), Sql.of("upsert_changes"));
   private static final Sql SET_PINNING_USERS = Sql.of("set_pinning_users");
+  private static final Sql UPDATE_FILES = Sql.of("update_files");
   private static final Sql COMMIT = Sql.of("commit");
   private static final Sql READ =
       Sql.combine(
@@ -75,6 +76,7 @@ public final class ChangeBatch {
   private final Map<MessageRowKey, Message> changed = new LinkedHashMap<>();
   private final Map<MessageRowKey, UserId> pinningUsers = new HashMap<>();
   private final Set<MessageRowKey> rewritten = new HashSet<>();
+  private final Set<MessageRowKey> withUpdatedFiles = new HashSet<>();
 
   /**
    * Creates a batch without edits.
@@ -161,6 +163,8 @@ public final class ChangeBatch {
         recordChange(message, state);
         if (request.change() instanceof Change.Pin) {
           pinningUsers.put(position, request.userId());
+        } else if (request.change() instanceof Change.UpdateFile) {
+          withUpdatedFiles.add(position);
         }
         responses.record(request, state);
         reactions.record(request, rev);
@@ -291,6 +295,14 @@ public final class ChangeBatch {
       MessageRowKey.bind(
               SET_PINNING_USERS.on(connection), "room_ids", "seqs", pinningUsers.keySet())
           .setLongs("user_ids", pinningUsers.values(), UserId::value)
+          .run();
+    }
+    if (!withUpdatedFiles.isEmpty()) {
+      MessageRowKey.bind(UPDATE_FILES.on(connection), "room_ids", "seqs", withUpdatedFiles)
+          .setTexts(
+              "files",
+              withUpdatedFiles.stream().map(changed::get).toList(),
+              m -> AttachmentColumns.write(m.files()))
           .run();
     }
     mentionResolver.writeGroupRecipients(connection);

@@ -28,6 +28,11 @@ ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, edited_at = exclude
   deleted = excluded.deleted, reactions = excluded.reactions, quote_seq = excluded.quote_seq, quiet = excluded.quiet,
   mentions = excluded.mentions, replies = excluded.replies, buttons = excluded.buttons, extras = excluded.extras
 
+-- name: update_files
+UPDATE message_changes c SET files = d.files::jsonb
+FROM unnest(:room_ids::bigint[], :seqs::bigint[], :files::text[]) AS d (room_id, seq, files)
+WHERE c.room_id = d.room_id AND c.seq = d.seq
+
 -- name: update_contents
 UPDATE messages m SET message_type = d.message_type, content = d.content
 FROM unnest(:text_rooms::bigint[], :text_seqs::bigint[], :types::text[], :contents::text[])
