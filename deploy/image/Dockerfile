@@ -40,7 +40,7 @@ COPY --from=server /opt/kodama/lib /opt/kodama/lib
 COPY --from=server /opt/kodama/cassandra /opt/kodama/cassandra
 COPY --from=server /manual /usr/share/doc/kodama
 COPY --from=server /opt/kodama/kodama /opt/kodama/jvm-options /opt/kodama/
-COPY --from=server /opt/kodama/kodama.jar /opt/kodama/kodama.aot /opt/kodama/
+COPY --from=server /opt/kodama/kodama.jar /opt/kodama/kodama.aot /opt/kodama/kodama.aot.sums /opt/kodama/
 ENV PATH=/opt/kodama:/usr/bin KODAMA_DATA_DIR=/data KODAMA_LOG_FORMAT=json
 USER 10001:10001
 WORKDIR /data

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,30 @@ class LauncherTest {
         .startsWith("HOME=/")
         .contains(" LC_ALL=C.UTF-8 ")
         .endsWith("-jar " + folder + "/server/target/kodama.jar run --port 8080\n");
+  }
+
+  /** Runs a small program on the real JVM. */
+  @Test
+  @Tag("system")
+  void shouldRecreateDamagedClassArchive() throws Exception {
+    Path jar = folder.resolve("server/target/kodama.jar");
+    SampleJar.write(jar);
+    Files.setLastModifiedTime(jar, FileTime.from(BUILT));
+    file("java/bin/java", "#!/bin/sh\nexec '" + SampleJar.JAVA + "' \"$@\"\n", BUILT);
+    Path archive = jar.resolveSibling("kodama.jsa");
+    run(List.of(), "run");
+    FileTime created = Files.getLastModifiedTime(archive);
+    run(List.of(), "run");
+    assertThat(Files.getLastModifiedTime(archive))
+        .as("an intact archive is kept")
+        .isEqualTo(created);
+
+    for (byte[] damaged : SampleJar.damagedCopies(archive)) {
+      Files.delete(archive);
+      Files.write(archive, damaged);
+      assertThat(run(List.of(), "run")).isEqualTo(new ScriptResult(0, "started\n", ""));
+      assertThat(Files.readAllBytes(archive)).isNotEqualTo(damaged);
+    }
   }
 
   @Test
