@@ -100,6 +100,7 @@ final class EmbeddedComposition implements ServerPorts {
     try {
       EmbeddedPostgres postgres = startPostgres(config.dataDir());
       lifecycle.onStop("PostgreSQL", postgres::close);
+      jobs.schedule(EmbeddedPostgres.MAINTENANCE, postgres::maintain);
       LongSupplier ids = new IdGenerator(NodeNumber.fixed(0), clock);
       CoreStores stores =
           DatabaseStartup.open(

@@ -1,5 +1,6 @@
 package io.kodama.platform.db.embedded;
 
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.Backoff;
 import java.io.IOException;
@@ -29,6 +30,14 @@ import org.slf4j.LoggerFactory;
 public final class EmbeddedPostgres implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPostgres.class);
+  public static final Job MAINTENANCE =
+      Job.of(
+          "postgres-maintenance",
+          Duration.ofSeconds(30),
+          "Rotates the log of the embedded PostgreSQL and verifies its programs",
+          Job.Option.DELAYED);
+
+  private static final Duration PROGRAM_CHECK_INTERVAL = Duration.ofMinutes(10);
   private static final int MAX_PORT_ATTEMPTS = 3;
   private static final Duration INITIAL_RETRY_DELAY = Duration.ofMillis(200);
   private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(10);
@@ -47,6 +56,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
   private final int port;
   private final CountDownLatch closing = new CountDownLatch(1);
   private PostgresProcess process;
+  private long lastProgramCheckNanos = System.nanoTime();
 
   private EmbeddedPostgres(
       PostgresDirectory folder,
@@ -148,6 +158,23 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
   }
 
+  /** One run of {@link #MAINTENANCE}. */
+  public synchronized void maintain() throws IOException {
+    if (closing.getCount() == 0) {
+      return;
+    }
+    PostgresLog.rotate(folder.path().resolve("postgres.log"));
+    if (System.nanoTime() - lastProgramCheckNanos > PROGRAM_CHECK_INTERVAL.toNanos()) {
+      repairPrograms();
+    }
+  }
+
+  /** Safe while PostgreSQL runs: its processes keep the files that they have loaded. */
+  synchronized void repairPrograms() throws IOException {
+    PostgresBinaries.unpack(folder.path());
+    lastProgramCheckNanos = System.nanoTime();
+  }
+
   private synchronized PostgresProcess current() {
     return process;
   }
@@ -183,6 +210,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
     try {
       process.stop();
       OrphanedPostgres.terminate(folder.data());
+      repairPrograms();
+      folder.repair(bin);
       process = PostgresProcess.start(folder.path(), bin, commandPrefix, port, settings);
       folder.restoreLogOwnership();
       return true;

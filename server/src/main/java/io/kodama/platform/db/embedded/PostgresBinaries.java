@@ -6,7 +6,6 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
@@ -25,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Extracts the PostgreSQL binaries for this platform from the class path, once. */
+/**
+ * Extracts the PostgreSQL binaries for this platform from the class path, and again if they are
+ * damaged.
+ */
 final class PostgresBinaries {
 
   /** The archive in a backup, for later releases whose PostgreSQL cannot read the data. */
@@ -34,9 +35,6 @@ final class PostgresBinaries {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresBinaries.class);
   private static final String DIRECTORY_PREFIX = "programs-";
   private static final Pattern VERSION = Pattern.compile("\\) (\\d+)");
-
-  /** Records an installation's total size, which reveals a missing or truncated file. */
-  private static final String SIZE_FILE = "size";
 
   private PostgresBinaries() {}
 
@@ -71,8 +69,11 @@ final class PostgresBinaries {
   private static Path install(InputStream archive, Path folder, @Nullable Path cache)
       throws IOException {
     Path installation = folder.resolve(DIRECTORY_PREFIX + archive.available());
-    String recordedSize = DatabaseFiles.read(installation.resolve(SIZE_FILE));
-    if (recordedSize.isEmpty() || !recordedSize.equals(totalSize(installation))) {
+    if (!DirectoryChecksum.matches(installation)) {
+      if (Files.exists(installation)) {
+        LOG.info(
+            "Reinstalling {}, because its checksum is missing or does not match", installation);
+      }
       Path temporary = folder.resolve(DIRECTORY_PREFIX + "unpacking");
       FileTree.delete(temporary);
       if (cache == null) {
@@ -80,32 +81,24 @@ final class PostgresBinaries {
       } else {
         FileTree.copy(extractToCache(archive, cache), temporary);
       }
-      Files.writeString(temporary.resolve(SIZE_FILE), totalSize(temporary));
+
       FileTree.delete(installation);
       Files.move(temporary, installation, StandardCopyOption.ATOMIC_MOVE);
     }
     return installation.resolve("bin");
   }
 
-  /** Counts a symbolic link as its target, because a copy may have replaced it with that. */
-  private static String totalSize(Path installation) throws IOException {
-    try (Stream<Path> files =
-        Files.find(
-            installation,
-            Integer.MAX_VALUE,
-            (file, attributes) -> !attributes.isDirectory() && !file.endsWith(SIZE_FILE),
-            FileVisitOption.FOLLOW_LINKS)) {
-      return String.valueOf(files.mapToLong(file -> file.toFile().length()).sum());
-    }
-  }
-
   /**
    * Returns the extracted archive in the cache. Among concurrent writers, the first to finish wins.
    */
   private static Path extractToCache(InputStream archive, Path cache) throws IOException {
-    Path installation = cache.resolve(DIRECTORY_PREFIX + archive.available());
-    if (Files.isDirectory(installation)) {
-      return installation;
+    // Releases up to 0.3.0 may be using an entry without this prefix, which has no checksum.
+    Path installation = cache.resolve("verified-" + DIRECTORY_PREFIX + archive.available());
+    if (Files.exists(installation)) {
+      if (DirectoryChecksum.matches(installation)) {
+        return installation;
+      }
+      FileTree.delete(installation);
     }
     Path temporary = cache.resolve("unpacking-" + UUID.randomUUID());
     try {
@@ -197,6 +190,7 @@ final class PostgresBinaries {
         write(tar, entry, path);
       }
     }
+    DirectoryChecksum.write(target);
   }
 
   private static void write(TarArchiveInputStream tar, TarArchiveEntry entry, Path path)

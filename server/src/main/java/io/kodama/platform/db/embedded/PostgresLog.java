@@ -6,9 +6,11 @@ import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /**
  * The lines that one run of a PostgreSQL program wrote to a log file that other runs share.
@@ -23,6 +25,24 @@ record PostgresLog(Path file, long startOffset) {
   /** Captures a line's severity and text, after any prefix. */
   private static final Pattern LINE =
       Pattern.compile("(?:.*? )?(FATAL|PANIC|ERROR|error|DETAIL|detail): +(.*)");
+
+  private static final long ROTATION_BYTES = 16L << 20;
+
+  /**
+   * Moves the content of a large log to {@code FILE.1}. Copies and truncates, because PostgreSQL
+   * keeps the file open.
+   */
+  static void rotate(Path file) throws IOException {
+    if (file.toFile().length() > ROTATION_BYTES) {
+      try {
+        Files.copy(file, Path.of(file + ".1"), StandardCopyOption.REPLACE_EXISTING);
+      } catch (IOException e) {
+        LoggerFactory.getLogger(PostgresLog.class)
+            .warn("Discarding {}, because it cannot be copied: {}", file, e.toString());
+      }
+      Files.write(file, new byte[0]);
+    }
+  }
 
   /** Returns the log of a run that starts now. */
   static PostgresLog of(Path file) throws IOException {
@@ -53,7 +73,7 @@ record PostgresLog(Path file, long startOffset) {
         : "";
   }
 
-  private List<String> lines() {
+  List<String> lines() {
     try (SeekableByteChannel channel = Files.newByteChannel(file)) {
       byte[] written =
           Channels.newInputStream(channel.position(Math.min(startOffset, channel.size())))

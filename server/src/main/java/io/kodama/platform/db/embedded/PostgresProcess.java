@@ -1,9 +1,7 @@
 package io.kodama.platform.db.embedded;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +22,8 @@ import org.slf4j.LoggerFactory;
 final class PostgresProcess {
 
   private static final Logger LOG = LoggerFactory.getLogger(PostgresProcess.class);
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
-  private static final long MAX_LOG_BYTES = 16L << 20;
 
   /** macOS has no setsid command, but it has Perl. */
   static final String SUPERVISOR_SCRIPT =
@@ -69,9 +65,7 @@ final class PostgresProcess {
       throws IOException {
     Path data = folder.resolve("data");
     Path file = folder.resolve("postgres.log");
-    if (Files.exists(file) && Files.size(file) > MAX_LOG_BYTES) {
-      Files.move(file, folder.resolve("postgres.log.1"), StandardCopyOption.REPLACE_EXISTING);
-    }
+    PostgresLog.rotate(file);
     PostgresLog log = PostgresLog.of(file);
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", SUPERVISOR_SCRIPT, "kodama-postgres"));
@@ -130,8 +124,8 @@ final class PostgresProcess {
   }
 
   private void awaitReady(Path pidFile, int port, PostgresLog log) throws IOException {
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-    while (System.nanoTime() - deadline < 0) {
+    StartupDeadline deadline = new StartupDeadline(log, System::nanoTime);
+    while (!deadline.hasExpired()) {
       if (!shell.isAlive()) {
         shell.getOutputStream().close();
         throw log.reportsPortInUse()
@@ -146,8 +140,8 @@ final class PostgresProcess {
     }
     stop();
     throw new IOException(
-        "it was not ready after %d s (%s)"
-            .formatted(START_TIMEOUT.toSeconds(), log.failureReason()));
+        "it was not ready, and made no progress for %d s (%s)"
+            .formatted(StartupDeadline.TIMEOUT.toSeconds(), log.failureReason()));
   }
 
   /** Waits until the server has exited for any reason. */

@@ -2,10 +2,13 @@ package io.kodama.platform.db.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +32,26 @@ class PostgresBinariesIT {
     assertThat(describe(first)).isEqualTo(describe(direct));
     assertThat(PostgresBinaries.majorVersion(bin)).isNotEmpty();
 
-    Files.createFile(cache.resolve(programs).resolve("marker"));
+    Path cached = FileTree.list(cache, "*").getFirst().resolve("bin/postgres");
+    Files.setLastModifiedTime(cached, FileTime.fromMillis(0));
+    Path program = PostgresBinaries.unpack(second, cache).resolve("postgres");
+    assertThat(Files.getLastModifiedTime(program).toMillis()).as("copied from the cache").isZero();
+
+    Files.setLastModifiedTime(program, FileTime.fromMillis(1000));
     PostgresBinaries.unpack(second, cache);
+    assertThat(Files.getLastModifiedTime(program).toMillis()).as("kept").isEqualTo(1000);
 
-    assertThat(second.resolve(programs).resolve("marker")).as("copied from the cache").exists();
-
-    Files.write(second.resolve(programs).resolve("bin/postgres"), new byte[100]);
+    Files.write(program, new byte[100]);
     assertThat(PostgresBinaries.majorVersion(PostgresBinaries.unpack(second, cache)))
         .as("reinstalled")
         .isNotEmpty();
+
+    for (Path corrupted : List.of(program, cached)) {
+      Files.write(corrupted, new byte[1], StandardOpenOption.WRITE);
+    }
+    PostgresBinaries.unpack(second, cache);
+    assertThat(Files.mismatch(program, direct.resolve(programs).resolve("bin/postgres")))
+        .isEqualTo(-1);
   }
 
   private static List<String> describe(Path folder) throws IOException {
