@@ -45,6 +45,10 @@ final class KeysCommand implements Callable<Integer> {
     Path path = Objects.requireNonNull(file);
     try {
       int keys = rotation.applyTo(path);
+      if (rotation == KeyRotation.USE && keys == 1) {
+        throw new StartupException(
+            "Nothing was changed: " + path + " has only one key. First run: keys add");
+      }
       var out = Objects.requireNonNull(spec).commandLine().getOut();
       out.println(
           switch (rotation) {

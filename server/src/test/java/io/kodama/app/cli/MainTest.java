@@ -41,6 +41,14 @@ class MainTest {
   }
 
   @Test
+  void shouldFailToSwitchKeysWithoutANewKey(@TempDir Path keys) {
+    String file = keys.resolve("keys.json").toString();
+    assertThat(execute("keys", "add", file)).isZero();
+    assertThat(execute("keys", "use", file)).isEqualTo(1);
+    assertThat(err.toString()).contains("only one key");
+  }
+
+  @Test
   void shouldPrintVersionAndCommit() {
     assertThat(execute("--version")).isZero();
 
