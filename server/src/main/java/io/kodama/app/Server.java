@@ -223,7 +223,7 @@ public final class Server implements AutoCloseable {
     return Optional.ofNullable(demo);
   }
 
-  JobRunner jobs() {
+  public JobRunner jobs() {
     return jobs;
   }
 

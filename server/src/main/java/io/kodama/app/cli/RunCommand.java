@@ -75,7 +75,7 @@ final class RunCommand implements Callable<Integer> {
     sighup.onReload(server::reload);
     logStartupInfo(config);
     announce(config, server, demoUsers);
-    SerialHeapSizer.start();
+    SerialHeapSizer.start(server.jobs());
     CarrierThreads.reduceAfterStartup();
     new CountDownLatch(1).await();
     return 0;

@@ -44,6 +44,11 @@ record SerialHeap(MemoryPoolMXBean eden, MemoryPoolMXBean old) implements Serial
   }
 
   @Override
+  public long committedBytes() {
+    return Runtime.getRuntime().totalMemory();
+  }
+
+  @Override
   public void collectAndExpand() {
     collect(85, 90);
   }

@@ -1,5 +1,7 @@
 package io.kodama.platform.runtime;
 
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
 
 /**
@@ -12,7 +14,12 @@ import java.time.Duration;
  */
 public final class SerialHeapSizer {
 
-  private static final Duration PERIOD = Duration.ofSeconds(2);
+  private static final Job JOB =
+      Job.of(
+          "heap-sizing",
+          Duration.ofSeconds(2),
+          "Resizes the Java heap for the current load",
+          Job.Option.DELAYED);
 
   /** The number of consecutive idle periods after which the heap shrinks. */
   static final int IDLE_PERIODS = 15;
@@ -31,6 +38,9 @@ public final class SerialHeapSizer {
   /** The old generation may grow by its live size plus this much between full collections. */
   private static final long GARBAGE_BYTES = 128 * MIB;
 
+  /** An idle heap shrinks again when it has grown by this much, as it does for a password hash. */
+  private static final long GROWTH_BYTES = 2 * MIB;
+
   /** The heap of the serial collector. */
   interface Heap {
     /** Returns the bytes allocated since the JVM started. */
@@ -39,6 +49,8 @@ public final class SerialHeapSizer {
     long youngCapacityBytes();
 
     long oldUsedBytes();
+
+    long committedBytes();
 
     /** Runs a full collection and enlarges the young generation. */
     void collectAndExpand();
@@ -57,6 +69,7 @@ public final class SerialHeapSizer {
   private Size size = Size.INITIAL;
   private long allocatedBytes;
   private long liveBytes;
+  private long committedBytes;
   private int idlePeriods;
 
   SerialHeapSizer(Heap heap) {
@@ -66,13 +79,13 @@ public final class SerialHeapSizer {
   }
 
   /** Sizes the heap until the process exits. Does nothing if the JVM uses another collector. */
-  public static void start() {
+  public static void start(JobRunner jobs) {
     SerialHeap.find()
         .map(SerialHeapSizer::new)
-        .ifPresent(sizer -> new PeriodicTask("heap sizing", PERIOD, sizer::adjust).startDelayed());
+        .ifPresent(sizer -> jobs.schedule(JOB, sizer::adjust));
   }
 
-  /** Call once per {@link #PERIOD}. */
+  /** Ends a period. */
   void adjust() {
     long allocated = heap.allocatedBytes() - allocatedBytes;
     allocatedBytes += allocated;
@@ -82,7 +95,8 @@ public final class SerialHeapSizer {
       if (heap.youngCapacityBytes() < SUFFICIENT_YOUNG_BYTES) {
         collect();
       }
-    } else if (idlePeriods == IDLE_PERIODS && size != Size.SHRUNK) {
+    } else if (idlePeriods == IDLE_PERIODS
+        && (size != Size.SHRUNK || heap.committedBytes() > committedBytes + GROWTH_BYTES)) {
       size = Size.SHRUNK;
       collect();
     } else if (heap.oldUsedBytes() > 2 * liveBytes + GARBAGE_BYTES) {
@@ -96,6 +110,7 @@ public final class SerialHeapSizer {
     } else {
       heap.collectAndShrink();
     }
+    committedBytes = heap.committedBytes();
     liveBytes = heap.oldUsedBytes();
   }
 }

@@ -247,7 +247,7 @@ class SearchServiceTest {
         new SearchIndexManager(
             new LuceneIndexDirectory(folder), store, new Metrics(), InstantSource.system())) {
       indexes.start(TestJobs.manual(new Metrics(), InstantSource.system()));
-      SearchService search = new SearchService(store, indexes::activeIndex);
+      SearchService search = new SearchService(store, indexes);
       Page duringRebuild = page(search, "nullpointer", Order.NEWEST);
 
       assertThat(texts(duringRebuild)).containsExactly("NullPointerException");

@@ -50,6 +50,15 @@ class SerialHeapSizerTest {
   }
 
   @Test
+  void shouldShrinkAgainAfterGrowthWithoutLoad() {
+    run(IDLE_PERIODS, IDLE);
+    heap.oldMib += 19;
+    run(1, LIGHT);
+    run(100, IDLE);
+    assertThat(heap.collections).containsExactly("shrink", "shrink");
+  }
+
+  @Test
   void shouldShrinkAgainAfterLoad() {
     run(IDLE_PERIODS, IDLE);
     run(1, BUSY);
@@ -109,6 +118,11 @@ class SerialHeapSizerTest {
     @Override
     public long oldUsedBytes() {
       return oldMib << 20;
+    }
+
+    @Override
+    public long committedBytes() {
+      return (youngMib + oldMib) << 20;
     }
 
     @Override
