@@ -7,6 +7,7 @@ import io.kodama.app.demo.DemoSettings;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.CarrierThreads;
 import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.SerialHeapSizer;
@@ -44,6 +45,12 @@ import picocli.CommandLine.Spec;
 final class RunCommand implements Callable<Integer> {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
+  private static final Job HEAP_SIZING =
+      Job.of(
+          "heap-sizing",
+          SerialHeapSizer.PERIOD,
+          "Resizes the Java heap for the current load",
+          Job.Option.DELAYED);
 
   @Option(
       names = "--demo",
@@ -75,7 +82,7 @@ final class RunCommand implements Callable<Integer> {
     sighup.onReload(server::reload);
     logStartupInfo(config);
     announce(config, server, demoUsers);
-    SerialHeapSizer.start(server.jobs());
+    SerialHeapSizer.create().ifPresent(sizer -> server.jobs().schedule(HEAP_SIZING, sizer::adjust));
     CarrierThreads.reduceAfterStartup();
     new CountDownLatch(1).await();
     return 0;

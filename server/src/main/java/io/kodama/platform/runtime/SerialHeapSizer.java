@@ -1,8 +1,7 @@
 package io.kodama.platform.runtime;
 
-import io.kodama.platform.jobs.Job;
-import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Sizes the heap of the serial collector for the current load, by requesting full collections.
@@ -14,12 +13,7 @@ import java.time.Duration;
  */
 public final class SerialHeapSizer {
 
-  private static final Job JOB =
-      Job.of(
-          "heap-sizing",
-          Duration.ofSeconds(2),
-          "Resizes the Java heap for the current load",
-          Job.Option.DELAYED);
+  public static final Duration PERIOD = Duration.ofSeconds(2);
 
   /** The number of consecutive idle periods after which the heap shrinks. */
   static final int IDLE_PERIODS = 15;
@@ -78,15 +72,13 @@ public final class SerialHeapSizer {
     liveBytes = heap.oldUsedBytes();
   }
 
-  /** Sizes the heap until the process exits. Does nothing if the JVM uses another collector. */
-  public static void start(JobRunner jobs) {
-    SerialHeap.find()
-        .map(SerialHeapSizer::new)
-        .ifPresent(sizer -> jobs.schedule(JOB, sizer::adjust));
+  /** Returns empty if the JVM uses another collector. */
+  public static Optional<SerialHeapSizer> create() {
+    return SerialHeap.find().map(SerialHeapSizer::new);
   }
 
-  /** Ends a period. */
-  void adjust() {
+  /** Call once per {@link #PERIOD}. */
+  public void adjust() {
     long allocated = heap.allocatedBytes() - allocatedBytes;
     allocatedBytes += allocated;
     idlePeriods = allocated < IDLE_BYTES ? Math.min(IDLE_PERIODS, idlePeriods + 1) : 0;
