@@ -21,6 +21,8 @@ public final class Fuzz {
   /** Seeds per property: 200 by default, 2,000 with {@code -Dlong}. */
   private static final int SEEDS = System.getProperty("long") == null ? 200 : 2_000;
 
+  private static final int PATTERNS = System.getProperty("long") == null ? 4 : 200;
+
   private static final long STACK_BYTES = 256 << 10;
   private static final long MAX_ALLOCATED_BYTES = 512L << 20;
   private static final Duration MAX_CPU_TIME = Duration.ofSeconds(10);
@@ -65,6 +67,22 @@ public final class Fuzz {
       String run = token.repeat(length / token.length());
       runCapped("'%s' repeated".formatted(token), () -> target.accept(run));
       runCapped("'%s' repeated in a text".formatted(token), () -> target.accept("a" + run + "b"));
+    }
+  }
+
+  /**
+   * Feeds the target seeded inputs that consist of a random start, a random pattern repeated to
+   * about {@code length} characters, and a random end.
+   */
+  public static void forEachPattern(List<String> tokens, int length, Target target) {
+    Random random = new Random(1);
+    for (int i = 0; i < PATTERNS; i++) {
+      String start = randomText(random, tokens, 2);
+      String pattern = pick(random, tokens) + randomText(random, tokens, 2);
+      String end = randomText(random, tokens, 2);
+      runCapped(
+          "'%s', '%s' repeated, '%s'".formatted(start, pattern, end),
+          () -> target.accept(start + pattern.repeat(length / pattern.length()) + end));
     }
   }
 

@@ -54,9 +54,8 @@ final class PreviewLoader implements AutoCloseable {
   private Optional<ByteBuffer> loadThumbnail(URI url) throws InterruptedException {
     try (ScratchFolder scratch =
         ScratchFolder.create(Path.of(System.getProperty("java.io.tmpdir")))) {
-      Path source =
-          Files.write(
-              scratch.path().resolve("source"), fetcher.fetch(url, WebFetcher.Kind.IMAGE).body());
+      Path source = scratch.path().resolve("source");
+      fetcher.saveImage(url, source);
       Path target = Files.createFile(scratch.path().resolve("thumbnail"));
       return ImageSize.of(source).isPresent()
               && thumbnails

@@ -1,12 +1,16 @@
 package io.kodama.feature.linkpreviews;
 
 import io.kodama.platform.outbound.EgressPolicy;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
@@ -23,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WebFetcher implements AutoCloseable {
   static final int MAX_REDIRECTS = 5;
+  private static final int BUFFER_BYTES = 16 * 1024;
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
   /** The expected type of a download, with the number of decompressed bytes that are read. */
@@ -57,7 +62,21 @@ final class WebFetcher implements AutoCloseable {
 
   /** Downloads a page or an image. A page over the size limit is truncated, and an image fails. */
   Download fetch(URI url, Kind kind) throws IOException, InterruptedException {
-    FutureTask<Download> download = new FutureTask<>(() -> followRedirects(url, kind));
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    HttpResponse<?> response = transfer(url, kind, body);
+    return new Download(response.uri(), contentType(response), body.toByteArray());
+  }
+
+  /** Downloads an image to a file without holding it in memory. */
+  void saveImage(URI url, Path file) throws IOException, InterruptedException {
+    try (OutputStream out = Files.newOutputStream(file)) {
+      transfer(url, Kind.IMAGE, out);
+    }
+  }
+
+  private HttpResponse<?> transfer(URI url, Kind kind, OutputStream out)
+      throws IOException, InterruptedException {
+    FutureTask<HttpResponse<?>> download = new FutureTask<>(() -> followRedirects(url, kind, out));
     Thread.ofVirtual().name("link-preview-download").start(download);
     try {
       return download.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -70,7 +89,8 @@ final class WebFetcher implements AutoCloseable {
     }
   }
 
-  private Download followRedirects(URI first, Kind kind) throws IOException, InterruptedException {
+  private HttpResponse<?> followRedirects(URI first, Kind kind, OutputStream out)
+      throws IOException, InterruptedException {
     URI url = first;
     for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
       HttpRequest request =
@@ -83,7 +103,8 @@ final class WebFetcher implements AutoCloseable {
           client().send(request, HttpResponse.BodyHandlers.ofInputStream());
       try (InputStream _ = response.body()) {
         if (!REDIRECTS.contains(response.statusCode())) {
-          return read(response, kind);
+          copyBody(response, kind, out);
+          return response;
         }
         url =
             WebUrls.resolve(request.uri(), header(response, "Location"))
@@ -104,8 +125,9 @@ final class WebFetcher implements AutoCloseable {
     throw new IOException("the address is not in outbound.allowed-networks");
   }
 
-  private static Download read(HttpResponse<InputStream> response, Kind kind) throws IOException {
-    String type = header(response, "Content-Type").toLowerCase(Locale.ROOT);
+  private static void copyBody(HttpResponse<InputStream> response, Kind kind, OutputStream out)
+      throws IOException {
+    String type = contentType(response);
     if (response.statusCode() != 200) {
       throw new IOException("status " + response.statusCode());
     }
@@ -114,12 +136,21 @@ final class WebFetcher implements AutoCloseable {
     }
     boolean compressed = header(response, "Content-Encoding").equalsIgnoreCase("gzip");
     try (InputStream in = compressed ? new GZIPInputStream(response.body()) : response.body()) {
-      byte[] body = in.readNBytes(kind.maxBytes);
+      byte[] buffer = new byte[BUFFER_BYTES];
+      int remaining = kind.maxBytes;
+      int count;
+      while ((count = in.readNBytes(buffer, 0, Math.min(remaining, buffer.length))) > 0) {
+        out.write(buffer, 0, count);
+        remaining -= count;
+      }
       if (kind == Kind.IMAGE && in.read() >= 0) {
         throw new IOException("the image has more than " + kind.maxBytes + " bytes");
       }
-      return new Download(response.uri(), type, body);
     }
+  }
+
+  private static String contentType(HttpResponse<?> response) {
+    return header(response, "Content-Type").toLowerCase(Locale.ROOT);
   }
 
   private static String header(HttpResponse<?> response, String name) {

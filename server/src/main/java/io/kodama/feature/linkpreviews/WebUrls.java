@@ -83,7 +83,7 @@ final class WebUrls {
 
   /** Resolves a redirect target or an image URL, which may be relative. */
   static Optional<URI> resolve(URI base, String reference) {
-    return reference.isBlank()
+    return reference.isBlank() || reference.length() > MAX_LENGTH
         ? Optional.empty()
         : parse(
             Document.createShell(base.toString())

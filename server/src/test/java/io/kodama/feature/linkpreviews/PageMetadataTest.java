@@ -2,29 +2,32 @@ package io.kodama.feature.linkpreviews;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import io.kodama.Fuzz;
 import java.net.URI;
 import java.net.URL;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PageMetadataTest {
   private static final URI URL = URI.create("https://example.com/news/today");
 
-  private static PageMetadata parse(String html) throws IOException {
+  private static PageMetadata parse(String html) {
     return PageMetadata.parse(
         html.getBytes(StandardCharsets.UTF_8), "text/html; charset=unknown", URL);
   }
 
   @Test
-  void shouldPreferOpenGraph() throws IOException {
+  void shouldPreferOpenGraph() {
     String html =
         """
         <title>Fallback</title><meta name=description content=Fallback>
@@ -43,7 +46,7 @@ class PageMetadataTest {
   }
 
   @Test
-  void shouldFallBackToTitleAndCutBetweenCodePoints() throws IOException {
+  void shouldFallBackToTitleAndCutBetweenCodePoints() {
     assertThat(parse("<meta property=og:title content=' '><title>" + "🌲".repeat(300) + "</title>"))
         .isEqualTo(new PageMetadata("🌲".repeat(199) + "…", null, null, Optional.empty()));
   }
@@ -58,14 +61,14 @@ class PageMetadataTest {
         "x-eucJP-Open|text/html|<meta http-equiv=Content-Type content=\"text/html; charset=EUC-JP\">",
         "UTF-16|text/html|<head>"
       })
-  void shouldDecodeJapanese(Charset encoding, String contentType, String head) throws IOException {
+  void shouldDecodeJapanese(Charset encoding, String contentType, String head) {
     byte[] html = (head + "<title>㈱髙橋の予定表①</title>").getBytes(encoding);
 
     assertThat(PageMetadata.parse(html, contentType, URL).title()).isEqualTo("㈱髙橋の予定表①");
   }
 
   @Test
-  void shouldReturnStorableTextForAnyPage() throws IOException {
+  void shouldReturnStorableTextForAnyPage() {
     List<String> parts =
         List.of(
             "<title>",
@@ -95,5 +98,76 @@ class PageMetadataTest {
       assertThat(String.valueOf(page.title())).as(html).matches("[^\\p{Cc}\\p{Cs}]{1,200}");
       assertThat(page.image().orElse(URL).getScheme()).as(html).isEqualTo("https");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "<!-- <title>No</title> -->",
+        "<!-->",
+        "<!-- > --!>",
+        "<SCRIPT>'<title>No</title></scripts>'</Script >",
+        "<script><!-- <script></script><title>No</title> --></script>",
+        "<script src='a'/>",
+        "<style>/*<meta name=og:title content=No>*/</style>",
+        "<svg><title>No</title></svg>",
+        "<link title='><title>No</title>'>",
+        "<!DOCTYPE html>1 < 2",
+        "<meta charset=utf-16>",
+        "\uFEFF<meta charset=sjis>"
+      })
+  void shouldFindTitleAfterOtherMarkup(String markup) {
+    assertThat(
+            parse(markup + "<TITLE lang=ja>森 &amp; <b> &#x1F332;</TITLE><title>No</title>").title())
+        .isEqualTo("森 & <b> 🌲");
+  }
+
+  @Test
+  void shouldFindTheSameDescriptionAsATreeBuilder() {
+    List<String> tokens =
+        List.of(
+            "<meta name=description content=a>",
+            "<META CONTENT = 'b>&copy=&lt;' NAME=\"Description\"/>",
+            "<!--",
+            "-->",
+            "<script>",
+            "</script>",
+            "<style>",
+            "</style>",
+            "<p a=\"",
+            "\">",
+            "<body>",
+            " ",
+            "x");
+    Fuzz.forEachSeed(
+        random -> {
+          String html = Fuzz.randomText(random, tokens, 10);
+          assertThat(Objects.toString(parse(html).description(), ""))
+              .as(html)
+              .isEqualTo(Jsoup.parse(html).select("meta[name=description]").attr("content"));
+        });
+  }
+
+  @Test
+  void shouldNotCopyOpenElementsIntoEachParagraph() {
+    Fuzz.runCapped("misnested", () -> assertThat(parse(TestSite.misnestedHtml()).title()).isNull());
+  }
+
+  @Test
+  void shouldScanInLinearTime() {
+    List<String> tokens =
+        List.of(
+            "<",
+            "<!--",
+            "<title>",
+            "<script>",
+            "<a =",
+            "&amp",
+            "../",
+            "<meta charset=x>",
+            "<meta name=og:image content='",
+            "'>");
+    Fuzz.forEachRepetition(tokens, 1 << 17, PageMetadataTest::parse);
+    Fuzz.forEachPattern(tokens, 1 << 20, PageMetadataTest::parse);
   }
 }

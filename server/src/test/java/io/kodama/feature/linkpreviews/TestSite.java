@@ -13,14 +13,16 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A web site on a loopback address. */
-final class TestSite implements AutoCloseable {
+public final class TestSite implements AutoCloseable {
   final List<String> requests = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final HttpServer server;
 
-  TestSite(String address) {
+  public TestSite(String address) {
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(address), 0), 0);
     } catch (IOException e) {
@@ -54,7 +56,18 @@ final class TestSite implements AutoCloseable {
         });
   }
 
-  URI page(String path, String html) {
+  /** Returns 1 MB of HTML whose tree has 12 elements with 500 attributes in each paragraph. */
+  public static String misnestedHtml() {
+    String attributes =
+        IntStream.range(0, 500).mapToObj(i -> " a" + i).collect(Collectors.joining());
+    String open =
+        IntStream.range(0, 12)
+            .mapToObj(i -> "<b id=" + i + attributes + ">")
+            .collect(Collectors.joining());
+    return "<p>" + open + "<p>x".repeat(250_000);
+  }
+
+  public URI page(String path, String html) {
     return serve(
         path, 200, Map.of("Content-Type", "text/html"), html.getBytes(StandardCharsets.UTF_8));
   }
