@@ -15,6 +15,9 @@ import java.util.Optional;
  */
 record ScimAttribute(String name, Type type, boolean multiValued, List<ScimAttribute> children) {
 
+  /** For the lists of a user, such as email addresses. */
+  private static final int MAX_ITEMS = 1_000;
+
   enum Type {
     STRING,
     BOOLEAN,
@@ -37,6 +40,10 @@ record ScimAttribute(String name, Type type, boolean multiValued, List<ScimAttri
   JsonNode normalize(JsonNode value) {
     if (!multiValued) {
       return normalizeOne(value);
+    }
+    int maxItems = name.equals(ScimMembers.ATTRIBUTE) ? ScimMembers.MAX_PER_REQUEST : MAX_ITEMS;
+    if (value.size() > maxItems) {
+      throw ScimException.tooLarge(name + " can list at most " + maxItems + " items.");
     }
     ArrayNode items = JsonNodeFactory.instance.arrayNode();
     Iterable<JsonNode> sent = value.isArray() ? value : List.of(value);
@@ -66,7 +73,7 @@ record ScimAttribute(String name, Type type, boolean multiValued, List<ScimAttri
 
   /** A bare string stands for the {@code value} sub-attribute. */
   ObjectNode normalizeObject(JsonNode value) {
-    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    ObjectNode object = ScimJson.smallObject();
     if (value.isTextual() && child("value").isPresent()) {
       return normalizeObject(object.set("value", value));
     }

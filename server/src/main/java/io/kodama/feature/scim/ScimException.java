@@ -26,6 +26,10 @@ final class ScimException extends RuntimeException {
     return new ScimException(400, "invalidSyntax", detail);
   }
 
+  static ScimException tooLarge(String limit) {
+    return new ScimException(413, null, limit + " Send smaller requests.");
+  }
+
   static ScimException uniqueness(String detail) {
     return new ScimException(409, "uniqueness", detail);
   }

@@ -9,6 +9,7 @@ import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.groups.Group;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -27,7 +28,7 @@ final class ScimJson {
     try {
       return ApiJson.read(json, JsonNode.class);
     } catch (ApiException e) {
-      throw ScimException.invalidSyntax(e.detail());
+      throw e.code() == ApiException.Code.TOO_LARGE ? e : ScimException.invalidSyntax(e.detail());
     }
   }
 
@@ -38,6 +39,20 @@ final class ScimJson {
         .map(Map.Entry::getValue)
         .findFirst()
         .orElseGet(() -> object.path(name));
+  }
+
+  /** Returns a lower bound of the length of a value as JSON, without serializing it. */
+  static long minLength(JsonNode value) {
+    long length = 1L + (value.isTextual() ? value.textValue().length() : 0);
+    for (JsonNode child : value) {
+      length += minLength(child);
+    }
+    return length;
+  }
+
+  /** Returns an object with little spare capacity, for the items of long lists. */
+  static ObjectNode smallObject() {
+    return new ObjectNode(JsonNodeFactory.instance, LinkedHashMap.newLinkedHashMap(1));
   }
 
   static ObjectNode document(String schema) {

@@ -18,15 +18,34 @@ import java.util.stream.Stream;
  */
 final class ScimPatch {
 
-  private static final int MAX_OPERATIONS = 1_000;
+  /** Each attribute of an operation without a path counts as one operation. */
+  static final int MAX_OPERATIONS = 20_000;
 
-  private enum Op {
+  /**
+   * The items visited and characters written in the lists of a user. One operation can write its
+   * value to every item.
+   */
+  private static final int MAX_LIST_WORK = 250_000;
+
+  enum Op {
     ADD,
     REPLACE,
     REMOVE
   }
 
-  private ScimPatch() {}
+  private final ScimAttribute schema;
+  private final ObjectNode result;
+  private final ScimMembers members;
+  private int operationCount;
+  private long listWork;
+
+  private ScimPatch(ScimAttribute schema, ObjectNode resource) {
+    this.schema = schema;
+    this.members = new ScimMembers(resource);
+    ObjectNode others = resource.objectNode().setAll(resource);
+    others.remove(ScimMembers.ATTRIBUTE);
+    this.result = schema.normalizeObject(others);
+  }
 
   /** Returns a patched and normalized copy. */
   static ObjectNode apply(ScimAttribute schema, ObjectNode resource, JsonNode request) {
@@ -35,27 +54,26 @@ final class ScimPatch {
       throw ScimException.invalidSyntax(
           "Operations must be an array of 1 to " + MAX_OPERATIONS + " operations.");
     }
-    ObjectNode result = schema.normalizeObject(resource);
+    ScimPatch patch = new ScimPatch(schema, resource);
     for (JsonNode operation : operations) {
       Op op = parseOp(ScimJson.field(operation, "op").asText());
       String path = ScimJson.field(operation, "path").asText("");
       JsonNode value = ScimJson.field(operation, "value");
       if (!path.isEmpty()) {
-        edit(result, ScimParser.path(schema, path), op, value);
+        patch.applyOperation(path, op, value);
       } else if (op == Op.REMOVE) {
         throw new ScimException(400, "noTarget", "A remove operation requires a path.");
       } else if (value.isObject()) {
         value
             .properties()
-            .forEach(
-                field ->
-                    edit(result, ScimParser.path(schema, field.getKey()), op, field.getValue()));
+            .forEach(field -> patch.applyOperation(field.getKey(), op, field.getValue()));
       } else {
         throw ScimException.invalidValue(
             "An operation without a path requires an object as its value.");
       }
     }
-    return result;
+    patch.members.writeTo(patch.result);
+    return patch.result;
   }
 
   private static Op parseOp(String name) {
@@ -65,17 +83,42 @@ final class ScimPatch {
         .orElseThrow(() -> ScimException.invalidSyntax("op must be add, replace or remove."));
   }
 
-  private static void edit(ObjectNode parent, List<Step> path, Op requested, JsonNode value) {
+  private void applyOperation(String pathText, Op requested, JsonNode value) {
+    if (++operationCount > MAX_OPERATIONS) {
+      throw ScimException.tooLarge(
+          "A request can change at most " + MAX_OPERATIONS + " attributes.");
+    }
+    List<Step> path = ScimParser.path(schema, pathText);
     if (path.isEmpty() || (requested == Op.ADD && value.isNull())) {
       return;
     }
     Op op = value.isNull() ? Op.REMOVE : requested;
+    if (path.getFirst().attribute().name().equals(ScimMembers.ATTRIBUTE)) {
+      members.edit(path, op, value);
+    } else {
+      edit(result, path, op, value);
+    }
+  }
+
+  private void chargeListWork(long amount) {
+    listWork += amount;
+    if (listWork > MAX_LIST_WORK) {
+      throw ScimException.tooLarge(
+          "The request makes too many changes to multi-valued attributes.");
+    }
+  }
+
+  private void edit(ObjectNode parent, List<Step> path, Op op, JsonNode value) {
     ScimAttribute attribute = path.getFirst().attribute();
     String name = attribute.name();
     List<Step> rest = path.subList(1, path.size());
     if (attribute.multiValued()) {
       List<JsonNode> items = new ArrayList<>();
       parent.path(name).forEach(items::add);
+      chargeListWork(
+          items.size()
+              + ScimJson.minLength(path.getFirst().selector())
+              + ScimJson.minLength(value));
       List<JsonNode> primaries = items.stream().filter(ScimPatch::isPrimary).toList();
       if (rest.isEmpty() && path.getFirst().selector().isEmpty()) {
         editList(items, attribute, op, value);
@@ -125,7 +168,7 @@ final class ScimPatch {
     return item.has("value") ? item.get("value") : item;
   }
 
-  private static void editSelected(
+  private void editSelected(
       List<JsonNode> items, Step step, List<Step> rest, Op op, JsonNode value) {
     Predicate<JsonNode> selected = item -> matches(item, step.selector());
     if (op == Op.REMOVE && rest.isEmpty()) {
@@ -136,6 +179,7 @@ final class ScimPatch {
       items.add(step.selector().deepCopy());
     }
     for (JsonNode item : items.stream().filter(selected).toList()) {
+      chargeListWork(ScimJson.minLength(value));
       if (rest.isEmpty()) {
         ((ObjectNode) item).setAll(step.attribute().normalizeObject(value));
       } else {

@@ -12,16 +12,24 @@ import java.util.stream.Stream;
  */
 record ScimProjection(boolean only, List<List<String>> paths) {
 
+  /** Each path is compared with each attribute of each returned resource and member. */
+  private static final int MAX_PATHS = 100;
+
   static ScimProjection parse(ScimAttribute schema, Map<String, String> query) {
     boolean only = !query.getOrDefault("attributes", "").isBlank();
     String names = query.getOrDefault(only ? "attributes" : "excludedAttributes", "");
-    return new ScimProjection(
-        only,
+    List<List<String>> paths =
         Stream.of(names.split(","))
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .map(name -> resolve(schema, name))
-            .toList());
+            .distinct()
+            .toList();
+    if (paths.size() > MAX_PATHS) {
+      throw ScimException.invalidValue(
+          "A request can select at most " + MAX_PATHS + " attributes.");
+    }
+    return new ScimProjection(only, paths);
   }
 
   /** A name outside the schema, such as {@code meta.created}, is taken literally. */

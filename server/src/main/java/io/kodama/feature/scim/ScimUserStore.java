@@ -221,11 +221,12 @@ record ScimUserStore(
       throws SQLException {
     Instant now = clock.instant();
     ObjectNode attributes = resource.deepCopy().remove(List.of("id", "active"));
-    String json = attributes.toString();
-    if (json.length() > MAX_JSON_LENGTH) {
+    if (ScimJson.minLength(attributes) > MAX_JSON_LENGTH
+        || attributes.toString().length() > MAX_JSON_LENGTH) {
       throw ScimException.invalidValue(
           "A user must have at most " + MAX_JSON_LENGTH + " characters of JSON.");
     }
+    String json = attributes.toString();
     UserAdminStore.Update change = user.changesTo(resource, now);
     if (!user.managed()
         || change.deactivated().isPresent()

@@ -1,9 +1,11 @@
 package io.kodama.feature.scim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.Fuzz;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -97,5 +99,18 @@ class ScimParserTest {
       }
       assertThat(ScimSchema.USER.normalize(resource)).isEqualTo(resource);
     }
+  }
+
+  @Test
+  void shouldParseTheLongestFiltersWithABoundedStack() {
+    Fuzz.forEachRepetition(
+        List.of("(", "emails[", "active eq true and ", "\\\"", " "),
+        1_980,
+        text -> {
+          for (String filter : List.of(text, "title eq \"" + text)) {
+            assertThatThrownBy(() -> ScimParser.filter(ScimSchema.USER, filter))
+                .isInstanceOf(ScimException.class);
+          }
+        });
   }
 }
