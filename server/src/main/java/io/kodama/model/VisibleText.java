@@ -50,7 +50,8 @@ public final class VisibleText {
     return name.substring(from, to);
   }
 
-  private static boolean isVisible(int c) {
+  /** Returns whether a code point is visible on its own. */
+  public static boolean isVisible(int c) {
     return !isSpace(c)
         && !Character.isISOControl(c)
         && !isIgnorable(c)

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** Converts the rich text blocks of Slack's editor, which consist of styled text elements. */
 final class RichTextConverter {
 
+  /** In characters, for each list item. */
+  private static final long MAX_EXTRA_INDENTATION = 256;
+
   private RichTextConverter() {}
 
   static String toMarkdown(JsonNode block, SlackMentionResolver resolver) {
@@ -60,11 +63,21 @@ final class RichTextConverter {
     StringBuilder text = new StringBuilder();
     int number = list.path("offset").asInt() + 1;
     for (JsonNode item : list.path("elements")) {
+      if (!item.isObject()) {
+        continue;
+      }
       String mark = ordered ? number++ + ". " : "- ";
-      String own = convertSection(item, resolver).strip().replace("\n", "\n" + indent + "  ");
+      String own = indentLines(convertSection(item, resolver).strip(), indent);
       text.append(indent).append(mark).append(own).append('\n');
     }
     return text.toString();
+  }
+
+  /** Omits the list's indentation if it would multiply the size of an item of many short lines. */
+  private static String indentLines(String item, String indent) {
+    long added = item.chars().filter(c -> c == '\n').count() * indent.length();
+    return item.replace(
+        "\n", "\n  " + (added > item.length() + MAX_EXTRA_INDENTATION ? "" : indent));
   }
 
   /** Returns the text of a section without formatting. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.Fuzz;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
@@ -180,5 +181,45 @@ class SlackTextFuzzTest {
       case 4 -> object(random, depth);
       default -> NODES.arrayNode().add(object(random, depth)).add(value(random, depth + 1));
     };
+  }
+
+  @Test
+  void shouldConvertPatternsInBothDirectionsInLinearTime() {
+    List<String> tokens = new ArrayList<>(TOKENS);
+    tokens.addAll(List.of("http://", "a.b/", "](", "(", ")", "@", "\\", "_", "\u200D"));
+    Fuzz.forEachPattern(
+        tokens,
+        MAX_BODY_BYTES / 2,
+        text -> {
+          SlackMessageConverter.toMarkdown(NODES.objectNode().put("text", text), NAMES);
+          MarkdownConverter.toMrkdwn(text, List.of());
+        });
+  }
+
+  @Test
+  void shouldNotMultiplyTheSizeOfAnIndentedList() {
+    ObjectNode message = NODES.objectNode();
+    ArrayNode items =
+        message
+            .putArray("blocks")
+            .addObject()
+            .put("type", "rich_text")
+            .putArray("elements")
+            .addObject()
+            .put("type", "rich_text_list")
+            .put("indent", 8)
+            .putArray("elements");
+    items
+        .addObject()
+        .putArray("elements")
+        .addObject()
+        .put("type", "text")
+        .put("text", "a\n".repeat(10_000));
+    for (int i = 0; i < 10_000; i++) {
+      items.add(0);
+    }
+
+    assertThat(SlackMessageConverter.toMarkdown(message, NAMES))
+        .hasSizeBetween(20_000, message.toString().length());
   }
 }

@@ -32,6 +32,7 @@ final class WebhookTextSplitter {
     List<String> parts = new ArrayList<>();
     String rest = text;
     while (parts.size() < MAX_PARTS && !VisibleText.isBlank(rest)) {
+      rest = skipBlankParts(rest);
       if (rest.codePointCount(0, rest.length()) <= MessageText.MAX_CODE_POINTS) {
         parts.add(rest);
         break;
@@ -43,6 +44,12 @@ final class WebhookTextSplitter {
       rest = cut.rest();
     }
     return parts;
+  }
+
+  /** Cutting them off one at a time would copy and scan the rest of the text for each. */
+  private static String skipBlankParts(String text) {
+    int blank = (int) text.codePoints().takeWhile(c -> !VisibleText.isVisible(c)).count();
+    return text.substring(text.offsetByCodePoints(0, blank - blank % MessageText.MAX_CODE_POINTS));
   }
 
   private record Cut(String part, String rest) {}

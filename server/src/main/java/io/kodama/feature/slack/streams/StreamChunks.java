@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackRequest;
+import io.kodama.model.MessageText;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,12 @@ record StreamChunks(String markdown, @Nullable String status) {
     for (JsonNode chunk : chunks) {
       switch (text(chunk, "type")) {
         case "markdown_text" -> markdown.append(text(chunk, "text"));
-        case "blocks" -> markdown.append(blocksToMarkdown.apply(blocks(chunk.path("blocks"))));
+        case "blocks" -> {
+          // Each conversion can look up hundreds of mentions, and a longer text is rejected anyway.
+          if (markdown.length() <= MessageText.MAX_OTHER_BYTES) {
+            markdown.append(blocksToMarkdown.apply(blocks(chunk.path("blocks"))));
+          }
+        }
         case "plan_update" -> status = text(chunk, "title");
         case "task_update" ->
             status = text(chunk, "status").equals("in_progress") ? text(chunk, "title") : "";

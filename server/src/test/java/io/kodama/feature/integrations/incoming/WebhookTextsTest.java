@@ -50,4 +50,10 @@ class WebhookTextsTest {
               .isEqualTo(text.replaceAll("[`\n]", ""));
         });
   }
+
+  @Test
+  void shouldSkipBlankPartsInLinearTime() {
+    String text = " ".repeat(2_000_000) + "森";
+    Fuzz.runCapped("blank", () -> assertThat(WebhookTextSplitter.split(text)).containsExactly("森"));
+  }
 }
