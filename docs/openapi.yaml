@@ -148,6 +148,7 @@ info:
     | Resource | Limit |
     |---|---|
     | Request body | 256 KiB, or 16 MiB for `/admin` operations |
+    | JSON in a request body | 256 levels, 262,144 characters per string and 2,500,000 tokens. A server with little memory returns 413 for fewer tokens, and 503 for many large bodies at once. |
     | Sign-ins and registrations | By default 10 per minute with a burst of 20, per network and per username |
     | Rooms created | 200 per day per user |
     | Messages sent over HTTP | 100 per second per user, with a burst of 500 |

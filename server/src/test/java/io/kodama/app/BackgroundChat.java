@@ -45,7 +45,11 @@ public final class BackgroundChat implements AutoCloseable {
 
   /** Starts the conversation. */
   public static BackgroundChat start(Server server, List<String> tokens, String room) {
-    return new BackgroundChat(URI.create("http://127.0.0.1:" + server.port()), tokens, room);
+    return start(URI.create("http://127.0.0.1:" + server.port()), tokens, room);
+  }
+
+  static BackgroundChat start(URI server, List<String> tokens, String room) {
+    return new BackgroundChat(server, tokens, room);
   }
 
   private void run() {

@@ -9,6 +9,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -22,6 +23,8 @@ import io.kodama.core.rest.Routes;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -257,6 +260,29 @@ class ArchitectureTest {
         .should()
         .beFinal()
         .check(CLASSES);
+  }
+
+  @Test
+  void shouldParseOnlyWithLimits() {
+    assertThat(ParserRule.findViolations(CLASSES))
+        .as("Use platform.runtime.Json, or list the class and its limits in ParserRule")
+        .isEmpty();
+  }
+
+  @Test
+  void shouldDetectAParserWithoutLimits() {
+    class Unlimited {
+      @Override
+      public String toString() {
+        try {
+          return new ObjectMapper().readTree("{}").toString();
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    }
+    assertThat(ParserRule.findViolations(new ClassFileImporter().importClasses(Unlimited.class)))
+        .hasSize(1);
   }
 
   /** Input can only be a parameter of a statement, never part of its text. */

@@ -60,6 +60,12 @@ public final class KodamaProcess extends ClusterComponent {
   /** Returns a single-process server on a free port, with its data in the given directory. */
   public static KodamaProcess embedded(
       Path folder, ServerProgram program, Map<String, String> settings) {
+    return embedded(folder, program, settings, "768m");
+  }
+
+  /** Returns a single-process server with a maximum heap such as {@code 300m}. */
+  public static KodamaProcess embedded(
+      Path folder, ServerProgram program, Map<String, String> settings, String maxHeap) {
     String data = "--data.dir=" + folder.toAbsolutePath().resolve("data");
     Map<String, String> environment =
         settings.entrySet().stream()
@@ -71,7 +77,7 @@ public final class KodamaProcess extends ClusterComponent {
         folder,
         program,
         SystemPrograms.freePort(),
-        "768m",
+        maxHeap,
         List.of(data),
         environment);
   }

@@ -13,6 +13,7 @@ import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
+import io.kodama.platform.runtime.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,14 +37,19 @@ public final class ClientFrameParser {
   private static final int UUID_LENGTH = 36;
 
   private static final JsonFactory JSON =
-      JsonFactory.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .streamReadConstraints(
-              StreamReadConstraints.builder().maxNestingDepth(128).maxNumberLength(32).build())
-          .build();
+      Json.factory(
+          options ->
+              options
+                  .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxNestingDepth(128)
+                          .maxNumberLength(32)
+                          .build()));
 
   /** Also accepts duplicate keys, long numbers and deep nesting, for the data of a signal. */
-  private static final JsonFactory LENIENT_JSON = new JsonFactory();
+  private static final JsonFactory LENIENT_JSON =
+      Json.factory(options -> options.streamReadConstraints(StreamReadConstraints.defaults()));
 
   private ClientFrameParser() {}
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -32,6 +33,7 @@ import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.runtime.Json;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
@@ -44,7 +46,7 @@ import java.util.stream.Collectors;
 public final class ApiJson {
 
   private static final JsonMapper MAPPER =
-      JsonMapper.builder()
+      Json.mapper()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -58,7 +60,8 @@ public final class ApiJson {
   /**
    * Parses a request body.
    *
-   * @throws ApiException with code {@code invalid} if the body does not match the type
+   * @throws ApiException with code {@code invalid} if the body does not match the type, or {@code
+   *     too_large} if it has too many tokens
    */
   public static <T> T read(byte[] body, Class<T> type) {
     try {
@@ -67,8 +70,12 @@ public final class ApiJson {
         throw ApiException.invalid("The request body must be a JSON object.");
       }
       return value;
+    } catch (StreamConstraintsException e) {
+      throw limitExceeded(e);
     } catch (JsonMappingException e) {
-      throw ApiException.invalid(describe(e));
+      throw e.getCause() instanceof StreamConstraintsException limit
+          ? limitExceeded(limit)
+          : ApiException.invalid(describe(e));
     } catch (JacksonException e) {
       throw ApiException.invalid("The request body is not valid JSON.");
     } catch (IOException e) {
@@ -82,6 +89,18 @@ public final class ApiJson {
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("failed to serialize a response as JSON", e);
     }
+  }
+
+  /** Jackson names the exceeded limit only in its message. */
+  private static ApiException limitExceeded(StreamConstraintsException e) {
+    return e.getOriginalMessage().startsWith("Token count")
+        ? ApiException.of(
+            ApiException.Code.TOO_LARGE,
+            "The request body has more than %d JSON tokens. Split it into smaller requests."
+                .formatted(Json.MAX_TOKENS))
+        : ApiException.invalid(
+            "The JSON has more than %d levels, or a string, name or number that is too long."
+                .formatted(Json.MAX_DEPTH));
   }
 
   private static String describe(JsonMappingException e) {

@@ -11,18 +11,20 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buffers a request body, subject to a size limit and a timeout. Used only on the request's event
- * loop. {@link RequestDispatcher} discards any bytes beyond the limit.
+ * Buffers a request body, subject to a size limit, the {@link BodyBudget} and a timeout. Used only
+ * on the request's event loop. {@link RequestDispatcher} discards any bytes beyond the limit.
  */
 final class BodyReader {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final Buffer collected = Buffer.buffer();
   private final Promise<Buffer> result = Promise.promise();
   private final int maxBytes;
+  private final BodyBudget.Reservation memory;
+  private Buffer collected = Buffer.buffer();
 
-  private BodyReader(int maxBytes) {
+  private BodyReader(int maxBytes, BodyBudget.Reservation memory) {
+    this.memory = memory;
     this.maxBytes = maxBytes;
   }
 
@@ -30,8 +32,9 @@ final class BodyReader {
    * Reads the body. The future completes on the event loop and fails with the {@link ApiException}
    * to send.
    */
-  static Future<Buffer> read(HttpServerRequest request, int maxBytes, Context context) {
-    BodyReader reader = new BodyReader(maxBytes);
+  static Future<Buffer> read(
+      HttpServerRequest request, int maxBytes, BodyBudget.Reservation memory, Context context) {
+    BodyReader reader = new BodyReader(maxBytes, memory);
     if (parseContentLength(request.getHeader(HttpHeaders.CONTENT_LENGTH)) > maxBytes) {
       return Future.failedFuture(tooLarge(maxBytes));
     }
@@ -40,7 +43,18 @@ final class BodyReader {
     }
     long timer =
         context.owner().setTimer(TIMEOUT.toMillis(), fired -> reader.result.tryFail(incomplete()));
-    reader.result.future().onComplete(done -> context.owner().cancelTimer(timer));
+    reader
+        .result
+        .future()
+        .onComplete(
+            done -> {
+              context.owner().cancelTimer(timer);
+              // The connection can refer to the reader for longer than the memory is reserved.
+              reader.collected = Buffer.buffer(0);
+              if (done.failed()) {
+                memory.close();
+              }
+            });
     request.handler(reader::append);
     request.endHandler(end -> reader.result.tryComplete(reader.collected));
     request.exceptionHandler(failure -> reader.result.tryFail(incomplete()));
@@ -59,7 +73,11 @@ final class BodyReader {
       result.tryFail(tooLarge(maxBytes));
       return;
     }
-    collected.appendBuffer(chunk);
+    if (memory.tryGrowTo(collected.length() + chunk.length())) {
+      collected.appendBuffer(chunk);
+    } else {
+      result.tryFail(BodyBudget.exhausted());
+    }
   }
 
   private static ApiException incomplete() {

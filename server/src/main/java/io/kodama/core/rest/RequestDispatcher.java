@@ -49,6 +49,7 @@ final class RequestDispatcher {
   private final Executor executor;
   private final Duration linger;
   private final Semaphore slots;
+  private final BodyBudget bodyBudget = new BodyBudget();
 
   /** Limits the large bodies that users send concurrently. Each also holds a slot. */
   private final Semaphore bufferedUploads = new Semaphore(MAX_BUFFERED_UPLOADS);
@@ -101,6 +102,7 @@ final class RequestDispatcher {
             addresses.of(request),
             addresses.serverOrigin(request),
             endpoint,
+            bodyBudget.open(endpoint),
             endpoint.isStreamed() ? RequestBodyGate.of(request) : null,
             linger,
             format);
@@ -108,7 +110,7 @@ final class RequestDispatcher {
       request.pause();
       start(exchange, null);
     } else {
-      BodyReader.read(request, endpoint.maxBody(), context)
+      BodyReader.read(request, endpoint.maxBody(), exchange.memory(), context)
           .onSuccess(body -> start(exchange, body))
           .onFailure(
               failure ->
@@ -124,7 +126,12 @@ final class RequestDispatcher {
       return;
     }
     try {
-      executor.execute(() -> respond(exchange, body, pool));
+      executor.execute(
+          () -> {
+            try (var _ = exchange.memory()) {
+              respond(exchange, body, pool);
+            }
+          });
     } catch (RejectedExecutionException e) {
       pool.release();
       rejectBusy(exchange);
@@ -178,6 +185,7 @@ final class RequestDispatcher {
   }
 
   private void rejectBusy(RequestExchange exchange) {
+    exchange.memory().close();
     send(
         exchange,
         ApiException.busy("The server is handling too many requests. Try again later.", RETRY_AFTER)
@@ -197,7 +205,9 @@ final class RequestDispatcher {
       }
     }
     try (var _ = requestsPerUser.acquire(user)) {
-      return handle(exchange, caller, body == null ? readLargeBody(exchange, user) : body, null);
+      Buffer complete = body == null ? readLargeBody(exchange, user) : body;
+      exchange.memory().reserveParsing(complete);
+      return handle(exchange, caller, complete, null);
     }
   }
 

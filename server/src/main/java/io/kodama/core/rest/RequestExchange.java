@@ -27,6 +27,7 @@ record RequestExchange(
     String address,
     String serverOrigin,
     Endpoint endpoint,
+    BodyBudget.Reservation memory,
     @Nullable RequestBodyGate gate,
     Duration linger,
     UnaryOperator<ApiResponse> format) {
@@ -43,7 +44,7 @@ record RequestExchange(
     context.runOnContext(
         run -> {
           try {
-            BodyReader.read(request, endpoint.maxBody(), context)
+            BodyReader.read(request, endpoint.maxBody(), memory, context)
                 .onSuccess(body::complete)
                 .onFailure(body::completeExceptionally);
           } catch (RuntimeException e) {

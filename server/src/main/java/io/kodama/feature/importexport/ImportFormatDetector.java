@@ -4,6 +4,7 @@ import io.kodama.feature.importexport.imports.BoundedLineReader;
 import io.kodama.feature.importexport.imports.ImportArchive;
 import io.kodama.feature.importexport.imports.ImportBundle;
 import io.kodama.feature.importexport.imports.ImportSource;
+import io.kodama.feature.importexport.imports.MemoryBudget;
 import io.kodama.feature.importexport.imports.UserListSource;
 import io.kodama.feature.importexport.imports.line.LineSource;
 import io.kodama.feature.importexport.imports.mattermost.MattermostSource;
@@ -123,7 +124,9 @@ final class ImportFormatDetector {
       return new LineSource(file, charset, zone);
     }
     if (Files.size(file) <= MAX_USER_LIST_BYTES) {
-      switch (UserList.parse(Files.readAllBytes(file), null)) {
+      byte[] list = Files.readAllBytes(file);
+      new MemoryBudget("rows and columns").chargeParsing(list);
+      switch (UserList.parse(list, null)) {
         case UserList.Result.Users(_, var entries) -> {
           return new UserListSource(String.valueOf(file.getFileName()), entries);
         }

@@ -7,6 +7,7 @@ import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
+import io.kodama.platform.runtime.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -95,6 +96,9 @@ final class ClientMetadataDocuments {
 
   /** Errors never quote the document, which may come from a private network. */
   static OAuthClient parse(String clientId, String document) {
+    if (Json.isTooComplex(document)) {
+      throw invalid("has too many values or levels");
+    }
     try {
       JSONObject json = JSONObjectUtils.parse(document);
       if (!clientId.equals(json.get("client_id")) || !(json.get("client_name") instanceof String)) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.feature.mcp.McpEndpoint.McpResponse;
+import io.kodama.platform.runtime.Json;
 import java.util.Optional;
 
 /**
@@ -21,7 +22,7 @@ record JsonRpcEnvelope(JsonNode body) {
   static final int INVALID_REQUEST = -32600;
 
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+      Json.mapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
   static JsonRpcEnvelope parse(String text) {
     try {

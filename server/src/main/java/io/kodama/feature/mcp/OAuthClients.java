@@ -14,6 +14,7 @@ import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.TokenHash;
+import io.kodama.platform.runtime.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -44,6 +45,10 @@ record OAuthClients(
 
   /** Registers a client (RFC 7591). The result holds the only copy of its secret. */
   ClientInformation register(String json) {
+    if (Json.isTooComplex(json)) {
+      throw new OAuthException(
+          RegistrationError.INVALID_CLIENT_METADATA, "The JSON has too many values or levels.");
+    }
     ClientMetadata metadata =
         OAuthException.parseOrThrow(
             RegistrationError.INVALID_CLIENT_METADATA,

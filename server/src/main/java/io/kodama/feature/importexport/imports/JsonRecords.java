@@ -3,6 +3,7 @@ package io.kodama.feature.importexport.imports;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.feature.importexport.imports.ImportSource.Sink;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.platform.runtime.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -34,8 +36,17 @@ public final class JsonRecords {
   /** The maximum nesting of arrays and objects in a record. */
   public static final int MAX_DEPTH = 100;
 
-  private static final ObjectMapper JSON =
-      new ObjectMapper(JsonFactory.builder().disable(StreamReadFeature.AUTO_CLOSE_SOURCE).build());
+  /**
+   * Has no token limit, because this class counts the tokens of each record and not of the file.
+   */
+  static final ObjectMapper JSON =
+      new ObjectMapper(
+          Json.factory(
+              options ->
+                  options
+                      .streamReadConstraints(StreamReadConstraints.defaults())
+                      .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                      .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)));
 
   /** Receives records. */
   public interface Handler {
@@ -175,6 +186,7 @@ public final class JsonRecords {
     private int end;
     private boolean isFirst = true;
     private long length;
+    private long cost;
     private String location = "";
 
     /**
@@ -188,6 +200,7 @@ public final class JsonRecords {
     void begin(String record) {
       location = record;
       length = 0;
+      cost = 0;
     }
 
     ImportLimitException exceeded(String limit) {
@@ -214,6 +227,10 @@ public final class JsonRecords {
     private char nextChar() {
       if (++length > MAX_LENGTH) {
         throw exceeded("is longer than %,d characters".formatted(MAX_LENGTH));
+      }
+      cost += MemoryBudget.parseCost(buffer[next]);
+      if (cost > MemoryBudget.MAX_BYTES) {
+        throw exceeded("needs more than a quarter of the Java heap (-Xmx in KODAMA_JAVA_OPTS)");
       }
       return buffer[next++];
     }

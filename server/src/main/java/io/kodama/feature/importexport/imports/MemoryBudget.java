@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.platform.runtime.ParseCost;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,11 @@ public final class MemoryBudget {
   /** A string's header, and an entry in a collection. */
   private static final int OVERHEAD = 64;
 
+  /** The copies of a character that exist while a record is parsed and converted, in bytes. */
+  private static final int COST_PER_CHARACTER = 12;
+
+  static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
   private final String subject;
   private final long limit;
   private long used;
@@ -21,7 +27,7 @@ public final class MemoryBudget {
    * @param subject what is kept, for the error message
    */
   public MemoryBudget(String subject) {
-    this(subject, Runtime.getRuntime().maxMemory() / 4);
+    this(subject, MAX_BYTES);
   }
 
   MemoryBudget(String subject, long limit) {
@@ -34,6 +40,17 @@ public final class MemoryBudget {
     for (String text : texts) {
       chargeBytes(OVERHEAD + (text == null ? 0 : text.length()));
     }
+  }
+
+  /** Accounts for a document that is about to be parsed as a whole. */
+  public void chargeParsing(byte[] document) {
+    for (byte next : document) {
+      chargeBytes(parseCost(next));
+    }
+  }
+
+  static int parseCost(int character) {
+    return COST_PER_CHARACTER + ParseCost.of(character);
   }
 
   void chargeBytes(long bytes) {

@@ -1,6 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
-import static io.kodama.platform.runtime.Json.JSON;
+import static io.kodama.feature.importexport.imports.JsonRecords.JSON;
 
 import io.kodama.platform.runtime.ScratchFile;
 import java.io.BufferedInputStream;

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.kodama.core.rest.ApiException;
+import io.kodama.platform.runtime.Json;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.util.regex.MatchResult;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 final class WebhookPayloadParser {
 
   private static final JsonMapper LENIENT =
-      JsonMapper.builder()
+      Json.mapper()
           .enable(
               JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS,
               JsonReadFeature.ALLOW_SINGLE_QUOTES,

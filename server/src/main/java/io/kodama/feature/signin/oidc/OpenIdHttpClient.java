@@ -8,6 +8,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPRequest;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPResponse;
+import io.kodama.platform.runtime.Json;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.UntrustedCertificate;
 import java.io.IOException;
@@ -93,7 +94,12 @@ final class OpenIdHttpClient implements HTTPRequestSender, ResourceRetriever {
         client()
             .sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
     try {
-      return response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      HttpResponse<String> received = response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      if (Json.isTooComplex(received.body())) {
+        throw new IOException(
+            request.uri().getHost() + " returned JSON with too many values or levels");
+      }
+      return received;
     } catch (ExecutionException e) {
       String reason = UntrustedCertificate.explain(e).orElse(StartupException.rootMessage(e));
       throw new IOException(

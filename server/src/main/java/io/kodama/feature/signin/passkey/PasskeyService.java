@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 
 /**
  * Registers and verifies passkeys. The challenge is a hash of the ticket that the browser returns,
@@ -69,7 +70,7 @@ public final class PasskeyService {
   private final SignInTickets tickets;
   private final LongSupplier ids;
   private final InstantSource clock;
-  private final ObjectConverter converter = new ObjectConverter();
+  private final ObjectConverter converter = PasskeyParsers.converter();
   private final WebAuthnManager manager = WebAuthnManager.createNonStrictWebAuthnManager(converter);
   private final AttestedCredentialDataConverter keys =
       new AttestedCredentialDataConverter(converter);
@@ -250,7 +251,10 @@ public final class PasskeyService {
               base64(keys.convert(key)),
               authenticatorData.getSignCount(),
               authenticatorData.isFlagBE()));
-    } catch (DataConversionException | VerificationException | NullPointerException e) {
+    } catch (DataConversionException
+        | JacksonException
+        | VerificationException
+        | NullPointerException e) {
       LOG.info("Rejected a passkey registration: {}", e.toString());
       return Optional.empty();
     }
@@ -280,7 +284,10 @@ public final class PasskeyService {
       long count = Objects.requireNonNull(data.getAuthenticatorData()).getSignCount();
       store.recordUse(existing.get().id(), count, clock.instant());
       return Optional.of(existing.get().userId());
-    } catch (DataConversionException | VerificationException | NullPointerException e) {
+    } catch (DataConversionException
+        | JacksonException
+        | VerificationException
+        | NullPointerException e) {
       LOG.info("Rejected a passkey sign-in: {}", e.toString());
       return Optional.empty();
     }

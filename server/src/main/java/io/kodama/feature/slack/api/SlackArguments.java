@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -65,6 +66,9 @@ public final class SlackArguments {
   static JsonNode parseJson(String text, String error) {
     try {
       return READER.readTree(text);
+    } catch (StreamConstraintsException e) {
+      throw SlackException.invalidArguments(
+          "The JSON has more than " + MAX_DEPTH + " levels, or a name or number that is too long.");
     } catch (JsonProcessingException | NumberFormatException e) {
       throw new SlackException(error, "The request contains malformed JSON.");
     }

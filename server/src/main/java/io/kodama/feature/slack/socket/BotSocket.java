@@ -28,6 +28,7 @@ public final class BotSocket {
   private static final int MAX_UNANSWERED_PINGS = 3;
   private static final int WRITE_QUEUE_BYTES = 1 << 20;
   private static final short INVALID_PAYLOAD = 1007;
+  private static final short MESSAGE_TOO_BIG = 1009;
 
   private final ServerWebSocket socket;
   private final LinkedHashMap<String, CompletableFuture<String>> pending = new LinkedHashMap<>();
@@ -132,6 +133,10 @@ public final class BotSocket {
   }
 
   private void acknowledge(String text) {
+    if (Json.isTooComplex(text)) {
+      socket.close(MESSAGE_TOO_BIG, "The acknowledgment has too many JSON values or levels.");
+      return;
+    }
     JsonNode ack;
     try {
       ack = Json.JSON.readTree(text);

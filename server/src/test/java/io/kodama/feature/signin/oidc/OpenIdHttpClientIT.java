@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.kodama.LocalhostCertificate;
+import io.kodama.feature.linkpreviews.TestSite;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -30,6 +31,17 @@ class OpenIdHttpClientIT {
           .withMessageContaining("The TLS certificate is not trusted");
     } finally {
       provider.stop(0);
+    }
+  }
+
+  @Test
+  void shouldRejectAResponseWithTooManyValues() {
+    try (TestSite provider = new TestSite("127.0.0.1")) {
+      URI url = provider.page("/", "[" + "{},".repeat(100_000) + "{}]");
+
+      assertThatIOException()
+          .isThrownBy(() -> new OpenIdHttpClient().retrieveResource(url.toURL()))
+          .withMessageContaining("too many values");
     }
   }
 }

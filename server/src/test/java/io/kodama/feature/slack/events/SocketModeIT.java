@@ -144,6 +144,15 @@ class SocketModeIT {
   }
 
   @Test
+  void shouldCloseASocketThatSendsTooManyValues() {
+    try (TestSocketBot socket = TestSocketBot.connect(bot)) {
+      socket.send("[" + "{},".repeat(21_000) + "{}]");
+
+      assertThat(socket.awaitClose()).isEmpty();
+    }
+  }
+
+  @Test
   void shouldCloseASocketThatSendsInvalidJson() {
     try (TestSocketBot socket = TestSocketBot.connect(bot)) {
       socket.send("{");

@@ -1,0 +1,72 @@
+package io.kodama.architecture;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Finds code that creates a parser or buffers a body without the shared limits. */
+final class ParserRule {
+
+  /**
+   * @param members matches a class name, a dot and the name of a method or constructor
+   */
+  private record Restriction(Pattern members, Set<String> allowedClasses) {
+    Restriction(String members, String allowedClasses) {
+      this(Pattern.compile(members), Set.of(allowedClasses.split(" ")));
+    }
+  }
+
+  private static final List<Restriction> RESTRICTIONS =
+      List.of(
+          new Restriction(
+              "(com.fasterxml|tools).jackson.*(Mapper|JsonFactory|CBORFactory|FactoryBuilder).(<init>|builder|shared)",
+              // These set limits.
+              "Json BoundedJsonFactory JsonRecords PasskeyParsers"
+                  // These only write.
+                  + " NotificationJson WebhookEvent JsonLinesWriter ServerFrames LiveEventFrames"
+                  // These read only what the server wrote.
+                  + " RedisProcessSampleRegistry StringRowsJson DraftJson AttachmentColumns ReactionsJson"),
+          new Restriction("com.webauthn4j.*ObjectConverter.<init>", "PasskeyParsers"),
+          // Their input has passed Json.isTooComplex.
+          new Restriction(
+              "(com.nimbusds|net.minidev).*JSON\\w+.parse\\w*",
+              "OAuthClients ClientMetadataDocuments OpenIdDiscovery"),
+          // Request bodies are buffered only under the BodyBudget.
+          new Restriction(
+              "io.vertx.*(HttpServerRequest.(body|bodyHandler|handler|setExpectMultipart)|BodyHandler.create)",
+              "BodyReader BodyStream EncodedResponse"),
+          new Restriction("io.netty.*(QueryString|HttpPost\\w+)Decoder.<init>", "Forms"),
+          new Restriction(
+              "org.apache.commons.csv.CSV(Parser|Format).parse", "CsvTable UserMappingFile"),
+          // These build trees of any size.
+          new Restriction(
+              "(org.jsoup.*\\.(parse(?!r)|clean|connect)|io.vertx.core.(json.|buffer.Buffer.toJson)|javax.xml.parsers.DocumentBuilder).*",
+              ""));
+
+  private ParserRule() {}
+
+  static List<String> findViolations(JavaClasses classes) {
+    return classes.stream()
+        .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+        .filter(ParserRule::isForbidden)
+        .map(JavaAccess::getDescription)
+        .toList();
+  }
+
+  private static boolean isForbidden(JavaAccess<?> access) {
+    if (access.getTargetOwner().getName().startsWith("java.")
+        || access.getTargetOwner().getName().startsWith("io.kodama.")) {
+      return false;
+    }
+    String member = access.getTargetOwner().getName() + "." + access.getName();
+    return RESTRICTIONS.stream()
+        .anyMatch(
+            restriction ->
+                restriction.members().matcher(member).matches()
+                    && !restriction
+                        .allowedClasses()
+                        .contains(access.getOriginOwner().getSimpleName()));
+  }
+}
