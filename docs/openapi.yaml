@@ -5428,6 +5428,61 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/health:
+    get:
+      operationId: getHealthProblems
+      x-permission: admin_read
+      tags: [administration]
+      summary: List the problems that health checks found
+      description: Every process runs its checks once a minute. The list is empty if all of them pass.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - name: language
+          in: query
+          description: The language of the texts, `en` or `ja`. Any other language selects English.
+          schema: {type: string, default: en}
+      responses:
+        "200":
+          description: The current problems of all processes, critical ones first.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [problems]
+                properties:
+                  problems:
+                    type: array
+                    items:
+                      type: object
+                      required: [check, code, severity, process_id, since, summary, detail, cause, remedy]
+                      properties:
+                        check: {type: string, description: "`disk`, `backup`, `certificate`, `jobs`, `email`, `directory` or `search`. Later releases may add checks."}
+                        code: {type: string, description: "Identifies the problem, such as `disk_low`."}
+                        severity: {type: string, enum: [warning, critical], description: A critical problem keeps users from chatting.}
+                        process_id: {type: string, description: The `server.name` of the process that found it.}
+                        since: {$ref: "#/components/schemas/Timestamp"}
+                        summary: {type: string, description: "The problem, in one line."}
+                        detail: {type: string, description: Figures or names. May be empty.}
+                        cause: {type: string, description: An error message in English. May be empty.}
+                        remedy: {type: string, description: How to fix the problem. Settings and commands are in backticks.}
+              examples:
+                one:
+                  value:
+                    problems:
+                      - check: disk
+                        code: disk_low
+                        severity: warning
+                        process_id: kodama-1
+                        since: "2026-05-01T12:00:00.000Z"
+                        summary: The disk is nearly full
+                        detail: "Free space in /var/lib/kodama: 900 MB / 20,000 MB"
+                        cause: ""
+                        remedy: Free up space or enlarge the disk.
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /admin/metrics:
     get:
       operationId: getOperations

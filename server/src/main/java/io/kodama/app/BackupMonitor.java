@@ -1,7 +1,8 @@
 package io.kodama.app;
 
 import io.kodama.app.backup.BackupNames;
-import io.kodama.platform.runtime.PeriodicTask;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * Tracks the time of the newest backup, whichever tool created it. Polls once a minute on a
  * dedicated thread, because backups may be on slow remote storage. The getters are thread-safe.
  */
-final class BackupMonitor implements AutoCloseable {
+public final class BackupMonitor {
 
   /** Seconds since the epoch, or NaN if there is no backup. */
   private static final Meter.Gauge NEWEST_BACKUP =
@@ -28,10 +29,12 @@ final class BackupMonitor implements AutoCloseable {
           "kodama.backup.timestamp.seconds",
           "Time of the most recent backup, in seconds since the Unix epoch");
 
-  private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+  private static final Job JOB =
+      Job.of("backup-monitor", Duration.ofMinutes(1), "Reads the times of the stored backups.")
+          .formerly("backup-watch");
 
   private final Callable<List<Instant>> times;
-  private final PeriodicTask pollTask = new PeriodicTask("backup-watch", POLL_INTERVAL, this::poll);
+  private volatile boolean hasPolled;
   private volatile Optional<Instant> newest = Optional.empty();
   private volatile Optional<Instant> oldest = Optional.empty();
 
@@ -42,10 +45,10 @@ final class BackupMonitor implements AutoCloseable {
     this.times = times;
   }
 
-  void start(Metrics metrics) {
+  void start(Metrics metrics, JobRunner jobs) {
     metrics.register(
         NEWEST_BACKUP, () -> newest.map(time -> time.toEpochMilli() / 1e3).orElse(Double.NaN));
-    pollTask.start();
+    jobs.schedule(JOB, this::poll);
   }
 
   Optional<Instant> newest() {
@@ -57,15 +60,18 @@ final class BackupMonitor implements AutoCloseable {
     return oldest;
   }
 
-  private void poll() {
+  boolean hasPolled() {
+    return hasPolled;
+  }
+
+  private void poll() throws Exception {
+    List<Instant> found = List.of();
     try {
-      List<Instant> found = times.call();
+      found = times.call();
+    } finally {
       newest = found.stream().max(Comparator.naturalOrder());
       oldest = found.stream().min(Comparator.naturalOrder());
-    } catch (Exception e) {
-      pollTask.failed(e);
-      newest = Optional.empty();
-      oldest = Optional.empty();
+      hasPolled = true;
     }
   }
 
@@ -74,7 +80,7 @@ final class BackupMonitor implements AutoCloseable {
    * In a folder written by {@code kodama backup take}, only base backups count, not the WAL
    * archive.
    */
-  static List<Instant> backupTimesIn(Path folder) throws IOException {
+  public static List<Instant> backupTimesIn(Path folder) throws IOException {
     if (Files.notExists(folder)) {
       return List.of(); // the first backup creates it
     }
@@ -108,10 +114,5 @@ final class BackupMonitor implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  @Override
-  public void close() {
-    pollTask.close();
   }
 }

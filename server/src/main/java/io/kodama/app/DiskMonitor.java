@@ -2,6 +2,13 @@ package io.kodama.app;
 
 import static io.kodama.platform.jobs.Job.Option.DELAYED;
 
+import io.kodama.feature.health.HealthFeature;
+import io.kodama.feature.health.HealthProbe;
+import io.kodama.feature.health.HealthProbes;
+import io.kodama.feature.search.SearchSettings;
+import io.kodama.platform.config.Composition;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
@@ -11,7 +18,10 @@ import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Monitors the disk of the data folder. Reports low or exhausted space through the log, metrics and
  * readiness, and logs the recovery. One thread polls; reads are thread-safe and non-blocking.
  */
-final class DiskMonitor {
+public final class DiskMonitor {
 
   /** The name of the {@link Readiness} check. */
   static final String CHECK_NAME = "disk";
@@ -53,9 +63,38 @@ final class DiskMonitor {
   void start(Metrics metrics, Readiness readiness, JobRunner jobs) {
     metrics.register(FREE_BYTES, () -> latest.freeBytes());
     metrics.register(TOTAL_BYTES, () -> latest.totalBytes());
-    readiness.add(CHECK_NAME, () -> level != Level.FULL);
+    readiness.add(CHECK_NAME, () -> !isFull());
     poll();
-    jobs.schedule(JOB, this::poll);
+    jobs.schedule(
+        JOB,
+        () -> {
+          Level before = level;
+          poll();
+          if (level != before) {
+            HealthFeature.checkSoon(jobs);
+          }
+        });
+  }
+
+  boolean isFull() {
+    return level == Level.FULL;
+  }
+
+  DiskSpace measure() {
+    return disk.get();
+  }
+
+  /** Returns the health check for the data directory, and for uploads and the index outside it. */
+  public static HealthProbe probe(Config config, DiskSpace dataDisk) {
+    Map<Path, DiskSpace> disks = new LinkedHashMap<>();
+    if (config.roles().contains(ServerRole.API)) {
+      disks.put(config.dataDir(), dataDisk);
+      Stream.concat(config.filesDir().stream(), Stream.of(config.get(SearchSettings.GROUP)))
+          .filter(other -> !other.startsWith(config.dataDir()))
+          .forEach(other -> disks.put(other, DiskSpace.of(other)));
+    }
+    return HealthProbes.disk(
+        disks, config.composition() == Composition.EMBEDDED ? config.dataDir() : null);
   }
 
   /** Checks the disk once. Must not be called concurrently. */

@@ -75,11 +75,12 @@ final class EmbeddedComposition implements ServerPorts {
       CoreStores stores,
       LongSupplier ids,
       InstantSource clock,
-      Metrics metrics) {
+      Metrics metrics,
+      DiskMonitor disk) {
     this.lifecycle = lifecycle;
     this.stores = stores;
     this.ids = ids;
-    log = new MemoryIngestLog(config.get(IngestSettings.GROUP), metrics);
+    log = new MemoryIngestLog(config.get(IngestSettings.GROUP), metrics, disk::isFull);
     lifecycle.onStop("the ingest log", log::close);
     delivery = new MemoryDelivery(InstanceName.of(config.serverName()));
     lifecycle.onStop("delivery", delivery::close);
@@ -94,7 +95,12 @@ final class EmbeddedComposition implements ServerPorts {
   }
 
   static EmbeddedComposition open(
-      Config config, InstantSource clock, Metrics metrics, Readiness readiness, JobRunner jobs)
+      Config config,
+      InstantSource clock,
+      Metrics metrics,
+      Readiness readiness,
+      JobRunner jobs,
+      DiskMonitor disk)
       throws StartupException {
     Lifecycle lifecycle = new Lifecycle();
     try {
@@ -112,12 +118,11 @@ final class EmbeddedComposition implements ServerPorts {
       DatabaseStartup.requirePartitionCount(
           stores.database(), config.get(IngestSettings.GROUP).partitions());
       EmbeddedComposition composition =
-          new EmbeddedComposition(config, lifecycle, stores, ids, clock, metrics);
+          new EmbeddedComposition(config, lifecycle, stores, ids, clock, metrics, disk);
       readiness.add("database", stores.database()::isReady);
       readiness.add("ingest", composition.log::isReady);
       readiness.add("delivery", composition.delivery::isReady);
       readiness.add("presence", composition.presence::isReady);
-      DiskMonitor disk = new DiskMonitor(config.dataDir(), () -> DiskSpace.of(config.dataDir()));
 
       disk.start(metrics, readiness, jobs);
       return composition;

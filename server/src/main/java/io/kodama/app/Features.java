@@ -10,6 +10,7 @@ import io.kodama.feature.email.EmailFeature;
 import io.kodama.feature.emoji.EmojiFeature;
 import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.guests.GuestsFeature;
+import io.kodama.feature.health.HealthFeature;
 import io.kodama.feature.importexport.ImportExportFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.invitations.InvitationsFeature;
@@ -70,6 +71,7 @@ public final class Features {
     add(new SlackFeature(core, rooms, streams, attachments, integrations));
     add(new AdminFeature(core, users, signIn, rooms, email, integrations));
     add(new McpFeature(core));
+    add(new HealthFeature(core));
   }
 
   public List<Feature> all() {

@@ -33,6 +33,7 @@ import io.kodama.platform.operations.ProcessSample;
 import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
 import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.RequestExecutor;
 import io.kodama.platform.runtime.StartupException;
@@ -45,6 +46,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -53,6 +55,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,6 +88,7 @@ public final class Server implements AutoCloseable {
   private final InstantSource clock;
   private final Metrics metrics;
   private final JobRunner jobs;
+  private final DiskMonitor disk;
   private final HttpFrontend http;
   private final @Nullable CertificateReloader certificate;
   private @Nullable DemoSeeder demo;
@@ -95,12 +99,18 @@ public final class Server implements AutoCloseable {
     DEMO
   }
 
-  private Server(Config config, Mode mode, InstantSource clock, Metrics metrics)
+  private Server(
+      Config config,
+      Mode mode,
+      InstantSource clock,
+      Function<Path, DiskSpace> disks,
+      Metrics metrics)
       throws StartupException {
     this.config = config;
     this.clock = clock;
     this.metrics = metrics;
     this.jobs = new JobRunner(metrics, clock);
+    this.disk = new DiskMonitor(config.dataDir(), () -> disks.apply(config.dataDir()));
     lifecycle.onStop("metrics", metrics::close);
     try {
       HttpFrontend.requirePortAvailable(config.http());
@@ -115,7 +125,8 @@ public final class Server implements AutoCloseable {
         prepareDemo(mode, ports.stores(), startupTasks.revocations());
         ports.stores().sendingRules().start(jobs);
       }
-      SystemSampler samples = startSampling(ports);
+      MaintenanceMonitor maintenance = startMaintenance(ports);
+      SystemSampler samples = startSampling(ports, maintenance);
       AccessTokens tokens = startupTasks.tokens();
       startupTasks.revocations().start(ports.stores().tokens(), ports.stores().users(), jobs);
       ports.stores().database().startCleanup(jobs, clock);
@@ -155,6 +166,7 @@ public final class Server implements AutoCloseable {
       lifecycle.onStop("the ingest log", ports::rejectDrafts);
       SiteRouter site =
           hasRole(ServerRole.API) ? createSite(core, features, startupTasks, samples) : null;
+      new ServerHealth(core, features, maintenance).start();
       http = listen(startupTasks, gateway == null ? null : gateway::handle, site);
       if (gateway != null) {
         lifecycle.onStop("connections", gateway::drain);
@@ -179,14 +191,23 @@ public final class Server implements AutoCloseable {
   }
 
   static Server start(Config config, InstantSource clock) throws StartupException {
-    return start(config, Mode.USE, clock);
+    return start(config, clock, DiskSpace::of);
   }
 
-  private static Server start(Config config, Mode mode, InstantSource clock)
+  /**
+   * @param disks measures the disk of the data directory
+   */
+  static Server start(Config config, InstantSource clock, Function<Path, DiskSpace> disks)
+      throws StartupException {
+    return start(config, Mode.USE, clock, disks);
+  }
+
+  private static Server start(
+      Config config, Mode mode, InstantSource clock, Function<Path, DiskSpace> disks)
       throws StartupException {
     Metrics metrics = new Metrics(traces(config));
     return BackgroundJob.countedBy(
-        metrics::registerJobFailures, () -> new Server(config, mode, clock, metrics));
+        metrics::registerJobFailures, () -> new Server(config, mode, clock, disks, metrics));
   }
 
   /**
@@ -195,7 +216,7 @@ public final class Server implements AutoCloseable {
    * @throws StartupException if startup fails, in which case nothing is left running
    */
   public static Server startForDemo(Config config) throws StartupException {
-    return start(config, Mode.DEMO, InstantSource.system());
+    return start(config, Mode.DEMO, InstantSource.system(), DiskSpace::of);
   }
 
   private static MessageTracer traces(Config config) {
@@ -250,7 +271,7 @@ public final class Server implements AutoCloseable {
 
   private ServerPorts openPorts() throws StartupException {
     return switch (config.composition()) {
-      case EMBEDDED -> EmbeddedComposition.open(config, clock, metrics, readiness, jobs);
+      case EMBEDDED -> EmbeddedComposition.open(config, clock, metrics, readiness, jobs, disk);
       case CLUSTER -> ClusterComposition.open(config, metrics, readiness);
     };
   }
@@ -273,15 +294,7 @@ public final class Server implements AutoCloseable {
     }
   }
 
-  /** Starts sampling this process for monitoring. */
-  private SystemSampler startSampling(ServerPorts ports) throws StartupException {
-    ProcessSample.Identity identity =
-        new ProcessSample.Identity(
-            config.serverName(),
-            hostName(),
-            config.roles().stream().map(role -> role.name().toLowerCase(Locale.ROOT)).toList(),
-            Version.text(),
-            clock.instant());
+  private MaintenanceMonitor startMaintenance(ServerPorts ports) {
     Optional<NightlyBackups> nightly =
         NightlyBackups.of(config, ports.stores().database(), metrics, clock);
     nightly.ifPresent(
@@ -289,14 +302,23 @@ public final class Server implements AutoCloseable {
           lifecycle.onStop("the nightly backups", backups::close);
           backups.start(jobs);
         });
+    return new MaintenanceMonitor(
+        config, certificate, nightly, disk, clock.instant(), metrics, jobs);
+  }
+
+  /** Starts sampling this process for monitoring. */
+  private SystemSampler startSampling(ServerPorts ports, MaintenanceMonitor maintenance)
+      throws StartupException {
+    ProcessSample.Identity identity =
+        new ProcessSample.Identity(
+            config.serverName(),
+            hostName(),
+            config.roles().stream().map(role -> role.name().toLowerCase(Locale.ROOT)).toList(),
+            Version.text(),
+            clock.instant());
     SystemSampler samples =
         new SystemSampler(
-            identity,
-            readiness::failing,
-            new MaintenanceMonitor(config, certificate, nightly, metrics, lifecycle),
-            metrics,
-            ports.sampleBoard(),
-            clock);
+            identity, readiness::failing, maintenance, metrics, ports.sampleBoard(), clock);
     samples.start(jobs);
     return samples;
   }

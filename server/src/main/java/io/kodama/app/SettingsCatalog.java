@@ -8,6 +8,7 @@ import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.calls.CallSettings;
+import io.kodama.feature.health.HealthSettings;
 import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.search.SearchSettings;
@@ -38,6 +39,7 @@ public final class SettingsCatalog {
           SearchSettings.GROUP,
           AttachmentSettings.REMOVED_TTL,
           ProcessSettings.TELEMETRY,
+          HealthSettings.GROUP,
           BackupSettings.GROUP,
           S3Settings.GROUP,
           HttpSettings.SECTION,

@@ -7,6 +7,7 @@ import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.telemetry.Metrics;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -27,7 +28,14 @@ class EmbeddedDatabaseTimeoutIT {
     InstantSource clock = InstantSource.system();
     try (var metrics = new Metrics();
         var jobs = new JobRunner(metrics, clock);
-        var server = EmbeddedComposition.open(config, clock, metrics, new Readiness(), jobs);
+        var server =
+            EmbeddedComposition.open(
+                config,
+                clock,
+                metrics,
+                new Readiness(),
+                jobs,
+                new DiskMonitor(config.dataDir(), () -> DiskSpace.of(config.dataDir())));
         Installation running = Installation.open(config)) {
       assertThat(statementTimeout(server.stores().database())).isEqualTo("2min");
       assertThat(statementTimeout(running.stores().database())).isEqualTo("2min");

@@ -114,13 +114,13 @@ public final class MessageSubmitter {
     return requireAccepted(outcome);
   }
 
-  private static Instant requireAccepted(SubmissionOutcome outcome) {
+  private Instant requireAccepted(SubmissionOutcome outcome) {
     return switch (outcome) {
       case SubmissionOutcome.Accepted(Instant timestamp) -> timestamp;
       case SubmissionOutcome.Busy(Duration retryAfter) ->
           throw ApiException.busy(
-              "The server could not confirm that the message was accepted. Retry with the same"
-                  + " client_id.",
+              intake.explainBusy(
+                  "The server could not confirm that the message was accepted. Retry with the same client_id."),
               retryAfter);
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
           throw ApiException.rateLimited(retryAfter);

@@ -101,7 +101,7 @@ public record ApiContext(
     MembershipNotifier membershipNotifier =
         new MembershipNotifier(rooms::find, roomChanges::publish, executor, Thread::sleep);
     return new ApiContext(
-        new Api(settings, authentication, executor),
+        new Api(settings, authentication, executor, core.adapters().ingest()::isDiskFull),
         features,
         settings,
         status,

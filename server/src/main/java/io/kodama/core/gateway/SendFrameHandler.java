@@ -102,7 +102,7 @@ public final class SendFrameHandler {
                     }));
   }
 
-  private static void respond(
+  private void respond(
       GatewayConnection connection, ClientFrame.Send send, SubmissionOutcome outcome) {
     switch (outcome) {
       case SubmissionOutcome.Accepted(Instant timestamp) ->
@@ -111,7 +111,7 @@ public final class SendFrameHandler {
           connection.reject(
               send,
               ErrorCode.BUSY,
-              "The server cannot accept messages right now. Try again later.",
+              intake.explainBusy("The server cannot accept messages right now. Try again later."),
               retryAfter);
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
           connection.reject(

@@ -20,6 +20,11 @@ public interface IngestLog extends AutoCloseable {
   /** Returns true if appends are likely to be accepted. Used for readiness. */
   boolean isReady();
 
+  /** Returns whether the disk that stores messages is known to be full. Does not block. */
+  default boolean isDiskFull() {
+    return false;
+  }
+
   /**
    * Rejects further appends and lets in-flight appends finish within the configured timeout.
    * Idempotent.

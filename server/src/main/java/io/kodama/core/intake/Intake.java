@@ -20,6 +20,7 @@ import io.kodama.model.MessageText;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
+import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.telemetry.MessageTracer;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,7 +103,8 @@ public final class Intake {
     if (rules.isUpgrading() && submission.needsUpgradedServers()) {
       return rejectByRule(message, new Rejected(Reason.UPGRADING));
     }
-    if (!admissionControl.admits(message)) {
+    // PostgreSQL stops when it cannot write its WAL, which would also end reading.
+    if (ingest.isDiskFull() || !admissionControl.admits(message)) {
       return CompletableFuture.completedStage(new Busy(Receipt.Busy.forFillLevel(1).retryAfter()));
     }
     return append(message, submission, author);
@@ -122,6 +124,11 @@ public final class Intake {
               ? validator.rejectUnlessRetry(message, rejection)
               : CompletableFuture.completedStage(rejection);
     };
+  }
+
+  /** Returns the error message for a {@link Busy} outcome: a full disk, or else the given text. */
+  public String explainBusy(String otherwise) {
+    return ingest.isDiskFull() ? DiskSpace.FULL_MESSAGE : otherwise;
   }
 
   private boolean hasBlockedWord(MessageSubmission submission) {

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -46,15 +47,21 @@ public final class Api {
    * Creates an API without routes. Add them from one thread, before calling {@link #router}.
    *
    * @param executor runs the handlers, which block
+   * @param diskFull whether a full disk explains a database outage
    */
-  public Api(ApiSettings settings, RequestAuthenticator authentication, Executor executor) {
+  public Api(
+      ApiSettings settings,
+      RequestAuthenticator authentication,
+      Executor executor,
+      BooleanSupplier diskFull) {
     this.front =
         new RequestDispatcher(
             authentication,
             new ClientAddress(settings.trustedProxy()),
             executor,
             settings.maxRequests(),
-            settings.linger());
+            settings.linger(),
+            diskFull);
     this.crossOrigin = new CorsHandler(settings.origins());
   }
 

@@ -10,6 +10,7 @@ import io.kodama.platform.db.UnknownCursorException;
 import io.kodama.platform.db.UnstorableException;
 import io.kodama.platform.http.ClientAddress;
 import io.kodama.platform.http.RequestBodyGate;
+import io.kodama.platform.runtime.DiskSpace;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +50,7 @@ final class RequestDispatcher {
   private final ClientAddress addresses;
   private final Executor executor;
   private final Duration linger;
+  private final BooleanSupplier diskFull;
   private final Semaphore slots;
   private final BodyBudget bodyBudget = new BodyBudget();
 
@@ -67,7 +70,9 @@ final class RequestDispatcher {
       ClientAddress addresses,
       Executor executor,
       int maxRequests,
-      Duration linger) {
+      Duration linger,
+      BooleanSupplier diskFull) {
+    this.diskFull = diskFull;
     this.authenticator = authenticator;
     this.addresses = addresses;
     this.executor = executor;
@@ -246,9 +251,11 @@ final class RequestDispatcher {
   }
 
   /** Logs the route's template instead of the request's path, which can contain a secret. */
-  private static ApiResponse toErrorResponse(Throwable failure, Endpoint endpoint) {
+  private ApiResponse toErrorResponse(Throwable failure, Endpoint endpoint) {
     return switch (failure) {
       case ApiException problem -> problem.toResponse();
+      case StoreUnavailableException full when full.isDiskFull() || diskFull.getAsBoolean() ->
+          ApiException.busy(DiskSpace.FULL_MESSAGE, RETRY_AFTER).toResponse();
       case StoreUnavailableException unavailable -> {
         LOG.atWarn().setCause(unavailable).log("The database is unavailable");
         yield ApiException.busy("The database is unavailable. Try again later.", RETRY_AFTER)

@@ -69,4 +69,9 @@ public final class LdapFeature implements Feature {
   public List<Sql> userErasureStatements() {
     return List.of(LdapAccountStore.ERASE_USER);
   }
+
+  /** Returns the report of the latest sync of any process. Blocks. */
+  public Optional<SyncReport> lastSync() {
+    return scheduler.map(syncs -> syncs.refresh().lastSync());
+  }
 }

@@ -11,6 +11,10 @@ import org.slf4j.LoggerFactory;
 /** The free and total space of a disk. */
 public record DiskSpace(long freeBytes, long totalBytes) {
 
+  /** The error message for users. The web app recognizes it by "disk is full". */
+  public static final String FULL_MESSAGE =
+      "The server's disk is full. Ask an administrator to free up space, then try again.";
+
   private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
 
   /**

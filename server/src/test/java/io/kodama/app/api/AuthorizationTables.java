@@ -82,6 +82,7 @@ final class AuthorizationTables {
       GET     /sync?device_id=phone          | 200 200 200 403
       PUT     /sync                          | 204 204 204 403
       GET     /stats                         | 403 403 200 200
+      GET     /admin/health                  | 403 403 200 200
       GET     /admin/metrics                 | 403 403 200 200
       POST    /admin/users                   | 403 403 201 201
       POST    /admin/tokens                  | 403 403 200 200

@@ -60,7 +60,8 @@ class RequestDispatcherIT {
             new ClientAddress(_ -> false),
             Thread::startVirtualThread,
             MAX_REQUESTS,
-            ApiFixture.TIMEOUT);
+            ApiFixture.TIMEOUT,
+            () -> false);
     Router router = Router.router(vertx);
     for (Endpoint endpoint : endpoints) {
       router

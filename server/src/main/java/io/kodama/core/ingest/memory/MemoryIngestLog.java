@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -26,9 +27,15 @@ public final class MemoryIngestLog implements IngestLog, IngestSource {
   private final List<MemoryPartition> partitions;
   private final ScheduledExecutorService timeouts;
   private final long receiptTimeoutNanos;
+  private final BooleanSupplier diskFull;
   private volatile boolean closed;
 
   public MemoryIngestLog(IngestConfig config, Metrics metrics) {
+    this(config, metrics, () -> false);
+  }
+
+  public MemoryIngestLog(IngestConfig config, Metrics metrics, BooleanSupplier diskFull) {
+    this.diskFull = diskFull;
     partitions =
         IntStream.range(0, config.partitions())
             .mapToObj(_ -> new MemoryPartition(config, metrics))
@@ -64,6 +71,11 @@ public final class MemoryIngestLog implements IngestLog, IngestSource {
   @Override
   public boolean isReady() {
     return !closed;
+  }
+
+  @Override
+  public boolean isDiskFull() {
+    return diskFull.getAsBoolean();
   }
 
   @Override

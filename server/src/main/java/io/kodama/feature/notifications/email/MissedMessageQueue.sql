@@ -63,7 +63,7 @@ WHERE q.user_id = :user_id ORDER BY q.due_at, q.missed_id LIMIT :limit
 
 -- name: filter_missed_messages
 -- The ordinals of the messages that the user has not read and may still be notified of. :thread_seqs is set for replies that only
--- their thread shows. A mention that an edit added can be unread behind the read marker.
+-- their thread shows. A mention that an edit added can be unread behind the read marker. Health notifications have their own email.
 SELECT d.number
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :thread_seqs::bigint[], :author_ids::bigint[], :client_ids::uuid[], :times::timestamptz[])
   WITH ORDINALITY AS d (room_id, seq, thread_seq, author_id, client_id, written_at, number)
@@ -76,6 +76,7 @@ CROSS JOIN LATERAL (
 WHERE d.author_id <> m.user_id AND d.written_at >= m.joined_at
   AND coalesce(m.notify, s.notify, 'all') <> 'none' AND (m.muted_until > :now) IS NOT TRUE
   AND NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = m.user_id AND b.blocked_id = d.author_id)
+  AND NOT EXISTS (SELECT FROM installation WHERE key = 'health.sender' AND value = d.author_id::text)
   AND NOT EXISTS (SELECT FROM imported_messages i WHERE i.room_id = d.room_id AND i.client_id = d.client_id)
   AND (r.room_type = 'direct' AND x.is_unread AND (d.thread_seq IS NULL OR t.follows) OR EXISTS (
     SELECT FROM mentions n WHERE n.room_id = d.room_id AND n.seq = d.seq AND n.user_id IN (0, m.user_id) AND n.is_on

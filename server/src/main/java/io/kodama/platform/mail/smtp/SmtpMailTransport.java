@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -114,6 +115,16 @@ public final class SmtpMailTransport implements MailTransport {
               .formatted(config.username(), advice, reason(e)));
     } catch (MessagingException | IOException e) {
       return outcome(e);
+    }
+  }
+
+  /** Connects and authenticates without sending an email. Returns the error, if any. */
+  public Optional<String> testConnection() {
+    try (Transport transport = session.getTransport("smtp")) {
+      connect(transport);
+      return Optional.empty();
+    } catch (MessagingException | IOException e) {
+      return Optional.of(UntrustedCertificate.explain(e).orElse(reason(e)));
     }
   }
 

@@ -1,0 +1,88 @@
+package io.kodama.app;
+
+import io.kodama.core.feature.CoreServices;
+import io.kodama.feature.health.HealthCheck;
+import io.kodama.feature.health.HealthFeature;
+import io.kodama.feature.health.HealthProbe;
+import io.kodama.feature.health.HealthProbes;
+import io.kodama.feature.health.HealthProblem;
+import io.kodama.feature.health.Symptom;
+import io.kodama.feature.ldap.LdapFeature;
+import io.kodama.feature.ldap.LdapSettings;
+import io.kodama.feature.ldap.SyncReport;
+import io.kodama.feature.search.SearchFeature;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.JobStatus;
+import io.kodama.platform.jobs.ScheduledJob;
+import io.kodama.platform.mail.MailSettings;
+import io.kodama.platform.mail.smtp.SmtpMailTransport;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Connects the health checks to the components of a running server. */
+record ServerHealth(CoreServices core, Features features, MaintenanceMonitor maintenance) {
+
+  void start() {
+    Map<HealthCheck, HealthProbe> probes = maintenance.probes();
+    probes.put(HealthCheck.JOBS, (now, previous) -> HealthProbes.jobs(jobs()).run(now, previous));
+    if (core.hasRole(ServerRole.API)) {
+      probes.put(HealthCheck.SEARCH, (_, _) -> search());
+      core.config()
+          .get(LdapSettings.GROUP)
+          .ifPresent(_ -> probes.put(HealthCheck.DIRECTORY, (_, _) -> directory()));
+      core.config()
+          .get(MailSettings.GROUP)
+          .map(SmtpMailTransport::new)
+          .ifPresent(
+              smtp ->
+                  probes.put(
+                      HealthCheck.EMAIL,
+                      HealthProbes.email(smtp::testConnection, this::emailQueue)));
+    }
+    features.get(HealthFeature.class).startChecks(probes);
+  }
+
+  /** Omits the jobs whose failure another check reports. */
+  private List<JobStatus> jobs() {
+    String reported =
+        search().isPresent()
+            ? "nightly-backups|backup-monitor|search-.*"
+            : "nightly-backups|backup-monitor";
+    return core.jobs().all().stream()
+        .map(ScheduledJob::status)
+        .filter(status -> !status.job().name().matches(reported))
+        .toList();
+  }
+
+  private Backlog emailQueue() {
+    return core.jobs()
+        .find("email-delivery")
+        .map(job -> job.status().backlog())
+        .orElse(Backlog.EMPTY);
+  }
+
+  private Optional<Symptom> search() {
+    return features
+        .get(SearchFeature.class)
+        .problem()
+        .map(cause -> new Symptom(HealthProblem.SEARCH_UNAVAILABLE, "", cause));
+  }
+
+  private Optional<Symptom> directory() {
+    return features
+        .get(LdapFeature.class)
+        .lastSync()
+        .filter(report -> report.state() != SyncReport.State.DONE)
+        .map(
+            report ->
+                new Symptom(
+                    report.state() == SyncReport.State.STOPPED
+                        ? HealthProblem.DIRECTORY_SYNC_STOPPED
+                        : HealthProblem.DIRECTORY_SYNC_FAILED,
+                    "",
+                    Objects.requireNonNullElse(report.error(), "")));
+  }
+}

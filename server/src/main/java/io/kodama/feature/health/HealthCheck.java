@@ -1,0 +1,19 @@
+package io.kodama.feature.health;
+
+import java.util.Locale;
+
+/** The subjects of the health checks. */
+public enum HealthCheck {
+  DISK,
+  BACKUP,
+  CERTIFICATE,
+  JOBS,
+  EMAIL,
+  DIRECTORY,
+  SEARCH;
+
+  /** Returns the name in the API, in metrics and in the output of commands. */
+  public String id() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,153 @@
+package io.kodama.feature.health;
+
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobStatus;
+import io.kodama.platform.runtime.DiskSpace;
+import io.kodama.platform.runtime.DiskSpace.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The thresholds of the health checks, for the server and {@code kodama doctor}. */
+public final class HealthProbes {
+
+  private static final Duration MAX_BACKUP_AGE = Duration.ofDays(2);
+  private static final Duration MAX_QUEUE_DELAY = Duration.ofHours(1);
+  private static final Duration MAX_EMAIL_AGE = Duration.ofMinutes(30);
+
+  /** Mail providers lock an account after frequent failed sign-ins. */
+  private static final Duration SMTP_TEST_INTERVAL = Duration.ofMinutes(5);
+
+  private HealthProbes() {}
+
+  /**
+   * @param disks the space of each directory
+   * @param database the one that holds the database, or null if none does
+   */
+  public static HealthProbe disk(Map<Path, DiskSpace> disks, @Nullable Path database) {
+    return (_, previous) -> {
+      Level before =
+          previous
+              .map(found -> found.problem().isCritical() ? Level.FULL : Level.LOW)
+              .orElse(Level.ROOM);
+      List<Symptom> symptoms = new ArrayList<>();
+      disks.forEach(
+          (folder, space) -> {
+            Level level = space.level(before);
+            if (level != Level.ROOM) {
+              symptoms.add(
+                  new Symptom(
+                      level == Level.FULL && folder.equals(database)
+                          ? HealthProblem.DISK_FULL
+                          : HealthProblem.DISK_LOW,
+                      String.format(
+                          Locale.ROOT,
+                          "%s: %,d MB / %,d MB",
+                          folder.toAbsolutePath().normalize(),
+                          space.freeBytes() / 1_000_000,
+                          space.totalBytes() / 1_000_000)));
+            }
+          });
+      return symptoms.stream().max(Comparator.comparing(Symptom::problem));
+    };
+  }
+
+  /**
+   * A failure lasts until there is a newer backup, because a restart forgets it without fixing it.
+   *
+   * @param failure why the latest scheduled backup failed
+   * @param firstDue from when it is a problem that no backup exists
+   */
+  public static HealthProbe backup(
+      Optional<Instant> newest, Optional<String> failure, Instant firstDue) {
+    return (now, previous) -> {
+      String detail = newest.map(HealthTexts::time).orElse("");
+      if (failure.isPresent()) {
+        return Optional.of(new Symptom(HealthProblem.BACKUP_FAILED, detail, failure.get()));
+      }
+      Optional<Symptom> last = previous.map(Finding::symptom);
+      if (last.isPresent() && (newest.isEmpty() || last.get().detail().equals(detail))) {
+        return last;
+      }
+      return now.isAfter(newest.map(time -> time.plus(MAX_BACKUP_AGE)).orElse(firstDue))
+          ? Optional.of(new Symptom(HealthProblem.BACKUP_OVERDUE, detail))
+          : Optional.empty();
+    };
+  }
+
+  public static HealthProbe certificate(Instant overdueAt, Instant expiresAt) {
+    return (now, _) -> {
+      HealthProblem problem =
+          now.isAfter(expiresAt)
+              ? HealthProblem.CERTIFICATE_EXPIRED
+              : HealthProblem.CERTIFICATE_EXPIRING;
+      return now.isAfter(overdueAt)
+          ? Optional.of(new Symptom(problem, HealthTexts.time(expiresAt)))
+          : Optional.empty();
+    };
+  }
+
+  /** A job that was stuck before a restart stays so until it has succeeded. */
+  public static HealthProbe jobs(List<JobStatus> jobs) {
+    return (now, previous) -> {
+      List<String> before =
+          previous.map(found -> List.of(found.symptom().detail().split(", "))).orElse(List.of());
+      String names =
+          jobs.stream()
+              .filter(status -> !status.job().equals(HealthMonitor.JOB))
+              .filter(
+                  status ->
+                      status.stuck()
+                          || isOverdue(status, now)
+                          || (status.lastSuccess() == null && before.contains(status.job().name())))
+              .map(status -> status.job().name())
+              .distinct()
+              .collect(Collectors.joining(", "));
+      return names.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Symptom(HealthProblem.JOB_STUCK, names));
+    };
+  }
+
+  /** The items of a long-running job normally wait for each other for hours. */
+  private static boolean isOverdue(JobStatus status, Instant now) {
+    return !status.job().options().contains(Job.Option.LONG_RUNNING)
+        && isOlder(status.backlog().nextDue(), MAX_QUEUE_DELAY, now);
+  }
+
+  /**
+   * @param smtpTest connects to the mail server and returns the error, if any
+   * @param queue the outgoing email
+   */
+  public static HealthProbe email(Supplier<Optional<String>> smtpTest, Supplier<Backlog> queue) {
+    return new HealthProbe() {
+      private Instant nextTest = Instant.MIN;
+      private Optional<String> error = Optional.empty();
+
+      @Override
+      public Optional<Symptom> run(Instant now, Optional<Finding> previous) {
+        if (!now.isBefore(nextTest)) {
+          nextTest = now.plus(SMTP_TEST_INTERVAL);
+          error = smtpTest.get();
+        }
+        return error.isPresent() || isOlder(queue.get().oldest(), MAX_EMAIL_AGE, now)
+            ? Optional.of(new Symptom(HealthProblem.EMAIL_FAILING, "", error.orElse("")))
+            : Optional.empty();
+      }
+    };
+  }
+
+  private static boolean isOlder(@Nullable Instant time, Duration age, Instant now) {
+    return time != null && time.isBefore(now.minus(age));
+  }
+}

@@ -1,0 +1,54 @@
+package io.kodama.feature.health;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/** The problems that health checks detect. {@link HealthTexts} has the remedy for each. */
+public enum HealthProblem {
+  DISK_LOW(HealthCheck.DISK, 1),
+  DISK_FULL(HealthCheck.DISK, 0),
+  BACKUP_FAILED(HealthCheck.BACKUP, 1),
+  BACKUP_OVERDUE(HealthCheck.BACKUP, 5),
+  CERTIFICATE_EXPIRING(HealthCheck.CERTIFICATE, 1),
+  CERTIFICATE_EXPIRED(HealthCheck.CERTIFICATE, 1),
+  JOB_STUCK(HealthCheck.JOBS, 1),
+  EMAIL_FAILING(HealthCheck.EMAIL, 5),
+  DIRECTORY_SYNC_FAILED(HealthCheck.DIRECTORY, 20),
+  DIRECTORY_SYNC_STOPPED(HealthCheck.DIRECTORY, 1),
+  SEARCH_UNAVAILABLE(HealthCheck.SEARCH, 1);
+
+  private final HealthCheck check;
+  private final Duration notificationDelay;
+
+  HealthProblem(HealthCheck check, int delayMinutes) {
+    this.check = check;
+    this.notificationDelay = Duration.ofMinutes(delayMinutes);
+  }
+
+  public HealthCheck check() {
+    return check;
+  }
+
+  /** Returns how long the problem must last before administrators are notified. */
+  Duration notificationDelay() {
+    return notificationDelay;
+  }
+
+  /** Returns whether the problem keeps users from chatting. */
+  public boolean isCritical() {
+    return this == DISK_FULL || this == CERTIFICATE_EXPIRED;
+  }
+
+  public String severity() {
+    return isCritical() ? "critical" : "warning";
+  }
+
+  public String id() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns whether this problem is about the same check as another, and at least as severe. */
+  boolean covers(HealthProblem other) {
+    return check == other.check && (isCritical() || !other.isCritical());
+  }
+}

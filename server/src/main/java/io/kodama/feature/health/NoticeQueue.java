@@ -1,0 +1,121 @@
+package io.kodama.feature.health;
+
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.WorkQueue;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Delivers queued notifications. A failed delivery is repeated when its lease has expired. */
+record NoticeQueue(Database database, NoticePoster poster, Optional<HealthMailer> mailer)
+    implements WorkQueue<NoticeQueue.Item> {
+
+  static final Job JOB =
+      Job.of(
+          "health-notifications",
+          Duration.ofSeconds(5),
+          "Sends direct messages and email about health problems to administrators.");
+
+  private static final Duration MAX_AGE = Duration.ofDays(7);
+
+  private static final Sql ADD = Sql.of("add_notifications");
+  private static final Sql CLAIM = Sql.of("claim_notifications");
+  private static final Sql DELETE = Sql.of("delete_notification");
+  private static final Sql GET_BACKLOG = Sql.of("get_notification_backlog");
+
+  /**
+   * @param obsolete whether it is too old, or its recipient is no longer an administrator
+   */
+  record Item(
+      long id,
+      UserId user,
+      boolean isEmail,
+      @Nullable String address,
+      UUID clientId,
+      HealthNotice notice,
+      boolean obsolete) {}
+
+  /** Queues a direct message, and optionally an email. */
+  static void add(
+      Connection connection, UserId user, HealthNotice notice, boolean withEmail, Instant now)
+      throws SQLException {
+    ADD.on(connection)
+        .set("user_id", user)
+        .set("subject", notice.subject())
+        .set("body", notice.body())
+        .set("is_disk_full", notice.isDiskFull())
+        .set("with_email", withEmail)
+        .set("now", now)
+        .update();
+  }
+
+  @Override
+  public Limits limits() {
+    return new Limits(1, Duration.ofMinutes(5));
+  }
+
+  @Override
+  public List<Item> claim(Instant now, Instant leaseEnd, int limit) {
+    return database
+        .query(CLAIM)
+        .set("now", now)
+        .set("lease_end", leaseEnd)
+        .set("limit", limit)
+        .set("expired", now.minus(MAX_AGE))
+        .all(
+            row ->
+                new Item(
+                    row.getLong(1),
+                    new UserId(row.getLong(2)),
+                    row.getBoolean(3),
+                    row.getString(4),
+                    row.getObject(5, UUID.class),
+                    new HealthNotice(row.getString(6), row.getString(7), row.getBoolean(8)),
+                    row.getBoolean(9)));
+  }
+
+  @Override
+  public String key(Item item) {
+    return Long.toString(item.id());
+  }
+
+  @Override
+  public void process(Item item) {
+    if (item.obsolete() || deliver(item)) {
+      delete(item);
+    }
+  }
+
+  private boolean deliver(Item item) {
+    if (!item.isEmail()) {
+      return poster.post(item.user(), item.clientId(), item.notice());
+    }
+    String address = item.address();
+    return address == null
+        || mailer.isEmpty()
+        || mailer.get().send(item.user(), address, item.notice());
+  }
+
+  @Override
+  public void setAside(Item item) {
+    delete(item);
+  }
+
+  private void delete(Item item) {
+    database.query(DELETE).set("notification_id", item.id()).update();
+  }
+
+  @Override
+  public Backlog backlog(Instant now) {
+    return database.query(GET_BACKLOG).single(Backlog::read);
+  }
+}
