@@ -100,6 +100,35 @@ tests:
           - {labels: '{alertname="BackgroundJobFails"}', value: 1}
           - {labels: '{alertname="CertificateExpires"}', value: 1}
 
+  - name: every health check fails and recovers
+    interval: 1m
+    input_series:
+      - {series: 'kodama_health_status{check="disk", instance="api-1"}', values: '1x20 0x10'}
+      - {series: 'kodama_health_status{check="disk", instance="api-2"}', values: '2x20 0x10'}
+      - {series: 'kodama_health_status{check="backup", instance="api-1"}', values: '1x20 0x10'}
+      - {series: 'kodama_health_status{check="certificate", instance="api-1"}', values: '1x20 0x10'}
+      - {series: 'kodama_health_status{check="jobs", instance="api-1"}', values: '1x20 0x10'}
+      - {series: 'kodama_health_status{check="email", instance="api-1"}', values: '1x20 0x10'}
+      - {series: 'kodama_health_status{check="search", instance="api-1"}', values: '1x20 0x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing", alertname=~"(DataDisk|Back|Certificate|Email|Search).*"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="DataDiskFull"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing", alertname=~"(DataDisk|Back|Certificate|Email|Search).*"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="DataDiskLow"}', value: 1}
+          - {labels: '{alertname="DataDiskFull"}', value: 1}
+          - {labels: '{alertname="BackupFails"}', value: 1}
+          - {labels: '{alertname="CertificateRenewalOverdue"}', value: 1}
+          - {labels: '{alertname="BackgroundJobStuck"}', value: 1}
+          - {labels: '{alertname="EmailFails"}', value: 1}
+          - {labels: '{alertname="SearchUnavailable"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing", alertname=~"(DataDisk|Back|Certificate|Email|Search).*"})
+        eval_time: 25m
+        exp_samples: []
+
   - name: the LDAP sync stops and then fails
     interval: 1m
     input_series:

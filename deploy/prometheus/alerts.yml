@@ -205,6 +205,68 @@ groups:
           runbook: docs/admin/alerts.md#certificateexpires
           runbook_url: '{{ or $externalLabels.kodama_runbooks (print $externalURL "/user/alerts.html") }}#certificateexpires'
 
+      - alert: DataDiskLow
+        expr: kodama_health_status{check="disk"} == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: A disk that {{ $labels.instance }} uses is nearly full
+          runbook: docs/admin/alerts.md#datadisklow
+          runbook_url: '{{ or $externalLabels.kodama_runbooks (print $externalURL "/user/alerts.html") }}#datadisklow'
+
+      - alert: DataDiskFull
+        expr: kodama_health_status{check="disk"} == 2
+        labels: {severity: page}
+        annotations:
+          summary: The disk of {{ $labels.instance }} is full, so messages are rejected
+          runbook: docs/admin/alerts.md#datadiskfull
+          runbook_url: '{{ or $externalLabels.kodama_runbooks (print $externalURL "/user/alerts.html") }}#datadiskfull'
+
+      - alert: BackupFails
+        expr: max(kodama_health_status{check="backup"}) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: The nightly backup failed, or no backup was made in two days
+          runbook: docs/admin/alerts.md#backupfails
+          runbook_url: '{{ or $externalLabels.kodama_runbooks (print $externalURL "/user/alerts.html") }}#backupfails'
+
+      - alert: CertificateRenewalOverdue
+        expr: kodama_health_status{check="certificate"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: The TLS certificate of {{ $labels.instance }} expires soon or has expired
+          runbook: docs/admin/alerts.md#certificaterenewaloverdue
+          runbook_url: '{{ or $externalLabels.kodama_runbooks (print $externalURL "/user/alerts.html") }}#certificaterenewaloverdue'
+
+      - alert: BackgroundJobStuck
+        expr: kodama_health_status{check="jobs"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: A background job on {{ $labels.instance }} is stuck
+          runbook: docs/admin/alerts.md#backgroundjobstuck
+          runbook_url: '{{ or $externalLabels.kodama_runbooks (print $externalURL "/user/alerts.html") }}#backgroundjobstuck'
+
+      - alert: EmailFails
+        expr: max(kodama_health_status{check="email"}) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: Email is not being delivered
+          runbook: docs/admin/alerts.md#emailfails
+          runbook_url: '{{ or $externalLabels.kodama_runbooks (print $externalURL "/user/alerts.html") }}#emailfails'
+
+      - alert: SearchUnavailable
+        expr: kodama_health_status{check="search"} > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: The search index of {{ $labels.instance }} is damaged or unusable
+          runbook: docs/admin/alerts.md#searchunavailable
+          runbook_url: '{{ or $externalLabels.kodama_runbooks (print $externalURL "/user/alerts.html") }}#searchunavailable'
+
       - alert: LdapSyncStopped
         expr: max(kodama_ldap_sync_stopped) > 0
         labels: {severity: ticket}
