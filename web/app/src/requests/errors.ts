@@ -15,7 +15,6 @@ export function describeError(error: unknown, t: Translate): string {
       case "wrong_credentials":
       case "username_taken":
       case "common_password":
-      case "busy":
       case "wrong_password":
       case "not_found":
       case "too_large":
@@ -41,6 +40,8 @@ export function describeError(error: unknown, t: Translate): string {
       case "sync_running":
       case "not_configured":
         return t(`error.${error.code}`);
+      case "busy":
+        return t(isDiskFull(error.message) ? "error.disk_full" : "error.busy");
       case "not_allowed":
         return t(
           error.message.includes("blocked") ? "message.refused.blocked" : "error.not_allowed",
@@ -107,6 +108,11 @@ export function rejectionKey({
     default:
       return "message.refused.other";
   }
+}
+
+/** A full disk has the code `busy`, so that all clients retry. Only the text identifies it. */
+export function isDiskFull(message = ""): boolean {
+  return message.includes("disk is full");
 }
 
 /** These reasons share their error code with others. Only the server's text distinguishes them. */

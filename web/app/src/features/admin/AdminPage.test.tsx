@@ -1,4 +1,4 @@
-import type { AdminRoom, UserAccount } from "@kodama/client";
+import type { AdminRoom, HealthProblem, UserAccount } from "@kodama/client";
 import { render, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
@@ -54,7 +54,7 @@ const HOLD = {
   createdAt: "2026-01-01T00:00:00.000Z",
 };
 
-function show(admin = true) {
+function show(admin = true, problems: readonly HealthProblem[] = []) {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self", admin });
   const api = {
     people: vi.fn(async () => ({ users: [BEN] })),
@@ -83,6 +83,7 @@ function show(admin = true) {
       timestamp: "2026-01-09T00:00:00.000Z",
       processes: [{ oldestBackupAt: "2026-01-02T03:00:00.000Z" }, {}],
     })),
+    health: vi.fn(async () => ({ problems })),
     holds: vi.fn(async () => [HOLD]),
     hold: vi.fn(async () => HOLD),
     releaseHold: vi.fn(async () => undefined),
@@ -392,4 +393,24 @@ it("places and releases a legal hold on a user", async () => {
   );
   expect(api.releaseHold).toHaveBeenCalledWith("7");
   await waitFor(() => expect(screen.queryByText("<i>Ben</i> (@ben)")).toBeNull());
+});
+
+it("shows the server's health problems with their remedies", async () => {
+  const { api } = show(true, [
+    {
+      check: "backup",
+      code: "backup_failed",
+      severity: "warning",
+      processId: "api-1",
+      since: "2026-01-02T03:00:00.000Z",
+      summary: "The nightly backup failed",
+      detail: "",
+      cause: "<b>denied</b>",
+      remedy: "Check `backup.dir`.",
+    },
+  ]);
+
+  const problems = await screen.findByRole("region", { name: "Health problems" });
+  expect(problems.textContent).toContain("failedCheck backup.dir.<b>denied</b>Detected on api-1");
+  expect(api.health).toHaveBeenCalledWith("en");
 });

@@ -12,6 +12,7 @@ import { ExportChat } from "../importexport/ExportChat";
 import { ImportChat } from "../importexport/ImportChat";
 import { Bots } from "../integrations/bots/Bots";
 import { AuditLog } from "./audit/AuditLog";
+import { CurrentHealthProblems } from "./operations/HealthProblems";
 import { AdminRoomList } from "./rooms/AdminRoomList";
 import { TeamSettings } from "./settings/TeamSettings";
 import { UserList } from "./users/UserList";
@@ -45,6 +46,7 @@ export default function AdminPage({
   }
   return (
     <Page title={t(isNarrow ? "admin.open" : "admin.title")} actionsSlot={actionsSlot}>
+      <CurrentHealthProblems />
       <SegmentedControl<Tab>
         compact
         label={t("admin.part")}

@@ -5,6 +5,7 @@ import { hasGroupMention } from "../../chat/store/mentions";
 import { useName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
+import { isDiskFull } from "../../requests/errors";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { lazyComponent } from "../../ui/lazy";
@@ -18,7 +19,7 @@ import { MessageContent } from "./MessageContent";
 import { ReadBy } from "./ReadBy";
 import type { RowLayout } from "./rowLayout";
 import type { BubbleRow } from "./rows";
-import { SendFailure } from "./SendFailure";
+import { DiskFullNotice, SendFailure } from "./SendFailure";
 import { MessageSlotsContext } from "./slots";
 import { useIsMention } from "./useMentions";
 
@@ -81,6 +82,9 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
         />
       )}
       {message && (isMention || hasGroupMention(message)) && <MentionSensor message={message} />}
+      {delivery === "queued" && isDiskFull(row.bubble.pending?.busyReason) && (
+        <DiskFullNotice className={layout === "column" ? "pl-14" : "text-right"} />
+      )}
       {delivery === "refused" && row.bubble.pending && (
         <SendFailure
           entry={row.bubble.pending}

@@ -39,4 +39,14 @@ export function SendFailure({
   );
 }
 
+/** Shows why a message is still waiting. */
+export function DiskFullNotice({ className }: { readonly className: string }) {
+  const t = useT();
+  return (
+    <p role="alert" className={cx("px-2 pb-1.5 text-fine text-danger", className)}>
+      {t("error.disk_full")}
+    </p>
+  );
+}
+
 const SMALL_BUTTON = "min-h-8 px-2 text-fine max-md:min-h-11";

@@ -19,6 +19,7 @@ export const texts = {
   "error.username_taken": "This username is taken. Choose another.",
   "error.already_set_up": "Another user has already set up this server.",
   "error.rate_limited": "Too many attempts. Wait {seconds} s and try again.",
+  "error.disk_full": "The server's disk is full. Contact an administrator.",
   "error.busy": "The server is busy. Try again in a moment.",
   "error.wrong_password": "The current password is incorrect.",
   "error.invalid": "The server rejected the request. Check your input.",

@@ -22,6 +22,7 @@ export const texts: Translated<typeof english> = {
   "error.username_taken": "このユーザー名は使われています。別の名前を選んでください。",
   "error.already_set_up": "ほかの人が、少し前にこのサーバーを設定しました。",
   "error.rate_limited": "試行回数が多すぎます。{seconds}秒待ってから、もう一度お試しください。",
+  "error.disk_full": "サーバーのディスクに空きがありません。管理者に連絡してください。",
   "error.busy": "サーバーが混み合っています。少し待ってから、もう一度お試しください。",
   "error.wrong_password": "現在のパスワードが違います。",
   "error.invalid": "サーバーが受け付けませんでした。入力した内容をご確認ください。",

@@ -247,6 +247,8 @@ export class Outbox {
       const waitMs = retryAfterMs === undefined ? backoffMs : retryAfterMs * jitter;
       if (code === "rate_limited") {
         this.#lanes.pauseAll(waitMs);
+      } else if (code === "busy") {
+        item.entry = { ...item.entry, busyReason: message };
       }
       this.#lanes.pause(item, waitMs);
     }

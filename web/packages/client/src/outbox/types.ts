@@ -25,6 +25,8 @@ export interface OutboxEntry extends Placement, SendExtras {
   /** When `send` was called, in milliseconds since the epoch. */
   readonly createdAtMs: number;
   readonly state: OutboxState;
+  /** The server's text if it has answered `busy`, for example about a full disk. The client retries. */
+  readonly busyReason?: string | undefined;
   /** Present in the state `confirmed`. */
   readonly seq?: number;
   /** Present in the state `refused`. */

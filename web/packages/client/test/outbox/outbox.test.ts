@@ -164,6 +164,10 @@ describe("rejections", () => {
     await until(() => expect(contents("r2")).toHaveLength(1));
     expect(contents("r1")).toEqual([]);
     await until(() => expect(contents("r1")).toEqual(["a", "b", "c"]));
+    expect(ann.outbox.find((entry) => entry.busyReason)).toMatchObject({
+      content: "a",
+      state: "queued",
+    });
     const [first = 0, second = 0, third = 0] = sentAt;
     expect(Math.min(second - first, third - second)).toBeGreaterThanOrEqual(59);
   });

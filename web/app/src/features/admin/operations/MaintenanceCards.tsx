@@ -1,4 +1,4 @@
-import type { StoredFiles } from "@kodama/client";
+import type { HealthProblem, StoredFiles } from "@kodama/client";
 import { CircleAlert, CircleCheck, TriangleAlert } from "lucide-react";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
@@ -9,14 +9,16 @@ import type { Process } from "./metrics";
 import { formatBytes } from "./scale";
 
 /**
- * Status cards for disk, version, certificate and backup, each with advice if it needs attention.
+ * Status cards for disk, version, certificate and backup.
  */
 export function MaintenanceCards({
   processes,
+  problems,
   nowMs,
   files = null,
 }: {
   readonly processes: readonly Process[];
+  readonly problems: readonly HealthProblem[] | null;
   /** The current time on the server's clock. */
   readonly nowMs: number;
   readonly files?: StoredFiles | null;
@@ -25,7 +27,7 @@ export function MaintenanceCards({
   const dates = useDates();
   const size = useFormatSize();
   const now = new Date(nowMs);
-  const { disk, versions, certificate, backup } = maintenanceStatus(processes, nowMs);
+  const { disk, versions, certificate, backup } = maintenanceStatus(processes, problems);
   return (
     <dl className="grid gap-2 sm:grid-cols-2 md:gap-3 wide:grid-cols-5">
       {disk && (
@@ -34,7 +36,6 @@ export function MaintenanceCards({
           value={t("ops.disk.free", { free: formatBytes(disk.free) })}
           detail={t("ops.disk.total", { total: formatBytes(disk.total) })}
           level={disk.level}
-          advice={t(disk.level === "now" ? "ops.disk.full" : "ops.disk.low")}
         />
       )}
       {files && (
@@ -55,7 +56,7 @@ export function MaintenanceCards({
         value={backup.atMs === null ? t("ops.backup.none") : dates.day(new Date(backup.atMs), now)}
         detail={backup.atMs === null ? undefined : dates.time(new Date(backup.atMs))}
         level={backup.level}
-        advice={t(backup.atMs === null ? "ops.backup.unknown" : "ops.backup.old")}
+        advice={backup.atMs === null ? t("ops.backup.unknown") : undefined}
       />
       {certificate ? (
         <Card
@@ -63,7 +64,6 @@ export function MaintenanceCards({
           value={dates.date(new Date(certificate.endsAtMs))}
           detail={t("ops.certificate.lastDay")}
           level={certificate.level}
-          advice={t(certificate.level === "now" ? "ops.certificate.ended" : "ops.certificate.ends")}
         />
       ) : (
         <Card
@@ -84,12 +84,14 @@ export function MaintenanceCards({
 }
 
 const ICONS = {
+  unknown: null,
   good: <CircleCheck size={16} aria-hidden="true" className="text-ink-faint" />,
   soon: <TriangleAlert size={16} aria-hidden="true" />,
   now: <CircleAlert size={16} aria-hidden="true" />,
 };
 
 const TONES = {
+  unknown: "bg-surface",
   good: "bg-surface",
   soon: "bg-warn-soft text-warn-ink",
   now: "bg-danger-soft text-danger",
@@ -107,7 +109,7 @@ function Card({
   readonly detail?: string | undefined;
   readonly level: Level;
   /** The recommended action. Hidden if the status is good. */
-  readonly advice: string;
+  readonly advice?: string | undefined;
 }) {
   const well = level === "good";
   const icon = ICONS[level];
@@ -122,7 +124,7 @@ function Card({
           <span className="text-base font-bold">{value}</span>
           {detail && <span className="ml-2 text-xs">{detail}</span>}
         </p>
-        {!well && <p className="phrases mt-1 text-fine">{advice}</p>}
+        {!well && advice && <p className="phrases mt-1 text-fine">{advice}</p>}
       </dd>
     </div>
   );

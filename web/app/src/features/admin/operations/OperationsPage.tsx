@@ -7,12 +7,14 @@ import { Link } from "../../../ui/Link";
 import { Empty } from "../../../ui/Notice";
 import { SegmentedControl } from "../../../ui/SegmentedControl";
 import { Spinner } from "../../../ui/Spinner";
+import { HealthProblems } from "./HealthProblems";
 import { LineChart, type Series } from "./LineChart";
 import { MaintenanceCards } from "./MaintenanceCards";
 import { currentSample, HOPS, type Sample } from "./metrics";
 import { Pipeline } from "./Pipeline";
 import { ProcessTable } from "./ProcessTable";
 import { formatMilliseconds, formatNumber } from "./scale";
+import { useHealthProblems } from "./useHealthProblems";
 import { type MetricsState, useMetrics, useNow } from "./useMetrics";
 
 /** After this long without a response, the page shows the age of its data. */
@@ -52,7 +54,7 @@ export default function OperationsPage({ session }: { readonly session: Session 
         <Freshness watched={watched} now={now} />
       </header>
       <main className="mx-auto max-w-[100rem] px-3 pb-6 md:px-6">
-        <Content watched={watched} nowMs={now + watched.skewMs} />
+        <Content session={session} watched={watched} nowMs={now + watched.skewMs} />
       </main>
     </div>
   );
@@ -80,7 +82,13 @@ function Freshness({ watched, now }: { readonly watched: MetricsState; readonly 
   );
 }
 
-function Content({ watched, nowMs }: { readonly watched: MetricsState; readonly nowMs: number }) {
+interface ContentProps {
+  readonly session: Session;
+  readonly watched: MetricsState;
+  readonly nowMs: number;
+}
+
+function Content({ session, watched, nowMs }: ContentProps) {
   const t = useT();
   switch (watched.status) {
     case "forbidden":
@@ -99,13 +107,14 @@ function Content({ watched, nowMs }: { readonly watched: MetricsState; readonly 
         </div>
       );
     case "watching":
-      return <Numbers watched={watched} nowMs={nowMs} />;
+      return <Numbers session={session} watched={watched} nowMs={nowMs} />;
   }
 }
 
-function Numbers({ watched, nowMs }: { readonly watched: MetricsState; readonly nowMs: number }) {
+function Numbers({ session, watched, nowMs }: ContentProps) {
   const t = useT();
   const { processes } = watched;
+  const problems = useHealthProblems(session);
   const [chosen, choose] = useState<Minutes>("15");
   const minutes = MINUTES[chosen];
   const from = nowMs - minutes * 60_000 - LEFT_MARGIN_MS;
@@ -124,7 +133,13 @@ function Numbers({ watched, nowMs }: { readonly watched: MetricsState; readonly 
   return (
     <div className="space-y-7">
       <Section title={t("ops.upkeep")}>
-        <MaintenanceCards processes={processes} nowMs={nowMs} files={watched.files} />
+        <HealthProblems problems={problems} />
+        <MaintenanceCards
+          processes={processes}
+          problems={problems}
+          nowMs={nowMs}
+          files={watched.files}
+        />
       </Section>
       <Section title={t("ops.subtitle")}>
         <Pipeline sample={currentSample(watched.samples)} processes={processes} />

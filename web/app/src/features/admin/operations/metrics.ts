@@ -64,7 +64,6 @@ export interface Process {
   readonly diskFree: number | null;
   readonly diskTotal: number | null;
   readonly certificateEndsAtMs: number | null;
-  readonly certificateOverdueAtMs: number | null;
   readonly backupAtMs: number | null;
 }
 
@@ -165,7 +164,6 @@ function parseProcess(json: Json): Process {
     diskFree: number(json["diskFreeBytes"]),
     diskTotal: number(json["diskTotalBytes"]),
     certificateEndsAtMs: time(json["certificateEndsAt"]),
-    certificateOverdueAtMs: time(json["certificateOverdueAt"]),
     backupAtMs: time(json["backupAt"]),
   };
 }

@@ -227,12 +227,11 @@ export const texts = {
   "ops.noData": "No data yet",
   "ops.now": "now",
   "ops.upkeep": "Maintenance",
+  "ops.problems": "Health problems",
+  "ops.problems.since": "Detected on {process}: {time}",
   "ops.disk": "Disk",
   "ops.disk.free": "{free} free",
   "ops.disk.total": "of {total}",
-  "ops.disk.low":
-    "Disk space is low. Free up space: messages cannot be sent when the disk is full.",
-  "ops.disk.full": "The disk is full and messages cannot be sent. Free up space now.",
   "ops.files": "Files",
   "ops.files.count": { one: "{count} file", other: "{count} files" },
   "ops.files.quota": "of {all}",
@@ -242,10 +241,6 @@ export const texts = {
   "ops.version.several": "Several versions are running. Finish the upgrade.",
   "ops.certificate": "Certificate",
   "ops.certificate.lastDay": "Expiration date",
-  "ops.certificate.ends":
-    "Renew the certificate before it expires. The server reloads it automatically.",
-  "ops.certificate.ended":
-    "The certificate has expired. Browsers reject this server until you renew it.",
   "ops.certificate.elsewhere": "None on this server",
   "ops.certificate.none": "None",
   "ops.certificate.needed":
@@ -253,7 +248,6 @@ export const texts = {
   "ops.backup": "Last backup",
   "ops.backup.none": "None found",
   "ops.backup.unknown": "Set up backups, and set backup.dir to their directory.",
-  "ops.backup.old": "The last backup is more than two days old. Check the server log.",
   "audit.group_created": "Group created",
   "audit.group_changed": "Group updated",
   "audit.group_deleted": "Group deleted",

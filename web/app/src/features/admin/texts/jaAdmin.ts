@@ -229,13 +229,11 @@ export const texts: Translated<typeof english> = {
   "ops.noData": "まだデータがありません",
   "ops.now": "現在",
   "ops.upkeep": "メンテナンス",
+  "ops.problems": "対応が必要な問題",
+  "ops.problems.since": "{time}に{process}で検出",
   "ops.disk": "ディスク",
   "ops.disk.free": "空き {free}",
   "ops.disk.total": "全体 {total}",
-  "ops.disk.low":
-    "早めに空きを増やしてください。いっぱいになると、メッセージを送信できなくなります。",
-  "ops.disk.full":
-    "ディスクがいっぱいで、メッセージを送信できません。すぐに空きを増やしてください。",
   "ops.files": "ファイル",
   "ops.files.count": { other: "{count}個" },
   "ops.files.quota": "上限 {all}",
@@ -245,8 +243,6 @@ export const texts: Translated<typeof english> = {
   "ops.version.several": "複数のバージョンが動いています。アップデートを最後まで進めてください。",
   "ops.certificate": "証明書",
   "ops.certificate.lastDay": "まで有効",
-  "ops.certificate.ends": "期限までに更新してください。新しい証明書は自動で読み込まれます。",
-  "ops.certificate.ended": "証明書を更新するまで、ブラウザーはこのサーバーへの接続を拒否します。",
   "ops.certificate.elsewhere": "このサーバーにはありません",
   "ops.certificate.none": "なし",
   "ops.certificate.needed":
@@ -255,7 +251,6 @@ export const texts: Translated<typeof english> = {
   "ops.backup.none": "不明",
   "ops.backup.unknown":
     "バックアップを取り、その保存先のフォルダーを設定 backup.dir に指定してください。",
-  "ops.backup.old": "2日以上、新しいバックアップがありません。原因を確認してください。",
   "audit.group_created": "グループを作成",
   "audit.group_changed": "グループを変更",
   "audit.group_deleted": "グループを削除",

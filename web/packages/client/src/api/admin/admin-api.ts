@@ -18,7 +18,14 @@ import { AdminRoomsApi } from "../rooms/admin-rooms-api.js";
 import type { NewRoom } from "../rooms/types.js";
 import { AdminSignInMethods } from "../signin/admin-methods.js";
 import { AdminUserMethods } from "../users/admin-methods.js";
-import type { AuditPage, AuditRange, EditableSettings, Metrics, ServerSettings } from "./types.js";
+import type {
+  AuditPage,
+  AuditRange,
+  EditableSettings,
+  Health,
+  Metrics,
+  ServerSettings,
+} from "./types.js";
 
 export interface AdminApi
   extends AdminUserMethods,
@@ -93,6 +100,11 @@ export class AdminApi extends ApiBase {
     const { userId, ...rest } = range;
     const path = withQuery("/admin/audit", { user_id: userId, ...rest });
     return this.http.get(path, options);
+  }
+
+  /** Returns the problems that health checks found, in English or, with `ja`, in Japanese. */
+  health(language?: string, options?: CallOptions): Promise<Health> {
+    return this.http.get(withQuery("/admin/health", { language }), options);
   }
 
   /**

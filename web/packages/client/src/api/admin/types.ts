@@ -166,3 +166,26 @@ export interface LatencyPercentiles {
   readonly p95Ms: number;
   readonly p99Ms: number;
 }
+
+/** The results of the health checks of all processes. */
+export interface Health {
+  /** Critical problems come first. Empty if all checks pass. */
+  readonly problems: readonly HealthProblem[];
+}
+
+export interface HealthProblem {
+  /** `disk`, `backup`, `certificate`, `jobs`, `email`, `directory`, `search` or a later addition. */
+  readonly check: string;
+  /** Identifies the problem, such as `disk_low`. */
+  readonly code: string;
+  readonly severity: "warning" | "critical";
+  readonly processId: string;
+  readonly since: string;
+  readonly summary: string;
+  /** Figures or names. May be empty. */
+  readonly detail: string;
+  /** An error message in English. May be empty. */
+  readonly cause: string;
+  /** Settings and commands are in backticks. */
+  readonly remedy: string;
+}
