@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.app.doctor.Diagnosis;
+import io.kodama.app.doctor.Doctor;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.http.KodamaApi;
@@ -12,6 +14,7 @@ import io.kodama.client.http.Session;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.core.ingest.rabbit.TestBroker;
 import io.kodama.feature.scim.ScimClient;
+import io.kodama.local.ClusterComponent;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
@@ -23,6 +26,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -205,5 +209,39 @@ class ClusterServersIT {
       throws IOException, InterruptedException {
     return HTTP.send(
         HttpRequest.newBuilder(URI.create(server.url() + path)).build(), BodyHandlers.ofString());
+  }
+
+  @Test
+  void shouldDiagnoseServicesAndProcesses() {
+    Map<String, String> settings = services.settings("api-1", "api");
+    settings.put("http.port", String.valueOf(api.port()));
+
+    settings.merge(
+        "rabbit.urls",
+        ",amqp://user:planted@127.0.0.1:" + ClusterComponent.freePort(),
+        String::concat);
+
+    // Processes announce themselves every two seconds.
+    await()
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(
+            () -> {
+              Diagnosis diagnosis = new Diagnosis();
+
+              new Doctor(
+                      TestServers.config(folder.resolve("shared"), settings),
+                      InstantSource.system(),
+                      diagnosis)
+                  .run();
+
+              assertThat(diagnosis.report(true).replaceAll(" +", " "))
+                  .contains(
+                      "ok database",
+                      "ok redis",
+                      "ok server",
+                      "process worker-1",
+                      "PROBLEM rabbitmq 1 of 2")
+                  .doesNotContain("planted", "No process");
+            });
   }
 }

@@ -124,7 +124,7 @@ final class ConfigFlags {
         DemoSettings.overrides(requested, folderNamed));
   }
 
-  private static ConfigSources add(
+  static ConfigSources add(
       ConfigSources sources, ParseResult parsed, Map<String, String> environment) {
     String defaultFile = environment.getOrDefault(ConfigSources.FILE_VARIABLE, "");
     Path file =

@@ -37,6 +37,7 @@ public final class Main implements Runnable {
           RunCommand.class,
           MigrateCommand.class,
           CheckConfigCommand.class,
+          DoctorCommand.class,
           ApiKeyCommand.class,
           KeysCommand.class,
           UserCommand.class,
@@ -101,6 +102,7 @@ public final class Main implements Runnable {
         ConfigFlags.addTo(command.getCommandSpec());
       }
       if (command.getCommand() instanceof BackupCommand
+          || command.getCommand() instanceof DoctorCommand
           || command.getCommand() instanceof MoveCommand
           || command.getCommand() instanceof ImportCommand
           || command.getCommand() instanceof ExportCommand

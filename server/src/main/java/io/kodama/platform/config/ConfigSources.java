@@ -2,6 +2,7 @@ package io.kodama.platform.config;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -200,6 +201,35 @@ public final class ConfigSources {
   public ConfigSources flags(Map<String, String> flags) {
     flags.forEach((key, value) -> put(key, value, "--" + key));
     return this;
+  }
+
+  /**
+   * Lists the settings that are set. Shows only numbers, durations, flags and choices, because any
+   * text can contain a secret.
+   */
+  public List<String> redacted() {
+    List<String> lines = new ArrayList<>();
+    known.forEach(
+        (key, setting) -> {
+          RawValue value = rawValues.get(key);
+          if (value != null) {
+            boolean shown =
+                !setting.secret()
+                    && setting.accepts(value.text())
+                    && hasNoText(setting.parse(value.text(), value.source()));
+            lines.add(key + ": " + (shown ? value.text() : "(set)"));
+          }
+        });
+    return lines;
+  }
+
+  private static boolean hasNoText(Object value) {
+    return switch (value) {
+      case Number _, Boolean _, Duration _, Enum<?> _ -> true;
+      case Optional<?> optional -> optional.stream().allMatch(ConfigSources::hasNoText);
+      case List<?> list -> list.stream().allMatch(ConfigSources::hasNoText);
+      default -> false;
+    };
   }
 
   /** Returns the warnings for the operator. The list is complete after {@link #load}. */

@@ -111,7 +111,7 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
    * Returns when renewal becomes overdue: a quarter of the lifetime, but at most 30 days, before
    * expiry. ACME clients renew when a third is left, so a working renewal never gets this far.
    */
-  Instant overdueAt() {
+  public Instant overdueAt() {
     Duration quarter = lifetime().dividedBy(4);
     return expiresAt()
         .minus(quarter.compareTo(MAX_WARNING_PERIOD) < 0 ? quarter : MAX_WARNING_PERIOD);
