@@ -30,8 +30,7 @@ public final class BackupMonitor {
           "Time of the most recent backup, in seconds since the Unix epoch");
 
   private static final Job JOB =
-      Job.of("backup-monitor", Duration.ofMinutes(1), "Reads the times of the stored backups.")
-          .formerly("backup-watch");
+      Job.of("backup-monitor", Duration.ofMinutes(1)).formerly("backup-watch");
 
   private final Callable<List<Instant>> times;
   private volatile boolean hasPolled;

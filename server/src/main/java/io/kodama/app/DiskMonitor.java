@@ -1,7 +1,5 @@
 package io.kodama.app;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.feature.health.HealthFeature;
 import io.kodama.feature.health.HealthProbe;
 import io.kodama.feature.health.HealthProbes;
@@ -43,8 +41,7 @@ public final class DiskMonitor {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
   private static final Job JOB =
-      Job.of("disk-monitor", Duration.ofSeconds(2), "Measures the free disk space.", DELAYED)
-          .formerly("disk-watch");
+      Job.delayed("disk-monitor", Duration.ofSeconds(2)).formerly("disk-watch");
 
   private final Path folder;
   private final Supplier<DiskSpace> disk;

@@ -1,7 +1,5 @@
 package io.kodama.app;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.balance.ConnectionRebalancer;
 import io.kodama.core.balance.RebalanceSettings;
@@ -34,11 +32,7 @@ record RoleStarter(
     JobRunner jobs) {
 
   private static final Job REBALANCING =
-      Job.of(
-          "connection-rebalancing",
-          ConnectionRebalancer.INTERVAL,
-          "Moves connections to less loaded gateways.",
-          DELAYED);
+      Job.delayed("connection-rebalancing", ConnectionRebalancer.INTERVAL);
 
   /** How long a gateway may take to start receiving. */
   private static final Duration GATEWAY_OPEN_TIMEOUT = Duration.ofSeconds(30);

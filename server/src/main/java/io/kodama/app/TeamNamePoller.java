@@ -11,8 +11,7 @@ import java.util.function.Consumer;
  */
 record TeamNamePoller(CoreServices core, Consumer<String> listener) {
 
-  private static final Job JOB =
-      Job.of("team-name", Duration.ofSeconds(10), "Loads the server's name for the web app.");
+  private static final Job JOB = Job.of("team-name", Duration.ofSeconds(10));
 
   void start() {
     core.teamSettings().addChangeListener(this::publish);

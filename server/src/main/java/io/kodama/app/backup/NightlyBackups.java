@@ -29,12 +29,7 @@ public final class NightlyBackups implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(NightlyBackups.class);
   private static final Job JOB =
-      Job.of(
-          "nightly-backups",
-          Duration.ofMinutes(1),
-          "Writes and verifies the daily backup when it is due, and deletes expired backups.",
-          Job.Option.DELAYED,
-          Job.Option.LONG_RUNNING);
+      Job.of("nightly-backups", Duration.ofMinutes(1), Job.Option.DELAYED, Job.Option.LONG_RUNNING);
   private static final Duration RETRY_DELAY = Duration.ofHours(1);
 
   private final Config config;

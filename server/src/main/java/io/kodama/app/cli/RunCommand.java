@@ -45,12 +45,7 @@ import picocli.CommandLine.Spec;
 final class RunCommand implements Callable<Integer> {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
-  private static final Job HEAP_SIZING =
-      Job.of(
-          "heap-sizing",
-          SerialHeapSizer.PERIOD,
-          "Resizes the Java heap for the current load",
-          Job.Option.DELAYED);
+  private static final Job HEAP_SIZING = Job.delayed("heap-sizing", SerialHeapSizer.PERIOD);
 
   @Option(
       names = "--demo",

@@ -18,9 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class ApiKeyMonitor {
 
   private static final Logger LOG = LoggerFactory.getLogger(ApiKeyMonitor.class);
-  private static final Job JOB =
-      Job.of("api-key-log", Duration.ofSeconds(10), "Logs new and revoked API keys.")
-          .formerly("api-keys");
+  private static final Job JOB = Job.of("api-key-log", Duration.ofSeconds(10)).formerly("api-keys");
 
   private final TokenStore store;
   private @Nullable Set<String> previous;

@@ -1,7 +1,5 @@
 package io.kodama.core.auth;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Credential.Holder;
@@ -38,8 +36,7 @@ public final class RevocationCache {
 
   private static final Logger LOG = LoggerFactory.getLogger(RevocationCache.class);
   private static final Job JOB =
-      Job.of("token-revocations", Duration.ofMillis(500), "Loads revoked credentials.", DELAYED)
-          .formerly("revocations");
+      Job.delayed("token-revocations", Duration.ofMillis(500)).formerly("revocations");
 
   /** Exceeds the clock skew between servers. */
   private static final Duration POLL_OVERLAP = Duration.ofMinutes(2);

@@ -14,9 +14,7 @@ import java.util.Set;
  */
 final class ArchivedRooms {
 
-  static final Job JOB =
-      Job.of("archived-rooms", Duration.ofSeconds(5), "Loads the archived rooms.")
-          .formerly("archive");
+  static final Job JOB = Job.of("archived-rooms", Duration.ofSeconds(5)).formerly("archive");
 
   private final RoomStore store;
   private volatile Set<RoomId> rooms = Set.of();

@@ -1,7 +1,5 @@
 package io.kodama.core.gateway;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Departure;
 import io.kodama.platform.jobs.Job;
@@ -23,12 +21,7 @@ final class MemberRemovalPoller {
   private static final Duration WINDOW = Duration.ofMinutes(2);
 
   static final Job JOB =
-      Job.of(
-              "member-removals",
-              Duration.ofSeconds(1),
-              "Stops delivery to removed members.",
-              DELAYED)
-          .formerly("departures");
+      Job.delayed("member-removals", Duration.ofSeconds(1)).formerly("departures");
 
   private final ConnectionRegistry connections;
   private final RoomChangeApplier changes;

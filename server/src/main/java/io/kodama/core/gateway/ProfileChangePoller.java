@@ -1,7 +1,5 @@
 package io.kodama.core.gateway;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.ProfileChange;
@@ -28,12 +26,7 @@ final class ProfileChangePoller {
   private static final int BATCH_SIZE = 200;
 
   static final Job JOB =
-      Job.of(
-              "profile-changes",
-              Duration.ofMillis(500),
-              "Sends changed profiles to clients.",
-              DELAYED)
-          .formerly("appearances");
+      Job.delayed("profile-changes", Duration.ofMillis(500)).formerly("appearances");
 
   private final ConnectionRegistry connections;
   private final ProfileStore profiles;

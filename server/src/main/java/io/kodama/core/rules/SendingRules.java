@@ -1,7 +1,5 @@
 package io.kodama.core.rules;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.rules.SendingRuleStore.Version;
 import io.kodama.model.Mentions;
@@ -28,8 +26,7 @@ import org.jspecify.annotations.Nullable;
  * messages that other nodes accepted there.
  */
 public final class SendingRules {
-  private static final Job JOB =
-      Job.of("sending-rules", Duration.ofMillis(500), "Loads changed rules for sending.", DELAYED);
+  private static final Job JOB = Job.delayed("sending-rules", Duration.ofMillis(500));
 
   /** Covers the time between writing a slow mode post and committing it. */
   private static final Duration POST_OVERLAP = Duration.ofSeconds(3);

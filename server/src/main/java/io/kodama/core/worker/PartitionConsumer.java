@@ -26,8 +26,8 @@ public final class PartitionConsumer {
 
   private static final Logger LOG = LoggerFactory.getLogger(PartitionConsumer.class);
 
-/** Only bounds an idle wait. A draft, a lost reader and {@link #stop} each end it at once. */
-private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
+  /** Only bounds an idle wait. A draft, a lost reader and {@link #stop} each end it at once. */
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(5);
 
   /** How soon a batch is settled if no other batch follows. */
   private static final Duration SETTLE_POLL_TIMEOUT = Duration.ofMillis(20);

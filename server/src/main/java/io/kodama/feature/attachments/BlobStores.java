@@ -1,7 +1,5 @@
 package io.kodama.feature.attachments;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.FallbackBlobStore;
 import io.kodama.platform.blob.FallbackUploadPartStore;
@@ -32,12 +30,7 @@ public final class BlobStores {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlobStores.class);
   private static final Job RECONNECTION =
-      Job.of(
-              "s3-reconnection",
-              Duration.ofSeconds(10),
-              "Prepares a bucket that was unreachable at startup.",
-              DELAYED)
-          .formerly("file-store");
+      Job.delayed("s3-reconnection", Duration.ofSeconds(10)).formerly("file-store");
 
   private BlobStores() {}
 

@@ -1,7 +1,5 @@
 package io.kodama.feature.attachments;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.platform.blob.BlobStore;
@@ -26,8 +24,7 @@ final class FileCleaner {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileCleaner.class);
   static final Job JOB =
-      Job.of("file-cleanup", Duration.ofSeconds(5), "Deletes unreferenced files.", DELAYED)
-          .formerly("file-remover");
+      Job.delayed("file-cleanup", Duration.ofSeconds(5)).formerly("file-remover");
 
   /**
    * Longer than the window for attaching a file, because a message can wait for a worker after its

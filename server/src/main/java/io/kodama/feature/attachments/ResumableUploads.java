@@ -1,7 +1,5 @@
 package io.kodama.feature.attachments;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
 import io.kodama.feature.attachments.UploadLocks.UploadLock;
@@ -43,18 +41,9 @@ public final class ResumableUploads {
   private static final Logger LOG = LoggerFactory.getLogger(ResumableUploads.class);
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
   private static final Job EXPIRY =
-      Job.of(
-              "upload-expiry",
-              Duration.ofMinutes(1),
-              "Deletes abandoned resumable uploads.",
-              DELAYED)
-          .formerly("upload-remover");
+      Job.delayed("upload-expiry", Duration.ofMinutes(1)).formerly("upload-remover");
   private static final Job PART_CLEANUP =
-      Job.of(
-              "upload-part-cleanup",
-              Duration.ofHours(12),
-              "Deletes upload parts that a crash left behind.")
-          .formerly("upload-sweeper");
+      Job.of("upload-part-cleanup", Duration.ofHours(12)).formerly("upload-sweeper");
   private static final int BATCH_SIZE = 100;
 
   private final UploadPartWriter.Dependencies dependencies;

@@ -27,8 +27,7 @@ final class StorageUsageAggregator {
           "kodama.files.quota.bytes", "Storage quota of the server in bytes; 0 means unlimited");
 
   private static final Job JOB =
-      Job.of("storage-usage", Duration.ofSeconds(5), "Adds up the storage usage.")
-          .formerly("file-tally");
+      Job.of("storage-usage", Duration.ofSeconds(5)).formerly("file-tally");
 
   private final StorageUsageStore usage;
   private final Supplier<TeamConfig> rules;

@@ -39,11 +39,7 @@ record ThumbnailQueue(
     InstantSource clock)
     implements WorkQueue<Claim> {
 
-  static final Job JOB =
-      Job.of(
-          "thumbnail-generation",
-          Duration.ofSeconds(5),
-          "Retries thumbnails that timed out or crashed");
+  static final Job JOB = Job.of("thumbnail-generation", Duration.ofSeconds(5));
 
   /** The delay before each attempt. */
   static final List<Duration> DELAYS =
@@ -74,7 +70,7 @@ record ThumbnailQueue(
             core.stores().changes(),
             publisher::publishSignal,
             core.clock());
-    core.lifecycle().onStop(JOB.name(), core.jobs().process(JOB, core.database(), queue)::close);
+    core.jobs().process(JOB, core.database(), queue);
   }
 
   @Override

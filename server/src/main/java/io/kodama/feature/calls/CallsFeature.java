@@ -1,7 +1,5 @@
 package io.kodama.feature.calls;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.call.CallDirectory;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -19,10 +17,8 @@ import java.time.Duration;
  */
 @DependsOn(NotificationsFeature.class)
 public record CallsFeature(CoreServices core) implements Feature {
-  private static final Job EXPIRY =
-      Job.of("call-expiry", Duration.ofMillis(500), "Applies timeouts to calls.", DELAYED);
-  private static final Job MESSAGES =
-      Job.of("call-messages", Duration.ofSeconds(1), "Posts the messages of ended calls.", DELAYED);
+  private static final Job EXPIRY = Job.delayed("call-expiry", Duration.ofMillis(500));
+  private static final Job MESSAGES = Job.delayed("call-messages", Duration.ofSeconds(1));
 
   /** Returns the stored calls, for the gateway. It works in any role and before {@link #start}. */
   public CallDirectory directory() {

@@ -24,9 +24,7 @@ final class RetentionJob {
           "kodama.retention.behind.seconds",
           "Seconds since the oldest expired message was due for deletion");
 
-  static final Job JOB =
-      Job.of("message-retention", Duration.ofMinutes(1), "Deletes expired messages.")
-          .formerly("expiry");
+  static final Job JOB = Job.of("message-retention", Duration.ofMinutes(1)).formerly("expiry");
 
   /**
    * After a scan of all rooms finds nothing, the next waits this multiple of its duration, which

@@ -31,9 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Mailer implements WorkQueue<QueuedEmail> {
 
-  public static final Job JOB =
-      Job.of("email-delivery", Duration.ofSeconds(1), "Sends invitations and other queued email.")
-          .formerly("mailer");
+  public static final Job JOB = Job.of("email-delivery", Duration.ofSeconds(1)).formerly("mailer");
 
   /** The outcome of sending an email. */
   private enum EmailOutcome {

@@ -1,7 +1,5 @@
 package io.kodama.feature.groups;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.model.RoomId;
@@ -21,12 +19,7 @@ import java.util.Optional;
 record RoomSync(RoomSyncStore store, MembershipPublisher memberships, InstantSource clock) {
 
   private static final Job JOB =
-      Job.of(
-              "group-room-sync",
-              Duration.ofSeconds(2),
-              "Applies changes of groups to their rooms.",
-              DELAYED)
-          .formerly("group-rooms");
+      Job.delayed("group-room-sync", Duration.ofSeconds(2)).formerly("group-rooms");
 
   ScheduledJob start(JobRunner jobs) {
     return jobs.drain(JOB, store.database(), _ -> store.backlog(), this::drain);

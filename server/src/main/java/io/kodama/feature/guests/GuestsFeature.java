@@ -1,7 +1,5 @@
 package io.kodama.feature.guests;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.platform.config.ServerRole;
@@ -10,8 +8,7 @@ import java.time.Duration;
 
 /** Expiry of guest accounts. The core enforces what guests see, in {@code UserVisibility}. */
 public record GuestsFeature(CoreServices core) implements Feature {
-  private static final Job JOB =
-      Job.of("account-expiry", Duration.ofSeconds(2), "Deactivates expired accounts.", DELAYED);
+  private static final Job JOB = Job.delayed("account-expiry", Duration.ofSeconds(2));
 
   @Override
   public void start() {

@@ -21,11 +21,7 @@ import org.slf4j.LoggerFactory;
 /** Runs the health checks of one process and publishes their results. Reads are thread-safe. */
 final class HealthMonitor {
 
-  static final Job JOB =
-      Job.of(
-          "health-checks",
-          Duration.ofMinutes(1),
-          "Checks the disk, backups, the certificate, jobs, email, the directory sync and search.");
+  static final Job JOB = Job.of("health-checks", Duration.ofMinutes(1));
 
   private static final Meter.Gauges STATUS =
       new Meter.Gauges(

@@ -19,11 +19,7 @@ import org.jspecify.annotations.Nullable;
 record NoticeQueue(Database database, NoticePoster poster, Optional<HealthMailer> mailer)
     implements WorkQueue<NoticeQueue.Item> {
 
-  static final Job JOB =
-      Job.of(
-          "health-notifications",
-          Duration.ofSeconds(5),
-          "Sends direct messages and email about health problems to administrators.");
+  static final Job JOB = Job.of("health-notifications", Duration.ofSeconds(5));
 
   private static final Duration MAX_AGE = Duration.ofDays(7);
 

@@ -1,8 +1,5 @@
 package io.kodama.feature.importexport;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-import static io.kodama.platform.jobs.Job.Option.LONG_RUNNING;
-
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
 import io.kodama.platform.jobs.Job;
@@ -26,14 +23,9 @@ final class ImportQueue {
   static final String WAITING = "waiting to start";
 
   private static final String NO_REPORT = "{}";
-  private static final Job JOB =
-      Job.of("import", Duration.ofMinutes(1), "Runs uploaded imports.", LONG_RUNNING);
+  private static final Job JOB = Job.of("import", Duration.ofMinutes(1), Job.Option.LONG_RUNNING);
   private static final Job HEARTBEAT =
-      Job.of(
-          "import-heartbeat",
-          DefaultImportExportService.HEARTBEAT_INTERVAL,
-          "Marks unfinished imports as alive.",
-          DELAYED);
+      Job.delayed("import-heartbeat", DefaultImportExportService.HEARTBEAT_INTERVAL);
 
   /** One import. */
   interface Task {

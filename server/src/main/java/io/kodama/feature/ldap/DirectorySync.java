@@ -1,7 +1,5 @@
 package io.kodama.feature.ldap;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import com.unboundid.ldap.sdk.LDAPConnection;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -39,11 +37,7 @@ public final class DirectorySync {
   static final Actor ACTOR = new Actor(null, "ldap", "");
 
   private static final Job LEASE_RENEWAL =
-      Job.of(
-          "ldap-lease",
-          SyncStateStore.LEASE.dividedBy(4),
-          "Renews the lease of a running directory sync.",
-          DELAYED);
+      Job.delayed("ldap-lease", SyncStateStore.LEASE.dividedBy(4));
   private static final Logger LOG = LoggerFactory.getLogger(DirectorySync.class);
 
   /**

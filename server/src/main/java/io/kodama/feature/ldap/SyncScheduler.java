@@ -1,7 +1,5 @@
 package io.kodama.feature.ldap;
 
-import static io.kodama.platform.jobs.Job.Option.LONG_RUNNING;
-
 import io.kodama.feature.ldap.DirectorySync.Options;
 import io.kodama.feature.ldap.SyncReport.State;
 import io.kodama.feature.ldap.SyncStateStore.SyncState;
@@ -20,12 +18,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class SyncScheduler {
-  static final Job JOB =
-      Job.of(
-          "ldap-sync",
-          Duration.ofSeconds(30),
-          "Runs the directory sync when it is due.",
-          LONG_RUNNING);
+  static final Job JOB = Job.of("ldap-sync", Duration.ofSeconds(30), Job.Option.LONG_RUNNING);
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncScheduler.class);
   private static final Meter.Gauge STOPPED =

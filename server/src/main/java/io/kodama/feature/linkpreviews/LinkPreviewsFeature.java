@@ -14,7 +14,7 @@ import java.time.Duration;
 /** Link previews. Processes with the API role fetch them after a message is committed. */
 public record LinkPreviewsFeature(CoreServices core) implements Feature {
   private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(5);
-  static final Job JOB = Job.of("link-previews", Duration.ofSeconds(1), "Fetches link previews.");
+  static final Job JOB = Job.of("link-previews", Duration.ofSeconds(1));
 
   @Override
   public void start() throws StartupException {

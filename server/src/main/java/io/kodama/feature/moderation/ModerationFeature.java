@@ -17,9 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Blocks, reports and bans. The core enforces the rules for sending: see {@link SendingRules}. */
 public record ModerationFeature(CoreServices core) implements Feature {
-  private static final Job JOB =
-      Job.of("report-expiry", Duration.ofMinutes(1), "Counts open reports and expires old ones.")
-          .formerly("reports");
+  private static final Job JOB = Job.of("report-expiry", Duration.ofMinutes(1)).formerly("reports");
   private static final Meter.Gauge OPEN_REPORTS =
       new Meter.Gauge(
           "kodama.reports.open", "Number of open message reports, updated every minute");

@@ -1,7 +1,5 @@
 package io.kodama.feature.notifications;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.ExternalService;
@@ -50,12 +48,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
 
   private static final String VAPID_KEY = "push.vapid-key";
   private static final Job CLEANUP =
-      Job.of(
-              "notification-cleanup",
-              Duration.ofMinutes(10),
-              "Deletes old notification records.",
-              DELAYED)
-          .formerly("push-pruning");
+      Job.delayed("notification-cleanup", Duration.ofMinutes(10)).formerly("push-pruning");
 
   @Override
   public void start() throws StartupException {

@@ -1,6 +1,5 @@
 package io.kodama.feature.notifications;
 
-import static io.kodama.platform.jobs.Job.Option.THROTTLED;
 import static java.util.stream.Collectors.toSet;
 
 import io.kodama.core.presence.Presence;
@@ -33,15 +32,14 @@ import java.util.random.RandomGenerator;
 final class PushNotifier implements AutoCloseable {
 
   private static final Job PLANNING =
-      Job.of("push-planning", Duration.ofMillis(200), "Finds the devices to notify.", THROTTLED)
+      Job.of("push-planning", Duration.ofMillis(200), Job.Option.THROTTLED)
           .formerly("push-decider");
 
   private static final Job DISPATCH =
-      Job.of("push-dispatch", Duration.ofMillis(200), "Sends notifications of messages.", THROTTLED)
+      Job.of("push-dispatch", Duration.ofMillis(200), Job.Option.THROTTLED)
           .formerly("push-dispatcher");
 
-  private static final Job DIRECT =
-      Job.of("push-direct", Duration.ofMillis(200), "Pushes reminders, calls and tests.");
+  private static final Job DIRECT = Job.of("push-direct", Duration.ofMillis(200));
 
   private final NotificationQueue queue;
   private final List<PushService> services;

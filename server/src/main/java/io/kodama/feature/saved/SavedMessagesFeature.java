@@ -1,7 +1,5 @@
 package io.kodama.feature.saved;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -23,8 +21,7 @@ import java.util.List;
 public record SavedMessagesFeature(CoreServices core) implements Feature {
 
   private static final int EXPORT_PAGE_SIZE = 200;
-  private static final Job JOB =
-      Job.of("reminders", Duration.ofSeconds(1), "Sends reminders of saved messages.", DELAYED);
+  private static final Job JOB = Job.delayed("reminders", Duration.ofSeconds(1));
 
   @Override
   public void start() throws StartupException {

@@ -1,7 +1,5 @@
 package io.kodama.feature.scheduled;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.feature.ApiContext;
@@ -22,8 +20,7 @@ import java.util.function.Consumer;
  */
 public record ScheduledMessagesFeature(CoreServices core) implements Feature {
 
-  private static final Job JOB =
-      Job.of("scheduled-messages", Duration.ofSeconds(1), "Sends scheduled messages.", DELAYED);
+  private static final Job JOB = Job.delayed("scheduled-messages", Duration.ofSeconds(1));
   private static final int EXPORT_PAGE_SIZE = 200;
 
   @Override

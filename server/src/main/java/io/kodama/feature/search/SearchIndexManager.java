@@ -35,19 +35,11 @@ import org.slf4j.LoggerFactory;
 public final class SearchIndexManager implements SearchService.Indexes, AutoCloseable {
 
   static final Job INDEXING =
-      Job.of(
-              "search-indexing",
-              Duration.ofMillis(500),
-              "Adds new and changed messages to the search index")
-          .formerly("search-index");
+      Job.of("search-indexing", Duration.ofMillis(500)).formerly("search-index");
 
   /** The interval is also the time that a running search has to finish on a replaced index. */
   static final Job MAINTENANCE =
-      Job.of(
-              "search-index-maintenance",
-              Duration.ofSeconds(5),
-              "Verifies, repairs and rebuilds the search index",
-              Job.Option.LONG_RUNNING)
+      Job.of("search-index-maintenance", Duration.ofSeconds(5), Job.Option.LONG_RUNNING)
           .formerly("search-editions");
 
   /** Finds corruption that changes neither the size nor the modification time of a file. */

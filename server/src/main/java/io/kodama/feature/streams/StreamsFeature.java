@@ -1,7 +1,5 @@
 package io.kodama.feature.streams;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -15,8 +13,7 @@ import java.time.Duration;
 /** Streaming answers of bots. It stores only messages, so it has no user data of its own. */
 public record StreamsFeature(CoreServices core) implements Feature {
 
-  private static final Job JOB =
-      Job.of("stream-expiry", Duration.ofSeconds(5), "Ends abandoned streaming answers.", DELAYED);
+  private static final Job JOB = Job.delayed("stream-expiry", Duration.ofSeconds(5));
 
   @Override
   public void start() throws StartupException {

@@ -4,14 +4,13 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * The definition of a background job. Declare it as a constant, where the tests find it for the
- * jobs reference.
+ * The definition of a background job. Declare it as a constant, and describe it in
+ * docs/reference/jobs.md.
  *
  * @param interval from the end of one run to the start of the next
  * @param failureLabel the job's label value in {@code kodama_job_failures_total}
  */
-public record Job(
-    String name, Duration interval, String description, String failureLabel, Set<Option> options) {
+public record Job(String name, Duration interval, String failureLabel, Set<Option> options) {
 
   /** Changes how a job is scheduled. */
   public enum Option {
@@ -29,16 +28,20 @@ public record Job(
     LONG_RUNNING
   }
 
-  public static Job of(String name, Duration interval, String description, Option... options) {
-    return new Job(name, interval, description, name, Set.of(options));
+  public static Job of(String name, Duration interval, Option... options) {
+    return new Job(name, interval, name, Set.of(options));
+  }
+
+  public static Job delayed(String name, Duration interval) {
+    return of(name, interval, Option.DELAYED);
   }
 
   /** Keeps the name under which a release counted this job's failures. */
   public Job formerly(String label) {
-    return new Job(name, interval, description, label, options);
+    return new Job(name, interval, label, options);
   }
 
   public Job withInterval(Duration configured) {
-    return new Job(name, configured, description, failureLabel, options);
+    return new Job(name, configured, failureLabel, options);
   }
 }

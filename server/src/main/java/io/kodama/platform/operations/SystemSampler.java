@@ -1,8 +1,5 @@
 package io.kodama.platform.operations;
 
-import static io.kodama.platform.jobs.Job.Option.ALIGNED;
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.telemetry.Metrics;
@@ -36,12 +33,7 @@ public final class SystemSampler {
   private static final int MAX_SAMPLES = (int) RETENTION.dividedBy(INTERVAL);
 
   private static final Job JOB =
-      Job.of(
-              "process-sampling",
-              INTERVAL,
-              "Samples load for the operations page.",
-              DELAYED,
-              ALIGNED)
+      Job.of("process-sampling", INTERVAL, Job.Option.DELAYED, Job.Option.ALIGNED)
           .formerly("samples");
   private final ProcessSample.Identity identity;
   private final Supplier<List<String>> failing;

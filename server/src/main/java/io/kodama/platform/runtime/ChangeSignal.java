@@ -3,7 +3,6 @@ package io.kodama.platform.runtime;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -19,7 +18,7 @@ public final class ChangeSignal {
 
   /** One occurrence of the signal. */
   public static final class Change {
-    private final CountDownLatch occurred = new CountDownLatch(1);
+    private volatile boolean occurred;
 
     private final Set<Semaphore> waiters = ConcurrentHashMap.newKeySet();
 
@@ -39,12 +38,7 @@ public final class ChangeSignal {
     }
 
     public boolean hasOccurred() {
-      return occurred.getCount() == 0;
-    }
-
-    /** Waits for the change, but at most for half of {@link #LOOKAHEAD}. */
-    public void await() throws InterruptedException {
-      occurred.await(MAX_IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+      return occurred;
     }
   }
 
@@ -54,7 +48,7 @@ public final class ChangeSignal {
   }
 
   public synchronized void signal() {
-    next.occurred.countDown();
+    next.occurred = true;
     next.waiters.forEach(Semaphore::release);
     next = new Change();
   }

@@ -27,11 +27,7 @@ public final class AcmeCertificateManager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AcmeCertificateManager.class);
 
   private static final Job JOB =
-      Job.of(
-              "certificate-renewal",
-              Duration.ofMinutes(5),
-              "Renews the ACME certificate when it is due.")
-          .formerly("acme");
+      Job.of("certificate-renewal", Duration.ofMinutes(5)).formerly("acme");
 
   /** Prevents an order loop if every new certificate is due at once, as with a wrong clock. */
   private static final Duration MIN_AGE = Duration.ofHours(1);

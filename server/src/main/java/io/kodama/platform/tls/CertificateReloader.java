@@ -1,7 +1,5 @@
 package io.kodama.platform.tls;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.HttpConfig;
 import io.kodama.platform.jobs.Job;
@@ -26,12 +24,7 @@ public final class CertificateReloader {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
 
   private static final Job JOB =
-      Job.of(
-              "certificate-reload",
-              Duration.ofSeconds(10),
-              "Loads a changed TLS certificate.",
-              DELAYED)
-          .formerly("certificate");
+      Job.delayed("certificate-reload", Duration.ofSeconds(10)).formerly("certificate");
   private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
 
   private final HttpConfig.Tls files;

@@ -103,7 +103,7 @@ class HealthProbesTest {
     return HealthProbes.jobs(
         List.of(
             new JobStatus(
-                Job.of("cleanup", Duration.ofMinutes(1), ""), lastSuccess, null, stuck, backlog)));
+                Job.of("cleanup", Duration.ofMinutes(1)), lastSuccess, null, stuck, backlog)));
   }
 
   @Test

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class JobRunnerTest {
 
-  private static final Job FAST = Job.of("fast", Duration.ofMillis(1), "");
-  private static final Job RARE = Job.of("rare", Duration.ofDays(1), "", Job.Option.DELAYED);
+  private static final Job FAST = Job.of("fast", Duration.ofMillis(1));
+  private static final Job RARE = Job.delayed("rare", Duration.ofDays(1));
 
   private final AtomicInteger runs = new AtomicInteger();
   private final ChangeSignal changes = new ChangeSignal();

@@ -27,7 +27,7 @@ class QueueWorkerIT {
   @AutoClose private static final ChatDatabase DATABASE = TestPostgres.migrated();
   private static final Duration LEASE = Duration.ofMinutes(1);
 
-  private final Job job = Job.of(UUID.randomUUID().toString(), Duration.ofDays(1), "");
+  private final Job job = Job.of(UUID.randomUUID().toString(), Duration.ofDays(1));
   private final Map<String, Instant> dueTimes = new ConcurrentSkipListMap<>();
   private final List<String> started = new CopyOnWriteArrayList<>();
   private final List<String> setAside = new CopyOnWriteArrayList<>();

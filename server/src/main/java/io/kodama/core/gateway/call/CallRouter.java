@@ -1,7 +1,5 @@
 package io.kodama.core.gateway.call;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.call.Call;
 import io.kodama.core.call.CallBus;
 import io.kodama.core.call.CallDirectory;
@@ -33,12 +31,7 @@ import java.util.stream.Collectors;
  */
 public final class CallRouter implements CallBus.Listener {
 
-  public static final Job JOB =
-      Job.of(
-          "call-reconciliation",
-          Duration.ofSeconds(2),
-          "Reloads calls and renews their participants.",
-          DELAYED);
+  public static final Job JOB = Job.delayed("call-reconciliation", Duration.ofSeconds(2));
 
   /** How long a version waits for its predecessors. */
   private static final Duration HOLD_TIME = Duration.ofMillis(500);

@@ -1,7 +1,5 @@
 package io.kodama.core.gateway.live;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.core.gateway.live.LivePermissions.PermissionResult;
 import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.LiveEvent;
@@ -32,19 +30,9 @@ public final class LiveEventService {
 
   private static final Logger LOG = LoggerFactory.getLogger(LiveEventService.class);
   private static final Job CLEANUP =
-      Job.of(
-              "live-event-cleanup",
-              Duration.ofSeconds(10),
-              "Evicts cached permissions and rate limits.",
-              DELAYED)
-          .formerly("live-rights");
+      Job.delayed("live-event-cleanup", Duration.ofSeconds(10)).formerly("live-rights");
   public static final Job COUNTS =
-      Job.of(
-              "subscriber-counts",
-              Duration.ofSeconds(5),
-              "Publishes the numbers of live event subscribers.",
-              DELAYED)
-          .formerly("watchers");
+      Job.delayed("subscriber-counts", Duration.ofSeconds(5)).formerly("watchers");
 
   private final LiveEventBus bus;
   private final LiveConfig limits;

@@ -1,7 +1,5 @@
 package io.kodama.core.store.postgres;
 
-import static io.kodama.platform.jobs.Job.Option.DELAYED;
-
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.Job;
@@ -46,12 +44,7 @@ final class DatabaseSweeper {
   private static final Duration RETENTION = Duration.ofDays(90);
 
   private static final Job JOB =
-      Job.of(
-              "database-cleanup",
-              Duration.ofSeconds(10),
-              "Deletes deleted rooms and expired records.",
-              DELAYED)
-          .formerly("store-sweeper");
+      Job.delayed("database-cleanup", Duration.ofSeconds(10)).formerly("store-sweeper");
 
   private final ChatDatabase database;
   private final Map<String, Database.Work<Boolean>> featureTasks;

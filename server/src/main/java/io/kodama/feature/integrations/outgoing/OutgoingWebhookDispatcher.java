@@ -26,8 +26,7 @@ import java.util.Optional;
 public final class OutgoingWebhookDispatcher implements WorkQueue<LeasedWebhook>, AutoCloseable {
 
   public static final Job JOB =
-      Job.of("outgoing-webhooks", Duration.ofSeconds(1), "Delivers events to outgoing webhooks.")
-          .formerly("callout");
+      Job.of("outgoing-webhooks", Duration.ofSeconds(1)).formerly("callout");
 
   /**
    * Much longer than a delivery run. After a crash, the webhook waits until its lease has expired.

@@ -63,11 +63,7 @@ public record MissedMessageMailer(
           EmailOutcome.class);
 
   private static final Logger LOG = LoggerFactory.getLogger(MissedMessageMailer.class);
-  private static final Job SCAN =
-      Job.of(
-          "missed-message-scan",
-          Duration.ofSeconds(30),
-          "Finds unread mentions and direct messages.");
+  private static final Job SCAN = Job.of("missed-message-scan", Duration.ofSeconds(30));
 
   /** A scan ignores older messages, for example after email was turned off for a while. */
   private static final Duration MAX_BACKLOG = Duration.ofHours(1);
@@ -82,8 +78,7 @@ public record MissedMessageMailer(
   private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
 
   private static final Job DELIVERY =
-      Job.of("missed-message-email", Duration.ofSeconds(30), "Emails missed messages.")
-          .formerly("missed-message-mailer");
+      Job.of("missed-message-email", Duration.ofSeconds(30)).formerly("missed-message-mailer");
 
   /**
    * Pauses delivery until the next scan, so that an SMTP outage does not cost one timeout per user.

@@ -26,15 +26,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Assembles and schedules the delivery to Slack bots on one API node. */
 public final class SlackEvents {
 
-  private static final Job DELIVERY =
-      Job.of("slack-events", Duration.ofMillis(100), "Delivers events to Slack bots.");
-  private static final Job RELAY =
-      Job.of("slack-relay", Duration.ofMillis(100), "Relays Socket Mode requests between nodes.");
+  private static final Job DELIVERY = Job.of("slack-events", Duration.ofMillis(100));
+  private static final Job RELAY = Job.of("slack-relay", Duration.ofMillis(100));
   private static final Job REVOCATION =
-      Job.of("slack-socket-revocation", Duration.ofSeconds(1), "Disconnects revoked Slack bots.")
-          .formerly("slack-bots");
-  private static final Job CLEANUP =
-      Job.of("slack-cleanup", Duration.ofMinutes(10), "Deletes expired Slack events.");
+      Job.of("slack-socket-revocation", Duration.ofSeconds(1)).formerly("slack-bots");
+  private static final Job CLEANUP = Job.of("slack-cleanup", Duration.ofMinutes(10));
 
   private final CoreServices core;
   private final BotEventStore store;

@@ -30,12 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class EmbeddedPostgres implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedPostgres.class);
-  public static final Job MAINTENANCE =
-      Job.of(
-          "postgres-maintenance",
-          Duration.ofSeconds(30),
-          "Rotates the log of the embedded PostgreSQL and verifies its programs",
-          Job.Option.DELAYED);
+  public static final Job MAINTENANCE = Job.delayed("postgres-maintenance", Duration.ofSeconds(30));
 
   private static final Duration PROGRAM_CHECK_INTERVAL = Duration.ofMinutes(10);
   private static final int MAX_PORT_ATTEMPTS = 3;

@@ -16,8 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** A bounded in-memory queue per kind, consumed by a few instances of one job. Thread-safe. */
 public final class MemoryNotificationQueue implements NotificationQueue {
 
-  private static final Job SENDER =
-      Job.of("push-sender", Duration.ZERO, "Sends batches of notifications in an embedded server.");
+  private static final Job SENDER = Job.of("push-sender", Duration.ZERO);
 
   /** The queue capacity in batches. More would only go stale. */
   private static final int CAPACITY = 2 * MAX_CONCURRENT_BATCHES;

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** A RabbitMQ connection that reconnects within seconds after a loss. Thread-safe. */
 final class RabbitReconnectingConnection implements AutoCloseable {
 
-  private static final Job JOB =
-      Job.of("push-connection", Duration.ofMillis(500), "Reconnects the push queues to RabbitMQ.");
+  private static final Job JOB = Job.of("push-connection", Duration.ofMillis(500));
 
   private final List<ConnectionFactory> nodes;
   private final String name;
