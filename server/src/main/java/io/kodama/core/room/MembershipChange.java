@@ -18,6 +18,7 @@ import java.util.Optional;
 /** Changes one user's membership in one room, in a transaction that holds the room's row lock. */
 public final class MembershipChange {
 
+  private static final Sql REFERENCE_USER = Sql.of("reference_user");
   private static final Sql LOCK_ROOM = Sql.of("lock_room");
   private static final Sql FIND_USERS_BY_IDS = Sql.of(UserStore.class, "find_users_by_ids");
   private static final Sql LOCK_MEMBERSHIP = Sql.of("lock_membership");
@@ -39,6 +40,7 @@ public final class MembershipChange {
     this.connection = connection;
     this.room = room;
     this.user = user;
+    REFERENCE_USER.on(connection).set("user_id", user).run();
     roomExists = LOCK_ROOM.on(connection).set("room_id", room).exists();
   }
 

@@ -1,3 +1,7 @@
+-- name: reference_user
+-- The lock of a foreign key. The deletion of a user locks the user before the rooms, so this must come before lock_room.
+SELECT FROM users WHERE user_id = :user_id FOR KEY SHARE
+
 -- name: lock_room
 SELECT room_id FROM rooms WHERE room_id = :room_id FOR NO KEY UPDATE
 

@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.feature.invitations.InviteStore;
 import io.kodama.feature.invitations.InviteStore.Invite;
 import io.kodama.model.UserId;
@@ -122,6 +123,7 @@ public record EmailOutbox(ChatDatabase database) {
       Connection connection, List<Invite> invites, String language, boolean limited, Actor by)
       throws SQLException {
     Instant now = invites.getFirst().createdAt();
+    CredentialRevocation.requireValid(connection, by.credential());
     if (limited) {
       Optional<Duration> wait =
           EmailRateLimit.INVITATIONS.charge(

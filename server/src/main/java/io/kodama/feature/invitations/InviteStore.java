@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -36,6 +37,8 @@ public record InviteStore(ChatDatabase database) {
     return database.transact(
         "add invitation",
         connection -> {
+          CredentialRevocation.requireValid(connection, by.credential());
+
           if (!insert(connection, invite, code, by)) {
             return false;
           }

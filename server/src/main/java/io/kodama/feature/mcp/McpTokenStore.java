@@ -6,6 +6,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -40,6 +41,7 @@ public record McpTokenStore(ChatDatabase database) {
   /** Like {@link #add}, in the caller's transaction. */
   static boolean insert(Connection connection, McpToken mcpToken, TokenHash token, Actor by)
       throws SQLException {
+    CredentialRevocation.requireValid(connection, by.credential());
     boolean inserted =
         INSERT_MCP_TOKEN
             .on(connection)

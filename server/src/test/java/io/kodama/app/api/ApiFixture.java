@@ -246,7 +246,7 @@ public final class ApiFixture {
 
   private final SearchService searchService = createSearchService();
 
-  private ApiFixture() {
+  ApiFixture() {
     Options defaults = new Options();
     Features features = features(core(defaults), defaults);
     accounts = features.get(SignInFeature.class).accounts();

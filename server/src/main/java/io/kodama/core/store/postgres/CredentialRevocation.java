@@ -63,6 +63,10 @@ public final class CredentialRevocation {
    * ends. A server learns of a revocation only within a second; without this check a stolen token
    * could be exchanged for a new credential in that time.
    *
+   * <p>Call it before the transaction locks or references any other existing row. The audit entry
+   * repeats the check, but taking the lock only then would upgrade a shared lock or reverse the
+   * lock order, and deadlock.
+   *
    * @throws RevokedCredentialException if it was revoked
    */
   public static void requireValid(Connection connection, Credential credential)

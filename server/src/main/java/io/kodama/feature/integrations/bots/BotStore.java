@@ -6,6 +6,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
@@ -186,6 +187,8 @@ public record BotStore(ChatDatabase database) {
     return database.transact(
         "regenerate a bot token",
         connection -> {
+          CredentialRevocation.requireValid(connection, by.credential());
+
           Query statement = UPDATE_BOT_ENDPOINT.on(connection).set("user_id", user);
           bind(statement, endpoint);
           if (statement.update() == 0) {

@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
@@ -45,6 +46,8 @@ public record IncomingWebhookStore(ChatDatabase database) {
     return database.transact(
         "add a webhook",
         connection -> {
+          CredentialRevocation.requireValid(connection, by.credential());
+
           CallbackEndpoint endpoint = webhook.callback();
           boolean inserted =
               INSERT

@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.PooledQuery;
@@ -59,7 +60,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
     return database.transact(
         "add an outgoing webhook",
         connection -> {
-          if (!lockAdmin(connection, webhook.roomId(), webhook.madeBy())) {
+          if (!lockAdmin(connection, webhook.roomId(), webhook.madeBy(), by)) {
             return AddResult.NOT_ADMIN;
           }
           boolean inserted =
@@ -82,8 +83,9 @@ public record OutgoingWebhookStore(ChatDatabase database) {
         });
   }
 
-  private static boolean lockAdmin(Connection connection, RoomId room, UserId user)
+  private static boolean lockAdmin(Connection connection, RoomId room, UserId user, Actor by)
       throws SQLException {
+    CredentialRevocation.requireValid(connection, by.credential());
     return LOCK_ADMIN.on(connection).set("room_id", room).set("user_id", user).exists();
   }
 
@@ -131,7 +133,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
     return database.transact(
         "confirm an outgoing webhook",
         connection -> {
-          if (!lockAdmin(connection, room, owner)) {
+          if (!lockAdmin(connection, room, owner, by)) {
             return ConfirmResult.NOT_ADMIN;
           }
           Optional<String> url =

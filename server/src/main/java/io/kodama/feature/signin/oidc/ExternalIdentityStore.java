@@ -4,6 +4,7 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.session.SignInMethods;
@@ -141,6 +142,8 @@ public record ExternalIdentityStore(ChatDatabase database) {
     return database.transact(
         "create a pending identity link",
         connection -> {
+          CredentialRevocation.requireValid(connection, by.credential());
+
           SignInMethods.lockAndCount(connection, user);
           if (list(connection, user).size() + listPendingLinks(connection, user).size()
               >= MAX_IDENTITIES_PER_USER) {

@@ -6,6 +6,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
@@ -28,6 +29,8 @@ public record PasswordResetStore(ChatDatabase database) {
     return database.transact(
         "create a password reset code",
         connection -> {
+          CredentialRevocation.requireValid(connection, by.credential());
+
           long epoch = TokenStore.getEpoch(connection, by.userId());
           boolean inserted =
               INSERT
