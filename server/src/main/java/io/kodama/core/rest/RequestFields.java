@@ -86,19 +86,27 @@ public final class RequestFields {
 
   /** Validates the URL of a bot or an outgoing webhook. */
   public static String url(String text) {
+    if (text.length() > MAX_URL_LENGTH) {
+      throw ApiException.invalid("url must have at most " + MAX_URL_LENGTH + " characters");
+    }
+    URI url;
     try {
-      URI url = URI.create(text.strip());
-      boolean isWeb = "https".equals(url.getScheme()) || "http".equals(url.getScheme());
-      if (isWeb
-          && url.getHost() != null
-          && url.getUserInfo() == null
-          && text.length() <= MAX_URL_LENGTH) {
-        return url.toString();
-      }
+      url = URI.create(text.strip());
     } catch (IllegalArgumentException e) {
       throw ApiException.invalid("url is not a valid URL");
     }
-    throw ApiException.invalid("url must start with https:// and include a host");
+    if (!"https".equals(url.getScheme()) && !"http".equals(url.getScheme())) {
+      throw ApiException.invalid("url must start with https:// and include a host");
+    }
+    if (url.getRawAuthority() != null && url.getRawAuthority().contains("@")) {
+      throw ApiException.invalid(
+          "url must not contain a username or password. Verify the request's signature instead.");
+    }
+    if (url.getHost() == null) {
+      throw ApiException.invalid(
+          "url must include a host name of ASCII letters, digits, hyphens and dots, or an IP address");
+    }
+    return url.toString();
   }
 
   /** Validates the buttons of a message. */

@@ -2,6 +2,7 @@ package io.kodama.feature.ldap;
 
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
+import io.kodama.platform.runtime.RemoteText;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.UntrustedCertificate;
 import java.util.Objects;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** A failure to read the directory. The message explains the cause to an administrator. */
 final class DirectoryException extends Exception {
   private static final long serialVersionUID = 1;
+  private static final int MAX_DETAIL_LENGTH = 500;
 
   /** The steps of reading a directory, in order. */
   enum Step {
@@ -35,7 +37,7 @@ final class DirectoryException extends Exception {
         failure.getCause() != null
             ? StartupException.rootMessage(failure)
             : failure.getResultCode().getName() + (diagnostic == null ? "" : ": " + diagnostic);
-    String detail = reason.replaceAll("\\p{Cc}", " ").strip();
+    String detail = RemoteText.sanitize(reason, MAX_DETAIL_LENGTH);
     return new DirectoryException(
         step, "Failed to %s (%s). %s".formatted(operation, detail, advice(step, failure)), failure);
   }

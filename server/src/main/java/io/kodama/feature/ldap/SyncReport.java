@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import io.kodama.core.rest.ApiJson;
+import io.kodama.platform.runtime.RemoteText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,11 @@ public record SyncReport(
     int problemsCount) {
   private static final int MAX_STORED_ITEMS = 100;
 
+  public SyncReport {
+    error = error == null ? null : RemoteText.sanitize(error);
+    changes = changes.stream().map(RemoteText::sanitize).toList();
+  }
+
   public enum State {
     @JsonProperty("done")
     DONE,
@@ -44,10 +50,10 @@ public record SyncReport(
 
   /** A problem with one entry, which does not stop the sync. */
   public record Problem(String dn, String detail) {
-    /** Replaces control characters, which a terminal would interpret. */
+
     public Problem {
-      dn = dn.replaceAll("\\p{Cc}", "?");
-      detail = detail.replaceAll("\\p{Cc}", "?");
+      dn = RemoteText.sanitize(dn);
+      detail = RemoteText.sanitize(detail);
     }
   }
 

@@ -2,6 +2,7 @@ package io.kodama.platform.outbound;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.kodama.platform.runtime.RemoteText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,7 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,11 @@ public final class BoundedHttpClient implements AutoCloseable {
    * sent.
    */
   private static final String TOO_MANY_STREAMS = "too many concurrent streams";
+
+  /**
+   * The JDK client rejects a 204 that has a body with this message, before it reports the status.
+   */
+  private static final String BODY_WITH_204 = "unexpected content length header with 204 response";
 
   private final HttpClient.Builder builder;
   private final Duration timeout;
@@ -140,22 +146,26 @@ public final class BoundedHttpClient implements AutoCloseable {
     boolean retried = false;
     while (true) {
       limiter.acquire(deadline);
-      AtomicBoolean begun = new AtomicBoolean();
+      AtomicInteger status = new AtomicInteger();
       try {
-        HttpResponse<String> answer = exchange(request, begun, deadline);
+        HttpResponse<String> answer = exchange(request, status, deadline);
         limiter.onResponse();
         return answer;
       } catch (TimeoutException e) {
         limiter.onAbandoned();
-        throw new IOException("no response within " + timeout.toMillis() + " ms", e);
+        throw withStatus(
+            status.get(), new IOException("no response within " + timeout.toMillis() + " ms", e));
       } catch (IOException e) {
         if (TOO_MANY_STREAMS.equals(e.getMessage())) {
           limiter.onStreamLimitExceeded();
           continue;
         }
         limiter.onConnectionLost();
-        if (retried || begun.get()) {
-          throw e;
+        if (BODY_WITH_204.equals(e.getMessage())) {
+          status.set(204);
+        }
+        if (retried || status.get() != 0) {
+          throw withStatus(status.get(), e);
         }
         retried = true;
       } catch (InterruptedException | RuntimeException e) {
@@ -165,6 +175,10 @@ public final class BoundedHttpClient implements AutoCloseable {
     }
   }
 
+  private static IOException withStatus(int status, IOException failure) {
+    return status == 0 ? failure : new IncompleteResponseException(status, failure);
+  }
+
   private HostConcurrencyLimiter limiterFor(URI url) {
     return hosts.get(
         url.getScheme() + "://" + url.getAuthority(),
@@ -172,9 +186,9 @@ public final class BoundedHttpClient implements AutoCloseable {
   }
 
   /**
-   * @param begun set to true when the response begins, even if it then fails
+   * @param status set when the response begins, even if it then fails
    */
-  private HttpResponse<String> exchange(HttpRequest request, AtomicBoolean begun, long deadline)
+  private HttpResponse<String> exchange(HttpRequest request, AtomicInteger status, long deadline)
       throws IOException, InterruptedException, TimeoutException {
     BodyHandler<String> text = BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES);
     CompletableFuture<HttpResponse<String>> answer =
@@ -182,7 +196,7 @@ public final class BoundedHttpClient implements AutoCloseable {
             .sendAsync(
                 request,
                 head -> {
-                  begun.set(true);
+                  status.set(head.statusCode());
                   return text.apply(head);
                 });
     try {
@@ -215,15 +229,12 @@ public final class BoundedHttpClient implements AutoCloseable {
 
   /** Returns the outcome of a call that got no response. */
   public static PushOutcome outcome(IOException failure) {
-    return new PushOutcome.RetryLater(failure.toString(), null);
+    return new PushOutcome.RetryLater(RemoteText.sanitize(failure.toString()), null);
   }
 
   /** Returns the status and the start of the body, for logging. */
   public static String describe(HttpResponse<String> answer) {
-    String body = answer.body().strip().replaceAll("[\\s\\p{Cntrl}]+", " ");
-    return answer.statusCode()
-        + " "
-        + body.substring(0, Math.min(MAX_LOGGED_LENGTH, body.length()));
+    return answer.statusCode() + " " + RemoteText.sanitize(answer.body(), MAX_LOGGED_LENGTH);
   }
 
   /** Returns {@code Retry-After}: seconds or a date (RFC 9110, section 10.2.3); at most a day. */

@@ -1,16 +1,24 @@
 package io.kodama.platform.outbound;
 
+import io.kodama.platform.runtime.RemoteText;
+import io.kodama.platform.runtime.UntrustedCertificate;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
+import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Posts signed JSON to URLs that users configured: outgoing webhooks, bot commands and buttons.
@@ -20,6 +28,8 @@ import java.util.concurrent.TimeoutException;
  * receiver does not delay other receivers on the same host. Thread-safe; blocks.
  */
 public final class WebhookClient implements AutoCloseable {
+
+  private static final int MAX_DETAIL_LENGTH = 200;
 
   private final BoundedHttpClient http;
   private final EgressPolicy egressPolicy;
@@ -40,14 +50,22 @@ public final class WebhookClient implements AutoCloseable {
   /** The outcome of a call. */
   public sealed interface Result {
 
-    /** The receiver responded with a 2xx status. */
-    record Accepted(String body) implements Result {}
+    /**
+     * The receiver responded with a 2xx status.
+     *
+     * @param bodyError null, or why the body could not be read and is empty
+     */
+    record Accepted(String body, @Nullable String bodyError) implements Result {}
 
     /** The receiver responded with another status. */
     record Rejected(HttpResponse<String> response) implements Result {}
 
     /** The address is not allowed, or no complete response arrived within the limits. */
-    record Failed(String reason) implements Result {}
+    record Failed(String reason) implements Result {
+      public Failed {
+        reason = RemoteText.sanitize(reason);
+      }
+    }
   }
 
   /**
@@ -74,11 +92,39 @@ public final class WebhookClient implements AutoCloseable {
       }
       HttpResponse<String> response = http.callHttp1(request, deadline);
       return response.statusCode() / 100 == 2
-          ? new Result.Accepted(response.body())
+          ? new Result.Accepted(response.body(), null)
           : new Result.Rejected(response);
-    } catch (IOException e) {
-      return new Result.Failed(e.toString());
+    } catch (IncompleteResponseException e) {
+      String reason = RemoteText.sanitize(String.valueOf(e.getMessage()));
+      return e.status() / 100 == 2
+          ? new Result.Accepted("", e.status() == 204 ? null : reason)
+          : new Result.Failed(reason);
+    } catch (IOException | IllegalArgumentException e) {
+      return new Result.Failed(UntrustedCertificate.explain(e).orElseGet(() -> explain(e, target)));
     }
+  }
+
+  private static String explain(Exception failure, URI target) {
+    String host = target.getAuthority();
+    String detail =
+        RemoteText.sanitize(
+            Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
+            MAX_DETAIL_LENGTH);
+    return switch (failure) {
+      case UnknownHostException _ ->
+          "the host name %s was not found: check the URL and DNS".formatted(target.getHost());
+      case HttpConnectTimeoutException _ ->
+          "the connection to %s timed out: check the address and the firewall".formatted(host);
+      case ConnectException _ ->
+          "the connection to %s was refused or has no route: check that the receiver is running"
+              .formatted(host);
+      case SSLException _ ->
+          "TLS with %s failed (%s): check that this port serves HTTPS".formatted(host, detail);
+      case IOException _ when failure.getCause() instanceof TimeoutException -> detail;
+      default ->
+          "no valid HTTP response from %s (%s): check the receiver, its port, and whether the URL needs https://"
+              .formatted(host, detail);
+    };
   }
 
   /** A DNS lookup cannot be interrupted and would pin the carrier of a virtual thread. */

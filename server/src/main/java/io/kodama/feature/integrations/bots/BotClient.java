@@ -62,7 +62,8 @@ public final class BotClient implements AutoCloseable {
 
     static CallResult of(Result result) {
       return switch (result) {
-        case Result.Accepted(String body) -> new Responded(body.strip());
+        case Result.Accepted(String body, String bodyError) ->
+            bodyError == null ? new Responded(body.strip()) : new Failed(bodyError);
         case Result.Rejected(var response) ->
             new Failed("The bot returned " + BoundedHttpClient.describe(response).strip());
         case Result.Failed(String reason) -> new Failed(reason);

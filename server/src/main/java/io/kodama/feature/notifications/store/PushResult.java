@@ -1,9 +1,9 @@
 package io.kodama.feature.notifications.store;
 
-import io.kodama.model.CodePoints;
 import io.kodama.model.PushKind;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.outbound.PushOutcome;
+import io.kodama.platform.runtime.RemoteText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Locale;
@@ -55,8 +55,7 @@ public record PushResult(Type type, @Nullable String detail) {
     } else {
       detail = keepsBody ? reason : reason.split(":", 2)[0];
     }
-    return new PushResult(
-        type, CodePoints.truncate(detail.replaceAll("\\p{Cntrl}", " ").strip(), MAX_DETAIL_LENGTH));
+    return new PushResult(type, RemoteText.sanitize(detail, MAX_DETAIL_LENGTH));
   }
 
   /** Reads two adjacent columns: the type and the detail. */

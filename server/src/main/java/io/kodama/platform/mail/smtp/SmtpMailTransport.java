@@ -3,6 +3,7 @@ package io.kodama.platform.mail.smtp;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailTransport;
+import io.kodama.platform.runtime.RemoteText;
 import io.kodama.platform.runtime.UntrustedCertificate;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message.RecipientType;
@@ -230,7 +231,6 @@ public final class SmtpMailTransport implements MailTransport {
   }
 
   private static String reason(Throwable failure) {
-    String text = oneLine(String.valueOf(failure.getMessage())).strip();
-    return text.length() <= MAX_REASON_LENGTH ? text : text.substring(0, MAX_REASON_LENGTH);
+    return RemoteText.sanitize(String.valueOf(failure.getMessage()), MAX_REASON_LENGTH);
   }
 }

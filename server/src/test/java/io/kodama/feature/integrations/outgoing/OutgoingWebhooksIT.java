@@ -49,6 +49,15 @@ class OutgoingWebhooksIT {
     return api.admin().get("/admin/audit?limit=1&action=" + action).json().at("/entries/0");
   }
 
+  @Test
+  void shouldExplainWhyAUrlWithCredentialsIsRejected() {
+    TestResponse response =
+        owner.post(path + "/outgoing-webhooks", Map.of("url", "https://user:secret@127.0.0.1/"));
+
+    assertThat(response.status()).isEqualTo(422);
+    assertThat(response.text("detail")).contains("username or password").doesNotContain("secret");
+  }
+
   enum Loss {
     LEAVES,
     IS_REMOVED,
