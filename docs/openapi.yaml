@@ -2553,7 +2553,7 @@ paths:
         `around_seq` returns the messages around the given one, or 404 if it does not exist. It cannot be combined with `after_seq` or
         `before_seq`.
 
-        A page ends after 256 KiB but includes at least one message. Check `has_more` to see whether more are available.
+        A page ends at 256 KiB or earlier but includes at least one message. Check `has_more` to see whether more are available.
 
         `in_room` excludes replies that appear only in their thread. `thread_seq` returns only the replies in that thread. `limit` and
         `has_more` apply after these filters.
@@ -5101,7 +5101,7 @@ paths:
         Events are delivered in room order, at least once. They are signed with `secret` according to [Standard
         Webhooks](https://www.standardwebhooks.com). The secret is returned only once.
 
-        A delivery fails if the status is not 2xx, or if the response is not complete within 10 seconds and 64 KiB. The server retries
+        A delivery fails if the status is not 2xx, or if no response arrives within 10 seconds. The server retries
         for a day and honors `Retry-After`, and later events wait. The event is then skipped and listed as a failed delivery.
 
         The caller becomes the webhook's owner. The webhook is paused if the receiver returns 410 or the owner loses access. A
@@ -7587,7 +7587,7 @@ components:
     Cursor:
       name: cursor
       in: query
-      description: The `next_cursor` from the previous page. Any other value returns 422.
+      description: The `next_cursor` from the previous page. Any other value returns 422. A page of large items can be shorter than `limit`.
       schema: {type: string, maxLength: 256}
 
   headers:
@@ -9255,7 +9255,7 @@ components:
       required: [messages]
       properties:
         messages:
-          description: A page ends after 256 KiB but includes at least one message.
+          description: A page ends at 256 KiB or earlier but includes at least one message.
           type: array
           maxItems: 200
           items: {$ref: "#/components/schemas/SavedMessage"}
@@ -9352,7 +9352,7 @@ components:
       required: [messages]
       properties:
         messages:
-          description: Messages from any of the caller's rooms. A page ends after 256 KiB but includes at least one message.
+          description: Messages from any of the caller's rooms. A page ends at 256 KiB or earlier but includes at least one message.
           type: array
           maxItems: 200
           items: {$ref: "#/components/schemas/Message"}
@@ -9362,7 +9362,7 @@ components:
       required: [messages]
       properties:
         messages:
-          description: Messages from any of the caller's rooms. A page ends after 256 KiB but includes at least one message.
+          description: Messages from any of the caller's rooms. A page ends at 256 KiB or earlier but includes at least one message.
           type: array
           maxItems: 200
           items: {$ref: "#/components/schemas/FoundMessage"}

@@ -120,6 +120,21 @@ public record Message(
     return messageType.equals(FILE_TYPE) ? MessageText.DEFAULT_TYPE : messageType;
   }
 
+  /**
+   * Returns a copy for display, with only the start of the text and without a forwarded message.
+   */
+  public Message excerpt(int maxCodePoints) {
+    return with(
+            messageType,
+            CodePoints.truncate(content, maxCodePoints),
+            placement,
+            mentions.stream().filter(mention -> mention.to() <= maxCodePoints).toList(),
+            files,
+            buttons,
+            revision)
+        .with(extras.withForwarded(null));
+  }
+
   public Message withButtons(List<Button> newButtons) {
     return with(messageType, content, placement, mentions, files, newButtons, revision);
   }

@@ -8,12 +8,14 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.BatchedList;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
@@ -42,7 +44,7 @@ public record MessageChangeRoutes(
 
   public record EditMessageRequest(@Nullable String content, @Nullable Long rev) {}
 
-  record PinnedMessagesResponse(List<Message> messages) {}
+  record PinnedMessagesResponse(BatchedList<Message> messages) {}
 
   record ChangesResponse(List<Message> messages, long rev, boolean hasMore) {}
 
@@ -92,9 +94,11 @@ public record MessageChangeRoutes(
 
   private ApiResponse listPins(ApiRequest request) {
     RoomId room = requireMembership(request).room().roomId();
-    return ApiResponse.ok(
-        new PinnedMessagesResponse(
-            store.withOwnReactions(request.userId(), store.listPinned(room))));
+    BatchedList<Message> pinned =
+        new BatchedList<>(
+            store.readPinned(room, MessageFields.CLIENT),
+            batch -> store.withOwnReactions(request.userId(), batch));
+    return pinned.respond(new PinnedMessagesResponse(pinned));
   }
 
   private ApiResponse listChanges(ApiRequest request) {

@@ -35,6 +35,7 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.Json;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -296,6 +297,11 @@ public final class ApiJson {
         MessageJson.write(json, value);
       }
     }
+  }
+
+  /** Writes a value and closes the stream. After a failure, the output is not valid JSON. */
+  static void writeTo(OutputStream out, Object value) throws IOException {
+    MAPPER.writeValue(out, value);
   }
 
   /** Returns the JSON name of an enum constant. */

@@ -32,6 +32,9 @@ public record ApiResponse(int status, @Nullable Object body, Map<String, String>
   /** A body that is too large to buffer and is streamed as it is written. */
   public record Stream(String contentType, BodyWriter writer) {}
 
+  /** A JSON body that is sent while it is serialized. See {@link BatchedList}. */
+  public record StreamedJson(String contentType, Object value) {}
+
   /** Writes a body on a request thread. */
   @FunctionalInterface
   public interface BodyWriter {

@@ -172,6 +172,7 @@ final class RequestDispatcher {
   private void send(RequestExchange exchange, ApiResponse response, @Nullable UserId user) {
     switch (response.body()) {
       case ApiResponse.Stream stream -> longResponses.sendArchive(exchange, response, stream, user);
+      case ApiResponse.StreamedJson json -> longResponses.sendJson(exchange, response, json, user);
       case FileRange part when isRelayed(exchange, part) ->
           longResponses.sendRemoteFile(exchange, response, part);
       case null, default ->

@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends responses that last as long as the client takes to read them: archives, and files relayed
- * from remote storage. If one cannot be completed, the connection is closed, so that the client
- * does not mistake a part for the whole. Blocks the calling request thread. The methods throw only
- * while nothing has been sent.
+ * Sends responses that last as long as the client takes to read them: archives, large lists, and
+ * files relayed from remote storage. If one cannot be completed, the connection is closed, so that
+ * the client does not mistake a part for the whole. Blocks the calling request thread. The methods
+ * throw only while nothing has been sent.
  */
 final class StreamingResponseSender {
 
@@ -25,6 +25,7 @@ final class StreamingResponseSender {
   private static final int MAX_ADMIN_ARCHIVES = 4;
   private static final int MAX_ARCHIVES_PER_USER = 2;
   private static final int MAX_DOWNLOADS_PER_USER = 100;
+  private static final int MAX_LISTS = 32;
 
   private final Semaphore userArchives = new Semaphore(MAX_USER_ARCHIVES);
   private final Semaphore adminArchives = new Semaphore(MAX_ADMIN_ARCHIVES);
@@ -32,6 +33,9 @@ final class StreamingResponseSender {
       new UserConcurrencyLimit(MAX_ARCHIVES_PER_USER, "exports");
   private final UserConcurrencyLimit downloadsPerUser =
       new UserConcurrencyLimit(MAX_DOWNLOADS_PER_USER, "downloads");
+  private final Semaphore lists = new Semaphore(MAX_LISTS);
+  private final UserConcurrencyLimit listsPerUser =
+      new UserConcurrencyLimit(MAX_LISTS * 3 / 4, "requests for large lists");
   private final RemoteFileForwarder forwarder = new RemoteFileForwarder();
 
   /**
@@ -55,6 +59,27 @@ final class StreamingResponseSender {
         write(exchange, response, stream);
       } finally {
         pool.release();
+      }
+    }
+  }
+
+  void sendJson(
+      RequestExchange exchange,
+      ApiResponse response,
+      ApiResponse.StreamedJson json,
+      @Nullable UserId user) {
+    try (var _ = listsPerUser.acquire(user)) {
+      if (!lists.tryAcquire()) {
+        throw ApiException.busy(
+            "Too many large lists are being downloaded. Try again later.", RETRY_AFTER);
+      }
+      try {
+        write(
+            exchange,
+            response,
+            new ApiResponse.Stream(json.contentType(), out -> ApiJson.writeTo(out, json.value())));
+      } finally {
+        lists.release();
       }
     }
   }

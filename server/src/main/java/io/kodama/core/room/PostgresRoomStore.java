@@ -16,6 +16,7 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.PooledQuery;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -132,7 +133,7 @@ public final class PostgresRoomStore implements RoomStore {
   @Override
   public Slice<RoomSummary> listRooms(
       UserId user, String text, @Nullable String cursor, int limit) {
-    return roomList.listRooms(user, text, cursor, limit);
+    return ReadBudget.fit(limit, size -> roomList.listRooms(user, text, cursor, size));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.kodama.core.room;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -65,7 +66,7 @@ record RoomListReader(ChatDatabase database) {
     if (remote == null || positions.isEmpty()) {
       return rooms;
     }
-    Map<MessagePosition, Message> messages = remote.reader().readAt(positions);
+    Map<MessagePosition, Message> messages = remote.reader(MessageFields.CLIENT).readAt(positions);
     return rooms.stream().map(room -> room.withLastMessage(messages)).toList();
   }
 

@@ -5,10 +5,10 @@
 -- LIMIT 1 forces index lookups. With a parameter as the page size, the planner may otherwise scan a whole table.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
        m.role, m.read_seq, m.activity, l.seq, l.message_id, l.user_id, l.client_id, l.message_type, l.content, l.accepted_at,
-       {details},
+       {client_details},
        CASE WHEN r.room_type = 'direct' THEN CASE WHEN r.direct_low = m.user_id THEN r.direct_high ELSE r.direct_low END END
          AS peer,
-       {skipped}, coalesce(t.shown_seq, r.last_seq), r.slow_mode_s, r.topic, r.admins_only
+       {skipped}, coalesce(t.shown_seq, r.last_seq), r.slow_mode_s, r.topic, r.admins_only, {is_large}
 FROM (
   SELECT m.room_id, m.user_id, m.role, m.read_seq, coalesce(r.last_message_at, r.created_at) AS activity
   FROM room_members m CROSS JOIN LATERAL (SELECT * FROM rooms WHERE room_id = m.room_id LIMIT 1) r

@@ -7,6 +7,7 @@ import io.kodama.model.MessageExtras;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Instant;
@@ -269,8 +270,13 @@ public interface MessageChangeStore {
   /** Returns the messages with the reader's own reactions, votes and confirmations marked. */
   List<Message> withOwnReactions(UserId reader, List<Message> messages);
 
-  /** Returns a room's pinned messages, most recently pinned first. */
-  List<Message> listPinned(RoomId room);
+  /** Returns the {@code seq} of a room's pinned messages, most recently pinned first. */
+  List<Long> listPinned(RoomId room);
+
+  /**
+   * Reads those messages lazily, in the same order. Omits any that are unpinned in the meantime.
+   */
+  Iterable<ReadBudget.Batch<Long, List<Message>>> readPinned(RoomId room, MessageFields fields);
 
   /**
    * Lists the users who reacted to a message, most recent first.

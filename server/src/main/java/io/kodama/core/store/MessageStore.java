@@ -15,8 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** The ordered messages of all rooms. */
+/**
+ * The ordered messages of all rooms.
+ *
+ * <p>Reads of large messages return fewer than their limit, but at least one: see {@link
+ * io.kodama.platform.db.ReadBudget}. Pages have {@link MessageFields#CLIENT} unless the caller
+ * chooses the fields.
+ */
 public interface MessageStore {
 
   /**
@@ -56,6 +63,19 @@ public interface MessageStore {
   MessagePage readPage(
       RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known);
 
+  /**
+   * Returns a page with the given fields.
+   *
+   * @param selection null for all messages
+   */
+  MessagePage readPage(
+      RoomId room,
+      @Nullable MessageSelection selection,
+      PageRange range,
+      int limit,
+      RoomHead known,
+      MessageFields fields);
+
   /** Returns the latest position of each of these rooms that exists. */
   Map<RoomId, RoomHead> findHeads(Collection<RoomId> rooms);
 
@@ -79,7 +99,7 @@ public interface MessageStore {
 
   /**
    * Reads up to {@code limit} messages of the inclusive range {@code fromSeq..toSeq}, in ascending
-   * order.
+   * order and with all fields. Only an empty result means that the range has no more messages.
    */
   List<Message> readRange(RoomId room, long fromSeq, long toSeq, int limit);
 

@@ -1,12 +1,14 @@
 package io.kodama.feature.compliance;
 
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.postgres.AttachmentColumns;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.MessageRange;
 import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.store.postgres.TieredMessageReader;
 import io.kodama.feature.compliance.LegalHoldStore.LegalHold;
 import io.kodama.model.Attachment;
 import io.kodama.model.Message;
@@ -15,6 +17,7 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
@@ -86,9 +89,13 @@ public record DataExportStore(ChatDatabase database) {
    * @param author the author to filter by; null for all
    */
   public Chunk<Message> listMessages(Room room, @Nullable UserId author, long from) {
+    return ReadBudget.fit(CHUNK_SIZE, size -> readMessages(room, author, from, size));
+  }
+
+  private Chunk<Message> readMessages(Room room, @Nullable UserId author, long from, int size) {
     RemoteTier remote = database.remote();
     if (remote != null) {
-      return listMessages(remote, room, author, from);
+      return readMessages(remote.reader(), room, author, from, size);
     }
     long upTo = from + SCAN_WINDOW;
     List<Message> found =
@@ -98,27 +105,24 @@ public record DataExportStore(ChatDatabase database) {
             .set("after", from)
             .set("up_to", upTo)
             .setOrNull("user_id", author == null ? null : author.value())
-            .set("limit", CHUNK_SIZE)
+            .set("limit", size)
             .all(Rows::messageWithDetails);
-    long reached = found.size() == CHUNK_SIZE ? found.getLast().seq() : upTo;
+    long reached = found.size() == size ? found.getLast().seq() : upTo;
     return new Chunk<>(found, reached < room.lastSeq() ? reached : null);
   }
 
-  private static Chunk<Message> listMessages(
-      RemoteTier remote, Room room, @Nullable UserId author, long from) {
+  private static Chunk<Message> readMessages(
+      TieredMessageReader reader, Room room, @Nullable UserId author, long from, int size) {
     MessageRange range =
-        remote
-            .reader()
-            .read(
-                List.of(
-                    MessageRange.Request.first(room.roomId(), from, room.lastSeq(), CHUNK_SIZE)))
+        reader
+            .read(List.of(MessageRange.Request.first(room.roomId(), from, room.lastSeq(), size)))
             .getFirst();
     List<Message> found =
         range.messages().stream()
             .filter(message -> !message.isDeleted())
             .filter(message -> author == null || message.userId().equals(author))
             .toList();
-    return new Chunk<>(found, range.messages().size() == CHUNK_SIZE ? range.upTo() : null);
+    return new Chunk<>(found, range.messages().size() == size ? range.upTo() : null);
   }
 
   /** Returns a user's reactions in a room. */
@@ -141,7 +145,8 @@ public record DataExportStore(ChatDatabase database) {
 
   private static Chunk<UserReaction> listReactions(
       RemoteTier remote, Room room, UserId user, long from) {
-    Chunk<Message> chunk = listMessages(remote, room, null, from);
+    Chunk<Message> chunk =
+        readMessages(remote.reader(MessageFields.METADATA), room, null, from, CHUNK_SIZE);
     List<MessagePosition> positions =
         chunk.items().stream()
             .filter(message -> !message.revision().reactions().isEmpty())
@@ -193,7 +198,7 @@ public record DataExportStore(ChatDatabase database) {
               }
               return statement.all(DataExportStore::readAuthor);
             });
-    return toChunk(found, author -> author.userId().value());
+    return toChunk(found, CHUNK_SIZE, author -> author.userId().value());
   }
 
   private static Author readAuthor(ResultSet row) throws SQLException {
@@ -203,19 +208,25 @@ public record DataExportStore(ChatDatabase database) {
 
   /** Returns the versions of held messages from before they were edited, deleted or expired. */
   public Chunk<MessageVersion> listVersions(LegalHold hold, long from) {
-    return toChunk(
-        queryHeld(LIST_HELD_VERSIONS, hold, from, DataExportStore::readVersion),
-        MessageVersion::number);
+    return ReadBudget.fit(
+        CHUNK_SIZE,
+        size ->
+            toChunk(
+                queryHeld(LIST_HELD_VERSIONS, hold, from, size, DataExportStore::readVersion),
+                size,
+                MessageVersion::number));
   }
 
   /** Returns the files of messages that were deleted under a hold. */
   public Chunk<Attachment> listFiles(LegalHold hold, long from) {
     return toChunk(
-        queryHeld(LIST_HELD_FILES, hold, from, AttachmentColumns::read),
+        queryHeld(LIST_HELD_FILES, hold, from, CHUNK_SIZE, AttachmentColumns::read),
+        CHUNK_SIZE,
         file -> file.fileId().value());
   }
 
-  private <T> List<T> queryHeld(Sql sql, LegalHold hold, long from, Query.RowMapper<T> item) {
+  private <T> List<T> queryHeld(
+      Sql sql, LegalHold hold, long from, int size, Query.RowMapper<T> item) {
     RoomId room = hold.roomId();
     UserId user = hold.userId();
     return database
@@ -223,7 +234,7 @@ public record DataExportStore(ChatDatabase database) {
         .set("after", from)
         .setOrNull("room_id", room == null ? null : room.value())
         .setOrNull("user_id", user == null ? null : user.value())
-        .set("limit", CHUNK_SIZE)
+        .set("limit", size)
         .all(item);
   }
 
@@ -240,9 +251,8 @@ public record DataExportStore(ChatDatabase database) {
         SqlValues.instant(row, 9));
   }
 
-  private static <T> Chunk<T> toChunk(List<T> found, ToLongFunction<T> position) {
-    return new Chunk<>(
-        found, found.size() == CHUNK_SIZE ? position.applyAsLong(found.getLast()) : null);
+  private static <T> Chunk<T> toChunk(List<T> found, int size, ToLongFunction<T> position) {
+    return new Chunk<>(found, found.size() == size ? position.applyAsLong(found.getLast()) : null);
   }
 
   /**

@@ -45,7 +45,7 @@ FROM users u LEFT JOIN held_people h ON h.user_id = u.user_id WHERE u.user_id = 
 
 -- name: list_held_versions
 -- The versions of held messages from before they were edited, deleted or expired.
-SELECT number, room_id, seq, message_id, user_id, message_type, content, accepted_at, replaced_at FROM held_messages
+SELECT {budgeted} number, room_id, seq, message_id, user_id, message_type, content, accepted_at, replaced_at FROM held_messages
 WHERE number > :after AND (room_id = :room_id OR user_id = :user_id) ORDER BY number LIMIT :limit
 
 -- name: list_held_files

@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.postgres.ChangeBatch;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.MessageRange;
@@ -14,6 +15,7 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -94,6 +96,10 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
 
   @Override
   public ExpiryResult expire(RoomId room, int serverDays, Instant now) {
+    return ReadBudget.fit(BATCH_SIZE, size -> expire(room, serverDays, now, size));
+  }
+
+  private ExpiryResult expire(RoomId room, int serverDays, Instant now, int size) {
     return database.transact(
         "delete expired messages of room " + room,
         connection -> {
@@ -103,8 +109,8 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
           RemoteTier remote = database.remoteInTransaction();
           List<ExpiryCandidate> oldest =
               remote == null
-                  ? readOldest(connection, room, serverDays, now)
-                  : readOldest(remote, connection, room, serverDays, now);
+                  ? readOldest(connection, room, serverDays, now, size)
+                  : readOldest(remote, connection, room, serverDays, now, size);
           List<ExpiryCandidate> expired =
               oldest.stream().takeWhile(ExpiryCandidate::expired).toList();
           if (expired.isEmpty()) {
@@ -117,7 +123,7 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
                       .filter(message -> !message.deleted())
                       .map(message -> deletion(room, message, now))
                       .toList());
-          return expired.size() == BATCH_SIZE ? ExpiryResult.MORE : ExpiryResult.DONE;
+          return expired.size() == size ? ExpiryResult.MORE : ExpiryResult.DONE;
         });
   }
 
@@ -128,13 +134,14 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
   }
 
   private static List<ExpiryCandidate> readOldest(
-      Connection connection, RoomId room, int serverDays, Instant now) throws SQLException {
+      Connection connection, RoomId room, int serverDays, Instant now, int size)
+      throws SQLException {
     return LIST_OLDEST_MESSAGES
         .on(connection)
         .set("room_id", room)
         .set("days", serverDays)
         .set("now", now)
-        .set("limit", BATCH_SIZE)
+        .set("limit", size)
         .all(
             row ->
                 new ExpiryCandidate(
@@ -150,7 +157,7 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
    * store.
    */
   private static List<ExpiryCandidate> readOldest(
-      RemoteTier remote, Connection connection, RoomId room, int serverDays, Instant now)
+      RemoteTier remote, Connection connection, RoomId room, int serverDays, Instant now, int size)
       throws SQLException {
     RemoteMessageLoader.lockRooms(connection, List.of(room));
     Optional<Expiry> found =
@@ -164,12 +171,16 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
     }
     Expiry expiry = found.get();
     MessageRange.Request request =
-        MessageRange.Request.first(room, expiry.expiredSeq(), Long.MAX_VALUE, BATCH_SIZE + 1);
+        MessageRange.Request.first(room, expiry.expiredSeq(), Long.MAX_VALUE, size + 1);
     List<Message> messages =
-        remote.reader().read(connection, List.of(request)).getFirst().messages();
+        remote
+            .reader(MessageFields.METADATA)
+            .read(connection, List.of(request))
+            .getFirst()
+            .messages();
     List<ExpiryCandidate> oldest =
         messages.stream()
-            .limit(BATCH_SIZE)
+            .limit(size)
             .map(
                 message ->
                     new ExpiryCandidate(

@@ -9,6 +9,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.KeysetPagination;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -113,6 +114,10 @@ public record ReportStore(Database database) {
 
   /** Lists reports, newest first. */
   public Slice<Report> list(State state, @Nullable String cursor, int limit) {
+    return ReadBudget.fit(limit, size -> readPage(state, cursor, size));
+  }
+
+  private Slice<Report> readPage(State state, @Nullable String cursor, int limit) {
     List<Report> rows =
         database
             .query(LIST_REPORTS)

@@ -15,7 +15,7 @@ SELECT p.report_id, p.room_id, r.name, p.seq, coalesce(p.content, '—'), p.auth
 FROM reports p LEFT JOIN rooms r ON r.room_id = p.room_id WHERE p.report_id = :report_id
 
 -- name: list_reports
-SELECT p.report_id, p.room_id, r.name, p.seq, coalesce(p.content, '—'), p.author_id, p.reporter_id, coalesce(p.reason, '—'), p.state,
+SELECT {budgeted} p.report_id, p.room_id, r.name, p.seq, coalesce(p.content, '—'), p.author_id, p.reporter_id, coalesce(p.reason, '—'), p.state,
   p.created_at
 FROM reports p LEFT JOIN rooms r ON r.room_id = p.room_id
 WHERE p.state = :state AND p.report_id < :before ORDER BY p.report_id DESC LIMIT :limit

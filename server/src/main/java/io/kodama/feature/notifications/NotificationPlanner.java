@@ -16,6 +16,7 @@ import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,12 +133,19 @@ final class NotificationPlanner {
     leasedRooms.forEach(pendingRoom -> decided.put(pendingRoom.roomId(), pendingRoom.lastSeq()));
     List<Candidate> page = store.listCandidates(leased, null, now, DEVICE_BATCH_SIZE);
     // Most rooms have no device to notify, so their messages need not be read.
-    Map<RoomId, NewMessages> newMessages = page.isEmpty() ? Map.of() : loadNewMessages(leasedRooms);
-    while (page.size() == DEVICE_BATCH_SIZE) {
-      store.upsert(createNotifications(page, newMessages, decided, now.minus(expiry)));
-      page = store.listCandidates(leased, page.getLast(), now, DEVICE_BATCH_SIZE);
+    if (!page.isEmpty()) {
+      for (var batch : ReadBudget.batches(leasedRooms, this::loadNewMessages)) {
+        Set<RoomId> rooms = batch.result().keySet();
+        if (!rooms.equals(leased)) {
+          page = store.listCandidates(rooms, null, now, DEVICE_BATCH_SIZE);
+        }
+        while (page.size() == DEVICE_BATCH_SIZE) {
+          store.upsert(createNotifications(page, batch.result(), decided, now.minus(expiry)));
+          page = store.listCandidates(rooms, page.getLast(), now, DEVICE_BATCH_SIZE);
+        }
+        store.upsert(createNotifications(page, batch.result(), decided, now.minus(expiry)));
+      }
     }
-    store.upsert(createNotifications(page, newMessages, decided, now.minus(expiry)));
     store.upsertForEditedMentions(edits(leasedRooms), now);
     consumer.advance(checkpoints(leasedRooms, decided));
     store.database().commits().signal(); // wakes the dispatcher without delay

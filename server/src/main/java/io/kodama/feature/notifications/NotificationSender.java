@@ -17,6 +17,7 @@ import io.kodama.model.Message;
 import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -108,34 +109,34 @@ final class NotificationSender {
     List<OutgoingNotification> outgoing = new ArrayList<>();
     Queue<PushLog.Attempt> attempts = new ConcurrentLinkedQueue<>();
     DeliveredSeqs delivered = DeliveredSeqs.read(receipts, members(cases));
-    Map<Range, List<Message>> messages =
-        store.findNewestMessages(
-            cases.stream().flatMap(NotificationSender::ranges).distinct().toList(), MAX_COUNT);
-    MessageAddressees addressees =
-        MessageAddressees.load(messages.values().stream().flatMap(List::stream).toList(), store);
-    for (NotificationDetails pending : cases) {
-      Optional<Instant> quietUntil =
-          Optional.ofNullable(pending.quiet()).flatMap(quiet -> quiet.endAt(now));
-      Optional<NotificationDigest> digest =
-          NotificationDigest.of(
-                  messages.getOrDefault(range(pending), List.of()),
-                  pending.lease().userId(),
-                  pending.member(),
-                  delivered.upTo(
-                      pending.lease().roomId(), pending.lease().userId(), pending.member()),
-                  now.minus(rules.expiry()),
-                  addressees)
-              .or(() -> mentionedByEdit(pending, messages, addressees));
-      if (digest.isEmpty()) {
-        PushStage.DROPPED.record(metrics, service.kind());
-        settled.add(new LeaseResult(pending.lease(), pending.newestSeq(), now, 0));
-      } else if (quietUntil.isPresent()) {
-        settled.add(new LeaseResult(pending.lease(), 0, quietUntil.get(), LeaseResult.UNCHANGED));
-        attempts.add(
-            attempt(pending, digest.get(), new PushResult(PushResult.Type.QUIET_HOURS, null)));
-      } else {
-        boolean names = addressees.isMentioned(digest.get().newest(), pending.member());
-        outgoing.add(new OutgoingNotification(pending, digest.get(), names));
+    for (var part : ReadBudget.batches(cases, this::loadMessages)) {
+      Map<Range, List<Message>> messages = part.result();
+      MessageAddressees addressees =
+          MessageAddressees.load(messages.values().stream().flatMap(List::stream).toList(), store);
+      for (NotificationDetails pending : part.keys()) {
+        Optional<Instant> quietUntil =
+            Optional.ofNullable(pending.quiet()).flatMap(quiet -> quiet.endAt(now));
+        Optional<NotificationDigest> digest =
+            NotificationDigest.of(
+                    messages.getOrDefault(range(pending), List.of()),
+                    pending.lease().userId(),
+                    pending.member(),
+                    delivered.upTo(
+                        pending.lease().roomId(), pending.lease().userId(), pending.member()),
+                    now.minus(rules.expiry()),
+                    addressees)
+                .or(() -> mentionedByEdit(pending, messages, addressees));
+        if (digest.isEmpty()) {
+          PushStage.DROPPED.record(metrics, service.kind());
+          settled.add(new LeaseResult(pending.lease(), pending.newestSeq(), now, 0));
+        } else if (quietUntil.isPresent()) {
+          settled.add(new LeaseResult(pending.lease(), 0, quietUntil.get(), LeaseResult.UNCHANGED));
+          attempts.add(
+              attempt(pending, digest.get(), new PushResult(PushResult.Type.QUIET_HOURS, null)));
+        } else {
+          boolean names = addressees.isMentioned(digest.get().newest(), pending.member());
+          outgoing.add(new OutgoingNotification(pending, digest.get(), names));
+        }
       }
     }
     settled.addAll(deliver(outgoing, attempts));
@@ -144,6 +145,11 @@ final class NotificationSender {
     } finally {
       store.release(settled, now());
     }
+  }
+
+  private Map<Range, List<Message>> loadMessages(List<NotificationDetails> cases) {
+    return store.findNewestMessages(
+        cases.stream().flatMap(NotificationSender::ranges).distinct().toList(), MAX_COUNT);
   }
 
   private static PushLog.Attempt attempt(

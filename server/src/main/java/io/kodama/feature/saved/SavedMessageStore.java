@@ -1,5 +1,6 @@
 package io.kodama.feature.saved;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.MessageRowKey;
@@ -10,6 +11,7 @@ import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.KeysetPagination;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -75,7 +77,8 @@ public record SavedMessageStore(ChatDatabase database) {
     RemoteTier remote = database.remote();
     return remote == null
         ? Optional.empty()
-        : new RemoteMessageLocator(database, remote.reader()).find(user, message);
+        : new RemoteMessageLocator(database, remote.reader(MessageFields.METADATA))
+            .find(user, message);
   }
 
   /**
@@ -99,6 +102,10 @@ public record SavedMessageStore(ChatDatabase database) {
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<SavedMessage> list(UserId user, @Nullable String cursor, int limit) {
+    return ReadBudget.fit(limit, size -> readPage(user, cursor, size));
+  }
+
+  private Slice<SavedMessage> readPage(UserId user, @Nullable String cursor, int limit) {
     long before = KeysetPagination.upperBound(cursor);
     return KeysetPagination.slice(
         database

@@ -27,7 +27,7 @@ SELECT seq FROM wanted
 -- name: list_saved_messages
 -- Most recently saved first. :before is the last number of the previous page, or the maximum value.
 SELECT m.room_id, s.number, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}, s.remind_at, s.reminded_at
+       {client_details}, s.remind_at, s.reminded_at
 FROM saved_messages s
 JOIN room_members p ON p.room_id = s.room_id AND p.user_id = s.user_id AND p.left_at IS NULL
 CROSS JOIN LATERAL (

@@ -4,6 +4,7 @@ import io.kodama.model.FileId;
 import io.kodama.model.MessageKey;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlParameters;
@@ -107,6 +108,10 @@ record ScheduledMessageStore(Database database) {
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   Slice<ScheduledMessage> list(UserId user, @Nullable String cursor, int limit) {
+    return ReadBudget.fit(limit, size -> readPage(user, cursor, size));
+  }
+
+  private Slice<ScheduledMessage> readPage(UserId user, @Nullable String cursor, int limit) {
     Matcher after = CURSOR.matcher(cursor == null ? "0-0" : cursor);
     if (!after.matches()) {
       throw new UnknownCursorException();

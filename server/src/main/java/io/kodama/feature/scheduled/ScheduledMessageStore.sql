@@ -21,7 +21,7 @@ SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body,
 WHERE room_id = :room_id AND user_id = :user_id AND client_id = :client_id::uuid
 
 -- name: list_scheduled
-SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason FROM scheduled_messages
+SELECT {budgeted} scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason FROM scheduled_messages
 WHERE user_id = :user_id AND body IS NOT NULL AND state <> 'sending' AND (send_at, scheduled_id) > (:after_time, :after_id)
 ORDER BY send_at, scheduled_id LIMIT :limit
 

@@ -11,6 +11,7 @@ import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.search.SearchService.Page;
 import io.kodama.model.Ids;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -44,7 +45,7 @@ record ScimGroupStore(GroupStore groups, LongSupplier ids, InstantSource clock)
   }
 
   @Override
-  public Page list(List<JsonNode> filter, int offset, int count, ScimProjection projection) {
+  public Page list(List<JsonNode> filter, int offset, int count) {
     List<String> names = operands(filter, "displayName");
     List<Long> matches =
         groups
@@ -58,8 +59,14 @@ record ScimGroupStore(GroupStore groups, LongSupplier ids, InstantSource clock)
             .filter(group -> names.stream().allMatch(group.getValue()::equals))
             .map(Map.Entry::getKey)
             .toList();
-    List<Group> page = groups.findAll(matches.stream().skip(offset).limit(count).toList());
-    return new Page(page.stream().map(group -> load(group, projection)).toList(), matches.size());
+    return new Page(matches.stream().skip(offset).limit(count).toList(), matches.size());
+  }
+
+  @Override
+  public List<ObjectNode> loadAll(List<Long> ids, ScimProjection projection) {
+    return groups.findAll(ids).stream()
+        .map(group -> ReadBudget.charge(load(group, projection), ScimStore::estimateMemory))
+        .toList();
   }
 
   private static List<String> operands(List<JsonNode> filter, String attribute) {

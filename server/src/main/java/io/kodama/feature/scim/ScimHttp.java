@@ -14,6 +14,7 @@ import io.vertx.core.buffer.Buffer;
 final class ScimHttp {
 
   static final String BASE = "/scim/v2";
+  static final String CONTENT_TYPE = "application/scim+json";
 
   private ScimHttp() {}
 
@@ -36,7 +37,7 @@ final class ScimHttp {
 
   static ApiResponse respond(int status, JsonNode body) {
     return new ApiResponse(
-        status, new ApiResponse.Bytes(Buffer.buffer(ApiJson.write(body)), "application/scim+json"));
+        status, new ApiResponse.Bytes(Buffer.buffer(ApiJson.write(body)), CONTENT_TYPE));
   }
 
   /** Converts the API's problem details to a SCIM error. Other responses are unchanged. */

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.BatchedList;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.Routes;
+import io.kodama.platform.db.ReadBudget;
 import java.util.List;
 
 /** Serves {@code /Users} or {@code /Groups}. */
@@ -39,10 +41,22 @@ record ScimResourceRoutes(String path, ScimStore store, PublicUrls urls) impleme
         store.list(
             filter == null ? List.of() : ScimParser.filter(store.schema(), filter),
             start - 1,
-            count,
-            projection);
-    page.resources().forEach(resource -> present(request, resource, projection));
-    return ScimHttp.respond(200, ScimJson.list(page.resources(), page.total(), start));
+            count);
+    // A page is never shortened, because a client may advance startIndex by its own count.
+    BatchedList<ObjectNode> resources =
+        new BatchedList<>(
+            ReadBudget.batches(page.ids(), ids -> store.loadAll(ids, projection)),
+            batch -> {
+              batch.forEach(resource -> present(request, resource, projection));
+              return batch;
+            });
+    ObjectNode body =
+        ScimJson.list(List.of(), page.total(), start)
+            .put("itemsPerPage", page.ids().size())
+            .putPOJO("Resources", resources);
+    return resources.isLarge()
+        ? ApiResponse.ok(new ApiResponse.StreamedJson(ScimHttp.CONTENT_TYPE, body))
+        : ScimHttp.respond(200, body);
   }
 
   /** Values out of range are not errors (RFC 7644, 3.4.2.4). */

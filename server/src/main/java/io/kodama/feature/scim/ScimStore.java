@@ -15,12 +15,15 @@ interface ScimStore {
   /**
    * @param total the number of matches on all pages
    */
-  record Page(List<ObjectNode> resources, int total) {}
+  record Page(List<Long> ids, int total) {}
 
   ScimAttribute schema();
 
   /** Lists the resources that match a {@linkplain ScimParser#filter filter}, oldest first. */
-  Page list(List<JsonNode> filter, int offset, int count, ScimProjection projection);
+  Page list(List<JsonNode> filter, int offset, int count);
+
+  /** Loads listed resources, oldest first, and charges their memory to the read budget. */
+  List<ObjectNode> loadAll(List<Long> ids, ScimProjection projection);
 
   /** The projection only saves work; the caller applies it. */
   ObjectNode get(long id, ScimProjection projection);
@@ -34,4 +37,9 @@ interface ScimStore {
   void update(long id, UnaryOperator<ObjectNode> edit, Actor by);
 
   void delete(long id, Actor by);
+
+  /** Returns the approximate bytes of a tree, at 100 per node. */
+  static int estimateMemory(JsonNode node) {
+    return 100 + node.valueStream().mapToInt(ScimStore::estimateMemory).sum();
+  }
 }

@@ -14,6 +14,7 @@ import io.kodama.feature.search.SearchService.Page;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -55,7 +56,7 @@ record ScimUserStore(
   private record Matches(int total, List<Long> page) {}
 
   @Override
-  public Page list(List<JsonNode> filter, int offset, int count, ScimProjection projection) {
+  public Page list(List<JsonNode> filter, int offset, int count) {
     List<JsonNode> active = filter.stream().filter(fragment -> fragment.has("active")).toList();
     List<JsonNode> stored = filter.stream().filter(fragment -> !fragment.has("active")).toList();
     Matches matches =
@@ -68,8 +69,12 @@ record ScimUserStore(
             .set("count", count)
             .single(
                 row -> new Matches(row.getInt(1), List.of((Long[]) row.getArray(2).getArray())));
-    return new Page(
-        findAll(matches.page()).stream().map(ScimUser::toResource).toList(), matches.total());
+    return new Page(matches.page(), matches.total());
+  }
+
+  @Override
+  public List<ObjectNode> loadAll(List<Long> ids, ScimProjection projection) {
+    return findAll(ids).stream().map(ScimUser::toResource).toList();
   }
 
   @Override
@@ -85,7 +90,9 @@ record ScimUserStore(
     return database
         .query(FIND_USERS)
         .setLongs("user_ids", users, id -> id)
-        .all(ScimUserStore::read);
+        .all(
+            row ->
+                ReadBudget.charge(read(row), user -> ScimStore.estimateMemory(user.attributes())));
   }
 
   private static ScimUser lock(Connection connection, long id) throws SQLException {

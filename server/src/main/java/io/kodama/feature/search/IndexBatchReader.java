@@ -5,6 +5,7 @@ import io.kodama.feature.search.SearchStore.Range;
 import io.kodama.feature.search.index.IndexCheckpoints.Checkpoint;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.ReadBudget;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -36,7 +37,11 @@ final class IndexBatchReader {
       List<Message> changed) {}
 
   /** A room's indexed position and its target position. */
-  record PendingRange(Checkpoint from, RoomHead to) {}
+  record PendingRange(Checkpoint from, RoomHead to) {
+    boolean isEmpty() {
+      return from.seq() >= to.seq() && from.rev() >= to.rev();
+    }
+  }
 
   private final SearchStore store;
   private final Map<RoomId, PendingRange> remaining;
@@ -59,19 +64,25 @@ final class IndexBatchReader {
   }
 
   private @Nullable CompletableFuture<Batch> prefetch() {
-    if (remaining.isEmpty()) {
-      return null;
-    }
+    return remaining.isEmpty()
+        ? null
+        : CompletableFuture.supplyAsync(
+            () -> ReadBudget.fit(BATCH_SIZE, this::read), Thread::startVirtualThread);
+  }
+
+  /** Advances only after both queries, because the read budget can abort them. */
+  private Batch read(int size) {
     List<Range> messageRanges = new ArrayList<>();
     List<Range> changeRanges = new ArrayList<>();
-    int capacity = BATCH_SIZE;
+    Map<RoomId, PendingRange> advanced = new LinkedHashMap<>();
+    int capacity = size;
     Iterator<Map.Entry<RoomId, PendingRange>> rooms = remaining.entrySet().iterator();
     while (capacity > 0 && rooms.hasNext()) {
       Map.Entry<RoomId, PendingRange> entry = rooms.next();
       Checkpoint from = entry.getValue().from();
       RoomHead to = entry.getValue().to();
       long upTo = Math.min(to.seq(), from.seq() + capacity);
-      long upToRev = Math.min(to.rev(), from.rev() + MAX_CHANGES_PER_ROOM);
+      long upToRev = Math.min(to.rev(), from.rev() + Math.min(size, MAX_CHANGES_PER_ROOM));
       if (upTo > from.seq()) {
         messageRanges.add(new Range(entry.getKey(), from.seq(), upTo));
       }
@@ -79,19 +90,16 @@ final class IndexBatchReader {
         changeRanges.add(new Range(entry.getKey(), from.rev(), upToRev));
       }
       capacity -= (int) (upTo - from.seq() + upToRev - from.rev() + 1);
-      if (upTo >= to.seq() && upToRev >= to.rev()) {
-        rooms.remove();
-      } else {
-        entry.setValue(new PendingRange(new Checkpoint(upTo, upToRev), to));
-      }
+      advanced.put(entry.getKey(), new PendingRange(new Checkpoint(upTo, upToRev), to));
     }
-    return CompletableFuture.supplyAsync(
-        () ->
-            new Batch(
-                messageRanges,
-                changeRanges,
-                store.readMessages(messageRanges),
-                store.readChanges(changeRanges)),
-        Thread::startVirtualThread);
+    Batch batch =
+        new Batch(
+            messageRanges,
+            changeRanges,
+            store.readMessages(messageRanges),
+            store.readChanges(changeRanges));
+    advanced.forEach(
+        (room, rest) -> remaining.compute(room, (_, _) -> rest.isEmpty() ? null : rest));
+    return batch;
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.feature.search;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -122,7 +123,9 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
                     MessageRange.Request.first(
                         range.roomId(), range.after(), range.upTo(), MAX_MESSAGES_PER_RANGE))
             .toList();
-    return remote.reader().read(parts).stream().flatMap(part -> part.messages().stream()).toList();
+    return remote.reader(MessageFields.CLIENT).read(parts).stream()
+        .flatMap(part -> part.messages().stream())
+        .toList();
   }
 
   @Override
@@ -222,7 +225,7 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
                 .all(row -> new RoomId(row.getLong(1))));
     Map<MessagePosition, Message> messages =
         remote
-            .reader()
+            .reader(MessageFields.CLIENT)
             .readAt(
                 positions.stream().filter(position -> rooms.contains(position.roomId())).toList());
     return positions.stream().map(messages::get).filter(Objects::nonNull).toList();

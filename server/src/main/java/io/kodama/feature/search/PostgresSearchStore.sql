@@ -29,13 +29,13 @@ FROM (SELECT pg_snapshot_xmin(pg_current_snapshot())::text AS mark) s
 LEFT JOIN rooms r ON :mark::text IS NULL OR age(r.xmin) <= age(:mark::xid8::xid)
 
 -- name: list_new_messages
-SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
 FROM unnest(:room_ids::bigint[], :after::bigint[], :up_to::bigint[]) AS d (room_id, after, up_to)
 CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq > d.after AND seq <= d.up_to ORDER BY seq LIMIT 10000) m
 LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = d.room_id AND seq = m.seq LIMIT 1) c ON true
 
 -- name: list_changed_messages
-SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
 FROM unnest(:room_ids::bigint[], :after::bigint[], :up_to::bigint[]) AS d (room_id, after, up_to)
 CROSS JOIN LATERAL (
   SELECT * FROM message_changes WHERE room_id = d.room_id AND rev > d.after AND rev <= d.up_to ORDER BY rev LIMIT 10000) c
@@ -60,7 +60,7 @@ FROM users u WHERE name_parts(search_key) @> name_parts(:name) AND strpos(search
   AND ({user_visible} OR {user_is_author}) LIMIT 1000
 
 -- name: find_visible_messages
-SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
 FROM unnest(:room_ids::bigint[], :seqs::bigint[]) WITH ORDINALITY AS d (room_id, seq, place)
 CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
 CROSS JOIN LATERAL (

@@ -4,7 +4,6 @@ import static io.kodama.core.rest.Permission.READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -75,21 +74,14 @@ record SearchRoutes(SearchService service, MessageChangeStore changes, InstantSo
     }
   }
 
-  /** Returns as much of the page as fits into a response. */
   private SearchResponse toResponse(ApiRequest request, Page page) {
     List<SearchResult> found = page.found();
-    List<Message> messages =
-        MessagePageLimit.first(
-            found.stream().map(SearchResult::message).toList(), MessagePageLimit.MAX_BYTES);
+    List<Message> messages = found.stream().map(SearchResult::message).toList();
     List<SearchHit> hits = new ArrayList<>();
     for (Message message : changes.withOwnReactions(request.userId(), messages)) {
       hits.add(new SearchHit(message, matchRanges(found.get(hits.size()))));
     }
-    boolean isTruncated = hits.size() < found.size();
-    return new SearchResponse(
-        hits,
-        isTruncated ? found.get(hits.size() - 1).cursor() : page.nextCursor(),
-        !page.isComplete());
+    return new SearchResponse(hits, page.nextCursor(), !page.isComplete());
   }
 
   private static List<List<Integer>> matchRanges(SearchResult found) {

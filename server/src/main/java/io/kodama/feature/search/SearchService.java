@@ -1,6 +1,8 @@
 package io.kodama.feature.search;
 
+import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.MessageSize;
 import io.kodama.feature.search.SearchFilterResolver.Interpretation;
 import io.kodama.feature.search.SearchIndexManager.ActiveIndex;
 import io.kodama.feature.search.index.Phrase;
@@ -14,6 +16,7 @@ import io.kodama.model.FoldedText.Span;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.UnknownCursorException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -63,7 +66,7 @@ public record SearchService(SearchStore store, Indexes indexes) {
   public record Page(List<SearchResult> found, @Nullable String nextCursor, boolean isComplete) {}
 
   /**
-   * Returns one page of results.
+   * Returns one page of results, of at most {@link MessagePageLimit#MAX_BYTES}.
    *
    * @param cursor from the previous page, or null for the first
    * @throws IOException if the index cannot be read
@@ -83,7 +86,8 @@ public record SearchService(SearchStore store, Indexes indexes) {
             : new RelevancePager(active.index(), selections, cursor);
     Map<MessageId, SearchResult> results = new LinkedHashMap<>();
     String last = null;
-    for (int round = 0; round < MAX_ROUNDS && results.size() <= limit; round++) {
+    int bytes = 0;
+    for (int round = 0; round < MAX_ROUNDS; round++) {
       List<Hit> hits = readHits(pager, limit + EXTRA_CANDIDATES);
       if (hits.isEmpty()) {
         return new Page(List.copyOf(results.values()), null, active.isComplete());
@@ -93,16 +97,26 @@ public record SearchService(SearchStore store, Indexes indexes) {
         last = pager.cursorAfter(hit);
         cursors.put(hit.messageId(), last);
       }
-      for (SearchResult each : verifyHits(reader, interpretations, hits, cursors)) {
-        results.putIfAbsent(each.message().messageId(), each);
+      for (var batch : ReadBudget.batches(hits, part -> load(reader, part))) {
+        for (Message message : batch.result()) {
+          // Null if another message has this position, because the store was restored from a
+          // backup.
+          String after = cursors.get(message.messageId());
+          Optional<List<Span>> spans = matches(message, interpretations);
+          if (after == null || spans.isEmpty() || results.containsKey(message.messageId())) {
+            continue;
+          }
+          bytes += MessageSize.forClient(message);
+          if (results.size() == limit
+              || (bytes > MessagePageLimit.MAX_BYTES && !results.isEmpty())) {
+            List<SearchResult> full = List.copyOf(results.values());
+            return new Page(full, full.getLast().cursor(), active.isComplete());
+          }
+          results.put(message.messageId(), new SearchResult(message, after, spans.get()));
+        }
       }
     }
-    List<SearchResult> page = new ArrayList<>(results.values());
-    if (page.size() <= limit) {
-      return new Page(page, last, active.isComplete());
-    }
-    List<SearchResult> full = page.subList(0, limit);
-    return new Page(List.copyOf(full), full.getLast().cursor(), active.isComplete());
+    return new Page(List.copyOf(results.values()), last, active.isComplete());
   }
 
   private List<Hit> readHits(HitPager pager, int count) throws IOException {
@@ -114,24 +128,9 @@ public record SearchService(SearchStore store, Indexes indexes) {
     }
   }
 
-  private List<SearchResult> verifyHits(
-      UserId reader,
-      List<Interpretation> interpretations,
-      List<Hit> hits,
-      Map<MessageId, String> cursors) {
-    List<MessagePosition> positions =
-        hits.stream().map(hit -> new MessagePosition(hit.roomId(), hit.seq())).toList();
-    List<SearchResult> results = new ArrayList<>();
-    for (Message message : store.findVisible(reader, positions)) {
-      String cursor = cursors.get(message.messageId());
-      if (cursor
-          != null) { // otherwise another message has this position, because the store was restored
-        // from a backup
-        matches(message, interpretations)
-            .ifPresent(spans -> results.add(new SearchResult(message, cursor, spans)));
-      }
-    }
-    return results;
+  private List<Message> load(UserId reader, List<Hit> hits) {
+    return store.findVisible(
+        reader, hits.stream().map(hit -> new MessagePosition(hit.roomId(), hit.seq())).toList());
   }
 
   /**

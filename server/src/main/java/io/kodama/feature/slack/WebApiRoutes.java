@@ -1,10 +1,12 @@
 package io.kodama.feature.slack;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.BatchedList;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestAuthenticator;
@@ -88,7 +90,11 @@ final class WebApiRoutes implements Routes {
       try (var _ = callsPerBot.acquire(bot.userId())) {
         SlackRequest request = new SlackRequest(withCaller(http, bot), bot, arguments);
         observer.accept(request);
-        return ApiResponse.ok(methods.call(method, request));
+        ObjectNode body = methods.call(method, request);
+        return body.get("items") instanceof POJONode node
+                && node.getPojo() instanceof BatchedList<?> items
+            ? items.respond(body)
+            : ApiResponse.ok(body);
       }
     } catch (SlackException e) {
       return ApiResponse.ok(e.toJson());

@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
@@ -19,6 +20,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -180,15 +182,11 @@ public record UserAdminStore(ChatDatabase database) {
             connection ->
                 new UserErasure(connection, database.remoteInTransaction(), user).listAllRooms());
     for (RoomId room : rooms) {
-      int deleted;
+      boolean hasMore;
       do {
-        deleted =
-            database.transact(
-                "delete messages of user " + user,
-                connection ->
-                    new UserErasure(connection, database.remoteInTransaction(), user)
-                        .deleteMessages(room, DELETE_BATCH_SIZE, now));
-      } while (deleted == DELETE_BATCH_SIZE);
+        hasMore =
+            ReadBudget.fit(DELETE_BATCH_SIZE, size -> deleteLocal(room, user, size, now) == size);
+      } while (hasMore);
       RemoteTier remote = database.remote();
       if (remote != null) {
         deleteRemote(remote, room, user, now);
@@ -197,26 +195,37 @@ public record UserAdminStore(ChatDatabase database) {
     database.write(ERASE_REPORTED_MESSAGES).set("user_id", user).update();
   }
 
+  private int deleteLocal(RoomId room, UserId user, int limit, Instant now) {
+    return database.transact(
+        "delete messages of user " + user,
+        connection ->
+            new UserErasure(connection, database.remoteInTransaction(), user)
+                .deleteMessages(room, limit, now));
+  }
+
   /** The external store has no index by author, so this scans the whole room. */
   private void deleteRemote(RemoteTier remote, RoomId room, UserId user, Instant now) {
     MessageRange query = MessageRange.empty(room);
     do {
       query =
           remote
-              .reader()
+              .reader(MessageFields.METADATA)
               .read(
                   List.of(
                       MessageRange.Request.first(
                           room, query.upTo(), Long.MAX_VALUE, SCAN_BATCH_SIZE)))
               .getFirst();
-      List<Message> messages = query.messages();
-      database.transact(
-          "delete remote messages of user " + user,
-          connection -> {
-            new UserErasure(connection, database.remoteInTransaction(), user).delete(messages, now);
-            return true;
-          });
+      ReadBudget.batches(query.messages(), part -> deleteAmong(part, user, now)).forEach(_ -> {});
     } while (query.messages().size() == SCAN_BATCH_SIZE);
+  }
+
+  private boolean deleteAmong(List<Message> messages, UserId user, Instant now) {
+    return database.transact(
+        "delete remote messages of user " + user,
+        connection -> {
+          new UserErasure(connection, database.remoteInTransaction(), user).delete(messages, now);
+          return true;
+        });
   }
 
   private static AccountStatus readStatus(Connection connection, UserId user) throws SQLException {

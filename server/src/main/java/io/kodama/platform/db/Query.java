@@ -146,8 +146,9 @@ public final class Query extends SqlParameters<Query> {
 
   private static <T> List<T> read(ResultSet rows, RowMapper<T> mapper) throws SQLException {
     List<T> all = new ArrayList<>();
+    RowMapper<T> checked = ReadBudget.checking(rows, mapper);
     while (rows.next()) {
-      all.add(mapper.read(rows));
+      all.add(checked.read(rows));
     }
     return all;
   }

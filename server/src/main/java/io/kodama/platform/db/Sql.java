@@ -26,6 +26,8 @@ import java.util.stream.Collectors;
  */
 public record Sql(String name, String text, Map<String, List<Integer>> indexes) {
 
+  static final String SEPARATOR = ";\n";
+
   private static final String NAME_PREFIX = "-- name: ";
 
   /** The statements of each file, so that a file is read only once. */
@@ -82,7 +84,7 @@ public record Sql(String name, String text, Map<String, List<Integer>> indexes) 
     }
     return new Sql(
         Arrays.stream(statements).map(Sql::name).collect(Collectors.joining(", ")),
-        Arrays.stream(statements).map(Sql::text).collect(Collectors.joining(";\n")),
+        Arrays.stream(statements).map(Sql::text).collect(Collectors.joining(SEPARATOR)),
         parameterIndexes);
   }
 
@@ -146,6 +148,6 @@ public record Sql(String name, String text, Map<String, List<Integer>> indexes) 
   }
 
   PreparedStatement prepare(Connection connection) throws SQLException {
-    return connection.prepareStatement(text);
+    return connection.prepareStatement(ReadBudget.limit(text));
   }
 }

@@ -1,9 +1,42 @@
--- Column lists and expressions that statements include as {name}.
+-- Column lists and expressions that statements include as {name}. A fragment can include those below it.
 
 -- name: details
 -- The columns of a message_changes row "c", in the order that Rows reads them.
-c.seq, c.rev, c.edited_at, c.pinned_at, c.reactions, c.quote_seq, c.thread_seq, c.in_room, c.quiet, c.mentions, c.replies, c.files, c.buttons,
-c.extras
+{details_before_extras}, c.extras
+
+-- name: client_details
+-- The same for MessageFields.CLIENT.
+{details_before_extras}, c.extras - 'source'
+
+-- name: selected_details
+-- The same for the MessageFields in :fields.
+{details_before_extras}, CASE :fields::text WHEN 'all' THEN c.extras WHEN 'client' THEN c.extras - 'source' END
+
+-- name: details_before_extras
+{budgeted} c.seq, c.rev, c.edited_at, c.pinned_at, c.reactions, c.quote_seq, c.thread_seq, c.in_room, c.quiet, c.mentions, c.replies, c.files,
+c.buttons
+
+-- name: budgeted
+-- Marks a SELECT whose rows can be large. See ReadBudget.
+/* budgeted */
+
+-- name: is_large
+-- A last column for frequent statements that return at most :limit messages: whether a message may exceed its share of 1 MiB.
+(octet_length(content) + coalesce(pg_column_size(c.extras), 0) + 12 * coalesce(cardinality(c.mentions), 0) > 1048576 / :limit
+  OR pg_column_compression(c.extras) IS NOT NULL) IS TRUE AS is_large
+
+-- name: without_large_rows
+-- ReadBudget inserts a statement with {is_large}. The columns of a large row are null.
+SELECT small.*, result.is_large::integer AS rows_over_budget FROM (%s) result
+LEFT JOIN LATERAL (SELECT result.* WHERE NOT result.is_large OFFSET 0) small ON true
+
+-- name: within_budget
+-- ReadBudget inserts a number of bytes and a statement. Returns the rows that fit, in order, and one more. PostgreSQL knows that a
+-- running count never falls, so it stops there; it does not know that of a sum.
+SELECT * FROM (
+  SELECT *, count(*) FILTER (WHERE running_bytes > %s) OVER (ROWS UNBOUNDED PRECEDING) AS rows_over_budget
+  FROM (SELECT *, sum(octet_length(record_send(result))) OVER (ROWS UNBOUNDED PRECEDING) AS running_bytes FROM (%s) result) measured
+) counted WHERE rows_over_budget <= 1
 
 -- name: file
 -- The columns of a file row "f", in the order that AttachmentColumns reads them.

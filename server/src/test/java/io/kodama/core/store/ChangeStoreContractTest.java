@@ -397,7 +397,7 @@ public abstract class ChangeStoreContractTest {
         .isEqualTo(new Outcome.Rejected(RejectionReason.TOO_MANY_PINS));
     change(7, bob, new Change.Pin(false));
     change(101, ann, new Change.Pin(true));
-    assertThat(stores().changes().listPinned(room).getFirst().seq()).isEqualTo(101);
+    assertThat(stores().changes().listPinned(room).getFirst()).isEqualTo(101);
   }
 
   @Test

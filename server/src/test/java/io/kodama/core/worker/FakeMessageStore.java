@@ -1,6 +1,7 @@
 package io.kodama.core.worker;
 
 import io.kodama.core.store.AppendOutcome;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.MessageStore;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /** An in-memory message store that preserves order, drops duplicates and fails on demand. */
 final class FakeMessageStore implements MessageStore {
@@ -105,6 +107,17 @@ final class FakeMessageStore implements MessageStore {
   @Override
   public MessagePage readPage(
       RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public MessagePage readPage(
+      RoomId room,
+      @Nullable MessageSelection selection,
+      PageRange range,
+      int limit,
+      RoomHead known,
+      MessageFields fields) {
     throw new UnsupportedOperationException();
   }
 

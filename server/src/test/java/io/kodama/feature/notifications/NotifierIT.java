@@ -28,6 +28,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,21 @@ class NotifierIT {
     assertThat(notification.urgent()).isFalse();
     assertThat(notification.lifetime()).isBetween(Duration.ofHours(23), Duration.ofDays(1));
     assertThat(notificationsOf(users.get(0))).isEmpty();
+  }
+
+  @Test
+  void shouldNotifyAllRoomsWhoseMessagesExceedTheReadBudget() {
+    List<UserId> users = fixture.createUsers(2);
+    List<RoomId> rooms =
+        Stream.generate(() -> fixture.room(RoomType.GROUP, users)).limit(3).toList();
+    String large = "a" + "\1".repeat(32_000);
+
+    rooms.forEach(room -> fixture.send(room, users.get(0), large, large, large, "last"));
+
+    awaitNotifications(users.get(1), rooms.size());
+    assertThat(notificationsOf(users.get(1)))
+        .extracting(PushNotification::roomId)
+        .containsExactlyInAnyOrderElementsOf(rooms);
   }
 
   @Test

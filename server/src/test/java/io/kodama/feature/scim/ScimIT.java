@@ -12,6 +12,8 @@ import io.kodama.platform.db.Sql;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +42,25 @@ class ScimIT {
   private ApiUser signedIn(String id) {
     return api.withTokenFrom(
         ApiFixture.CONFIGURED_KEY, new ApiUser(api.client, UserId.parse(id).orElseThrow(), "", ""));
+  }
+
+  @Test
+  void shouldReturnAFullPageOfUsersThatExceedTheReadBudget() {
+    String phones =
+        IntStream.range(0, 900)
+            .mapToObj(i -> "{'value': '" + i + "'}")
+            .collect(Collectors.joining(","));
+    List<String> ids =
+        IntStream.range(0, 8)
+            .mapToObj(
+                i ->
+                    scim.create(
+                        "/Users",
+                        "{'userName': '%s-%d', 'title': '%s', 'phoneNumbers': [%s]}"
+                            .formatted(name, i, name, phones)))
+            .toList();
+
+    assertThat(scim.find("/Users", "title eq '" + name + "'")).isEqualTo(ids);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.kodama.core.store.MessageStoreContractTest;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.core.store.RemoteMessageStoreProvider;
 import io.kodama.core.store.RepliesContractTest;
+import io.kodama.core.store.postgres.LargeMessagesContractTest;
 import io.kodama.core.store.postgres.MessageExtrasContractTest;
 import io.kodama.core.store.postgres.RemoteDifferenceIT;
 import io.kodama.core.store.postgres.StoreFixture;
@@ -78,6 +79,14 @@ class CassandraStoreContractsIT {
 
   @Nested
   class Extras extends MessageExtrasContractTest {
+    @Override
+    protected StoreFixture stores() {
+      return fixture;
+    }
+  }
+
+  @Nested
+  class LargeMessages extends LargeMessagesContractTest {
     @Override
     protected StoreFixture stores() {
       return fixture;

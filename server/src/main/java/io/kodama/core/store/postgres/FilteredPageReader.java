@@ -1,5 +1,6 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.PageRange;
@@ -13,7 +14,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Reads pages of a subset of a room's messages, so their {@code seq} has gaps. */
-record FilteredPageReader(ChatDatabase database) {
+record FilteredPageReader(ChatDatabase database, MessageFields fields) {
 
   private static final Sql LIST_REPLIES_AFTER = Sql.of("list_replies_after");
   private static final Sql LIST_REPLIES_BEFORE = Sql.of("list_replies_before");
@@ -45,7 +46,7 @@ record FilteredPageReader(ChatDatabase database) {
       RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known) {
     RemoteTier remote = database.remote();
     if (remote != null && selection instanceof MessageSelection.InRoom) {
-      return new RemotePageReader(remote.reader()).readTimelinePage(room, range, limit, known);
+      return PageReader.readTieredTimeline(remote.reader(fields), room, range, limit, known);
     }
     Bounds bounds = Bounds.of(range);
     List<RoomMessageRow> rows =
@@ -56,6 +57,7 @@ record FilteredPageReader(ChatDatabase database) {
                   sql(selection, bounds)
                       .on(connection)
                       .set("room_id", room)
+                      .set("fields", fields)
                       .set("after", bounds.after())
                       .set("before", bounds.before())
                       .set("limit", limit + 1);
@@ -65,7 +67,8 @@ record FilteredPageReader(ChatDatabase database) {
               return statement.all(RoomMessageRow::read);
             },
             found -> RoomMessageRow.hasReached(found, known));
-    List<Message> messages = MessageReference.resolve(database, RoomMessageRow.references(rows));
+    List<Message> messages =
+        MessageReference.resolve(database, RoomMessageRow.references(rows), fields);
     boolean hasMore = messages.size() > limit;
     List<Message> page = new ArrayList<>(hasMore ? messages.subList(0, limit) : messages);
     if (bounds.newest()) {

@@ -3,7 +3,7 @@
 -- one row without a message, which holds the room's head. For a message in the external store, returns only its
 -- position.
 SELECT r.room_id, c.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}, r.last_rev, r.last_seq
+       {selected_details}, r.last_rev, r.last_seq, {is_large}
 FROM rooms r
 LEFT JOIN LATERAL (
   SELECT thread_seq FROM message_changes WHERE room_id = r.room_id AND seq = :thread_seq AND thread_seq IS NOT NULL LIMIT 1) t ON true
@@ -17,7 +17,7 @@ WHERE r.room_id = :room_id ORDER BY c.seq
 -- name: list_replies_before
 -- The newest replies, newest first.
 SELECT r.room_id, c.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}, r.last_rev, r.last_seq
+       {selected_details}, r.last_rev, r.last_seq, {is_large}
 FROM rooms r
 LEFT JOIN LATERAL (
   SELECT thread_seq FROM message_changes WHERE room_id = r.room_id AND seq = :thread_seq AND thread_seq IS NOT NULL LIMIT 1) t ON true
@@ -31,7 +31,7 @@ WHERE r.room_id = :room_id ORDER BY c.seq DESC
 -- name: list_timeline_after
 -- The oldest messages between two seqs, excluding replies that appear only in their thread.
 SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}, r.last_rev, r.last_seq
+       {selected_details}, r.last_rev, r.last_seq, {is_large}
 FROM rooms r
 LEFT JOIN LATERAL (
   SELECT * FROM messages a WHERE room_id = r.room_id AND seq > :after AND seq < :before
@@ -44,7 +44,7 @@ WHERE r.room_id = :room_id ORDER BY m.seq
 -- name: list_timeline_before
 -- The newest messages of the main timeline, newest first.
 SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}, r.last_rev, r.last_seq
+       {selected_details}, r.last_rev, r.last_seq, {is_large}
 FROM rooms r
 LEFT JOIN LATERAL (
   SELECT * FROM messages a WHERE room_id = r.room_id AND seq > greatest(:after, r.expired_seq) AND seq < :before

@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
@@ -64,7 +65,7 @@ final class LostMessageRepair {
    */
   int replaceLost(MessageRange.Request range, Instant now) throws SQLException {
     List<Message> placeholders = new ArrayList<>();
-    for (MessagePosition position : remote.reader().lost(connection, range)) {
+    for (MessagePosition position : remote.reader(MessageFields.METADATA).lost(connection, range)) {
       boolean follows =
           !placeholders.isEmpty() && placeholders.getLast().seq() == position.seq() - 1;
       placeholders.add(
@@ -96,7 +97,8 @@ final class LostMessageRepair {
     RoomId room = position.roomId();
     if (position.seq() > 1) {
       List<MessagePosition> before = List.of(new MessagePosition(room, position.seq() - 1));
-      return Predecessor.of(remote.reader().readAt(connection, before).iterator().next());
+      return Predecessor.of(
+          remote.reader(MessageFields.METADATA).readAt(connection, before).iterator().next());
     }
     return GET_ROOM_START_TIME
         .on(connection)

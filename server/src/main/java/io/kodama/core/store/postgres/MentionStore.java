@@ -3,6 +3,7 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.ListedMessage;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.UnknownCursorException;
@@ -29,6 +30,10 @@ public record MentionStore(ChatDatabase database) {
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<ListedMessage> list(UserId user, @Nullable String cursor, int limit) {
+    return ReadBudget.fit(limit, size -> readPage(user, cursor, size));
+  }
+
+  private Slice<ListedMessage> readPage(UserId user, @Nullable String cursor, int limit) {
     long before = KeysetPagination.upperBound(cursor);
     List<MessageReference.Entry<ListedMessage>> rows =
         database

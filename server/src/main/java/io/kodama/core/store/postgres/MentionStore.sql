@@ -2,7 +2,7 @@
 -- Messages in the user's rooms that mention the user, newest first. Includes other users' mentions of all members,
 -- except those sent before the user joined. Excludes the messages of blocked users.
 -- :before is the last message ID of the previous page, or the maximum value.
-SELECT n.room_id, n.message_id, n.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+SELECT n.room_id, n.message_id, n.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
 FROM (
   (SELECT n.room_id, n.seq, n.message_id
    FROM mentions n JOIN room_members p ON p.room_id = n.room_id AND p.user_id = n.user_id AND p.left_at IS NULL

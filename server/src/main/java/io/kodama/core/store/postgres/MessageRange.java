@@ -37,6 +37,10 @@ public record MessageRange(
       return new Request(room, Math.max(0, after), Math.max(0, upTo), size, true);
     }
 
+    Request limitedTo(int maxSize) {
+      return new Request(room, after, upTo, Math.min(size, maxSize), isLast);
+    }
+
     static Request of(MessagePosition position) {
       return first(position.roomId(), Math.max(1, position.seq()) - 1, position.seq(), 1);
     }

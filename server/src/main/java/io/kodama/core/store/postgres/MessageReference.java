@@ -1,5 +1,6 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -45,12 +46,16 @@ record MessageReference<T>(
    */
   static <T> Slice<T> slice(ChatDatabase database, List<Entry<T>> rows, int limit) {
     return new Slice<>(
-        resolve(database, rows.stream().limit(limit).map(Entry::reference).toList()),
+        resolve(
+            database,
+            rows.stream().limit(limit).map(Entry::reference).toList(),
+            MessageFields.CLIENT),
         rows.size() > limit ? rows.get(limit - 1).cursor() : null);
   }
 
   /** Resolves references to items, in order. Omits those of a room that has just been deleted. */
-  static <T> List<T> resolve(ChatDatabase database, List<MessageReference<T>> references) {
+  static <T> List<T> resolve(
+      ChatDatabase database, List<MessageReference<T>> references, MessageFields fields) {
     List<MessagePosition> remotePositions =
         references.stream()
             .filter(one -> one.message() == null)
@@ -60,7 +65,7 @@ record MessageReference<T>(
     Map<MessagePosition, Message> found =
         remote == null || remotePositions.isEmpty()
             ? Map.of()
-            : remote.reader().readAt(remotePositions);
+            : remote.reader(fields).readAt(remotePositions);
     List<T> items = new ArrayList<>(references.size());
     for (MessageReference<T> reference : references) {
       Message message =

@@ -3,6 +3,7 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.MessageRange.Request;
 import io.kodama.model.Message;
+import io.kodama.platform.db.ReadBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -44,28 +45,55 @@ public final class MessageScanner {
     List<Matches> found = new ArrayList<>();
     List<Request> next = new ArrayList<>(requests);
     List<Integer> pending = IntStream.range(0, requests.size()).boxed().toList();
-    for (int round = 0; !pending.isEmpty(); round++) {
-      List<MessageRange> ranges = reader.apply(pending.stream().map(next::get).toList());
+    while (!pending.isEmpty()) {
+      Round round = read(pending.stream().map(next::get).toList());
+      List<MessageRange> ranges = round.ranges();
       List<Integer> stillPending = new ArrayList<>();
       for (int i = 0; i < ranges.size(); i++) {
         MessageRange range = ranges.get(i);
         int index = pending.get(i);
-        if (round == 0) {
+        if (index == found.size()) {
           found.add(new Matches(new ArrayList<>(), range.head()));
         }
         List<Message> messages = found.get(index).messages();
-        Request window = next.get(index);
+        Request window = round.windows().get(i);
         int size = requests.get(index).size();
         (window.isLast() ? range.messages().reversed() : range.messages())
-            .stream().filter(filter).limit(size - messages.size()).forEach(messages::add);
+            .stream()
+                .filter(filter)
+                .limit(size - messages.size())
+                .map(Rows::charge)
+                .forEach(messages::add);
         if (messages.size() < size && range.messages().size() == window.size()) {
           next.set(index, nextWindow(window, range));
           stillPending.add(index);
         }
       }
+      stillPending.addAll(pending.subList(ranges.size(), pending.size()));
       pending = stillPending;
     }
     return found;
+  }
+
+  private record Round(List<Request> windows, List<MessageRange> ranges) {}
+
+  /**
+   * Reads as many windows as fit, the last one possibly in part. Only matches count against the
+   * caller's budget.
+   */
+  private Round read(List<Request> windows) {
+    return ReadBudget.fit(
+        windows.stream().mapToInt(Request::size).sum(),
+        size -> {
+          List<Request> fitting = new ArrayList<>();
+          int remaining = size;
+          do {
+            Request window = windows.get(fitting.size());
+            fitting.add(window.limitedTo(remaining));
+            remaining -= window.size();
+          } while (remaining > 0);
+          return new Round(fitting, reader.apply(fitting));
+        });
   }
 
   private static Request nextWindow(Request window, MessageRange range) {

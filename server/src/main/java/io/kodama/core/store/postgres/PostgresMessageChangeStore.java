@@ -3,12 +3,14 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.MemberReaction;
 import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;
 import io.kodama.model.Message;
 import io.kodama.model.Reaction;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.UnknownCursorException;
@@ -30,6 +32,7 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
   private static final Sql LIST_REACTION_CHANGES = Sql.of("list_reaction_changes");
   private static final Sql LIST_MESSAGE_REACTIONS = Sql.of("list_message_reactions");
   private static final Sql LIST_READER_REACTIONS = Sql.of("list_reader_reactions");
+  private static final Sql LIST_PINS = Sql.of("list_pins");
   private static final Sql LIST_PINNED_MESSAGES = Sql.of("list_pinned_messages");
   private static final Sql LIST_REACTORS = Sql.of("list_reactors");
 
@@ -46,6 +49,10 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
 
   @Override
   public ChangePage listChangesAfter(RoomId room, long rev, long minSeq, int limit) {
+    return ReadBudget.fit(limit, size -> readChanges(room, rev, minSeq, size));
+  }
+
+  private ChangePage readChanges(RoomId room, long rev, long minSeq, int limit) {
     List<RoomMessageRow> rows =
         database
             .query(LIST_CHANGES_AFTER)
@@ -165,8 +172,22 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
   }
 
   @Override
-  public List<Message> listPinned(RoomId room) {
-    return database.query(LIST_PINNED_MESSAGES).set("room_id", room).all(Rows::messageWithDetails);
+  public List<Long> listPinned(RoomId room) {
+    return database.query(LIST_PINS).set("room_id", room).all(row -> row.getLong(1));
+  }
+
+  @Override
+  public Iterable<ReadBudget.Batch<Long, List<Message>>> readPinned(
+      RoomId room, MessageFields fields) {
+    return ReadBudget.batches(
+        listPinned(room),
+        seqs ->
+            database
+                .query(LIST_PINNED_MESSAGES)
+                .set("room_id", room)
+                .setLongs("seqs", seqs, seq -> seq)
+                .set("fields", fields)
+                .all(Rows::messageWithDetails));
   }
 
   private record Reactor(UserId user, long rev) {}

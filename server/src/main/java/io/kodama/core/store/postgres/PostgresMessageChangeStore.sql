@@ -3,7 +3,7 @@
 -- client that returns after thousands of messages that it never loaded have expired would have to skip all of those, so
 -- that case scans by seq; adding zero forces that plan.
 SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}, r.last_rev, r.last_seq
+       {client_details}, r.last_rev, r.last_seq, {is_large}
 FROM (
   SELECT *, expired_seq > 0 AND :min_seq > expired_seq AND last_rev - :rev > 2000 AS by_seq FROM rooms WHERE room_id = :room_id) r
 LEFT JOIN LATERAL (
@@ -28,12 +28,15 @@ SELECT r.room_id, r.seq, r.reaction FROM unnest(:room_ids::bigint[], :seqs::bigi
 CROSS JOIN LATERAL (
   SELECT * FROM reactions WHERE room_id = d.room_id AND seq = d.seq AND user_id = :user_id AND is_on LIMIT 20) r
 
+-- name: list_pins
+SELECT seq FROM message_changes WHERE room_id = :room_id AND pinned_at IS NOT NULL ORDER BY pinned_at DESC, rev DESC
+
 -- name: list_pinned_messages
 SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}
+       {selected_details}
 FROM message_changes c
 CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = c.room_id AND seq = c.seq LIMIT 1) m
-WHERE c.room_id = :room_id AND c.pinned_at IS NOT NULL ORDER BY c.pinned_at DESC, c.rev DESC
+WHERE c.room_id = :room_id AND c.pinned_at IS NOT NULL AND c.seq = ANY (:seqs::bigint[]) ORDER BY c.pinned_at DESC, c.rev DESC
 
 -- name: list_reactors
 -- :before_rev is the rev of the last row of the previous page, or the maximum value.

@@ -1,6 +1,7 @@
 package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.AppendOutcome;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.MessageStore;
@@ -14,15 +15,14 @@ import io.kodama.model.MessageKey;
 import io.kodama.model.MessageText;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.Query;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.UnstorableException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,15 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The PostgreSQL implementation of {@link MessageStore}. */
 public final class PostgresMessageStore implements MessageStore {
 
   private static final Sql COUNT_UNATTACHED_FILES = Sql.of("count_unattached_files");
-  private static final Sql LIST_MESSAGES_AFTER = Sql.of("list_messages_after");
-  private static final Sql LIST_MESSAGES_BEFORE = Sql.of("list_messages_before");
   private static final Sql FIND_FORWARD_ROOM = Sql.of("find_forward_room");
   private static final Sql INSERT_QUEUED_FORWARD = Sql.of("insert_queued_forward");
   private static final Sql IS_QUEUED_FORWARD = Sql.of("is_queued_forward");
@@ -47,7 +45,6 @@ public final class PostgresMessageStore implements MessageStore {
 
   private final ChatDatabase database;
   private final LongSupplier ids;
-  private final FilteredPageReader selected;
 
   /**
    * Creates the store.
@@ -58,7 +55,6 @@ public final class PostgresMessageStore implements MessageStore {
   public PostgresMessageStore(ChatDatabase database, LongSupplier ids) {
     this.database = database;
     this.ids = ids;
-    this.selected = new FilteredPageReader(database);
   }
 
   @Override
@@ -147,117 +143,37 @@ public final class PostgresMessageStore implements MessageStore {
 
   @Override
   public MessagePage readPage(RoomId room, PageRange range, int limit, RoomHead known) {
-    RemoteTier remote = database.remote();
-    if (remote != null) {
-      return new RemotePageReader(remote.reader()).readPage(room, range, limit, known);
-    }
-    return switch (range) {
-      case PageRange.After(long after) -> pageAfter(room, after, Long.MAX_VALUE, limit, known);
-      case PageRange.Before(long before) -> pageBefore(room, before, limit, known);
-      case PageRange.Between(long after, long before) ->
-          pageAfter(room, after, Math.max(1, before) - 1, limit, known);
-      case PageRange.Newest() -> pageBefore(room, Long.MAX_VALUE, limit, known);
-    };
+    return readPage(room, null, range, limit, known, MessageFields.CLIENT);
   }
 
   @Override
   public MessagePage readPage(
       RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known) {
-    return selected.readPage(room, selection, range, limit, known);
+    return readPage(room, selection, range, limit, known, MessageFields.CLIENT);
   }
 
-  /** Messages from one snapshot, with the room's latest revision in that snapshot. */
-  private record Snapshot(List<Message> messages, long rev) {}
-
-  /**
-   * Because {@code seq} has no gaps, the expected row count shows whether a standby has caught up.
-   */
-  private MessagePage pageAfter(RoomId room, long seq, long upTo, int limit, RoomHead known) {
-    long after = Math.max(0, seq);
-    long length = Math.min(limit + 1L, upTo - after);
-    if (length <= 0) {
-      return new MessagePage(List.of(), false, known.rev());
-    }
-    long expectedRows = Math.min(length, known.seq() - after);
-    Snapshot snapshot =
-        read(
-            LIST_MESSAGES_AFTER,
-            room,
-            after,
-            (int) length,
-            known,
-            rows -> rows.size() >= expectedRows);
-    return toPage(snapshot, limit, false);
-  }
-
-  private MessagePage pageBefore(RoomId room, long seq, int limit, RoomHead known) {
-    long first = Math.min(seq - 1, known.seq());
-    Snapshot snapshot =
-        read(
-            LIST_MESSAGES_BEFORE,
-            room,
-            seq,
-            limit + 1,
-            known,
-            rows -> first <= 0 || (!rows.isEmpty() && rows.getFirst().seq() >= first));
-    return toPage(snapshot, limit, true);
-  }
-
-  /** Drops the extra row that was read to detect a next page, and reverses descending rows. */
-  private static MessagePage toPage(Snapshot snapshot, int limit, boolean descending) {
-    List<Message> rows = snapshot.messages();
-    boolean hasMore = rows.size() > limit;
-    List<Message> page = new ArrayList<>(hasMore ? rows.subList(0, limit) : rows);
-    if (descending) {
-      Collections.reverse(page);
-    }
-    return new MessagePage(page, hasMore, snapshot.rev());
+  @Override
+  public MessagePage readPage(
+      RoomId room,
+      @Nullable MessageSelection selection,
+      PageRange range,
+      int limit,
+      RoomHead known,
+      MessageFields fields) {
+    return ReadBudget.fit(
+        limit,
+        size ->
+            selection == null
+                ? new PageReader(database, fields).readPage(room, range, size, known)
+                : new FilteredPageReader(database, fields)
+                    .readPage(room, selection, range, size, known));
   }
 
   @Override
   public List<Message> readRange(RoomId room, long fromSeq, long toSeq, int limit) {
-    long from = Math.max(1, fromSeq);
-    long length = Math.min(limit, toSeq - from + 1);
-    RemoteTier remote = database.remote();
-    if (remote != null && length > 0) {
-      return remote
-          .reader()
-          .read(List.of(MessageRange.Request.first(room, from - 1, toSeq, limit)))
-          .getFirst()
-          .messages();
-    }
-    return length <= 0
-        ? List.of()
-        : database
-            .autocommit(
-                "read messages of room " + room,
-                rangeQuery(LIST_MESSAGES_AFTER, room, from - 1, (int) length))
-            .messages();
-  }
-
-  private Snapshot read(
-      Sql sql,
-      RoomId room,
-      long seq,
-      int limit,
-      RoomHead known,
-      Predicate<List<Message>> isNewEnough) {
-    return database.read(
-        "read history of room " + room,
-        rangeQuery(sql, room, seq, limit),
-        snapshot -> snapshot.rev() >= known.rev() && isNewEnough.test(snapshot.messages()));
-  }
-
-  private static Work<Snapshot> rangeQuery(Sql sql, RoomId room, long seq, int limit) {
-    return connection -> {
-      List<RoomMessageRow> rows =
-          sql.on(connection)
-              .set("room_id", room)
-              .set("seq", seq)
-              .set("limit", limit)
-              .all(RoomMessageRow::read);
-      return new Snapshot(RoomMessageRow.messages(rows), RoomMessageRow.lastRev(rows));
-    };
+    return ReadBudget.fit(
+        limit,
+        size -> new PageReader(database, MessageFields.ALL).readRange(room, fromSeq, toSeq, size));
   }
 
   @Override

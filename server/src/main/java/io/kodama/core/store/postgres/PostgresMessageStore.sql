@@ -3,28 +3,6 @@
 SELECT count(*) FROM files WHERE file_id = ANY (:file_ids) AND room_id = :room_id AND user_id = :user_id AND seq IS NULL
   AND created_at > :since
 
--- name: list_messages_after
--- If there are no messages, returns one row without a message, which holds the room's head. Details are looked up only
--- in rooms that have any.
-SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}, r.last_rev, r.last_seq
-FROM rooms r
-LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq > :seq ORDER BY seq LIMIT :limit) m ON true
-LEFT JOIN LATERAL (
-  SELECT * FROM message_changes WHERE r.has_details AND room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
-WHERE r.room_id = :room_id ORDER BY m.seq
-
--- name: list_messages_before
--- The newest messages below a seq, newest first. Expired messages are skipped.
-SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}, r.last_rev, r.last_seq
-FROM rooms r
-LEFT JOIN LATERAL (
-  SELECT * FROM messages WHERE room_id = r.room_id AND seq < :seq AND seq > r.expired_seq ORDER BY seq DESC LIMIT :limit) m ON true
-LEFT JOIN LATERAL (
-  SELECT * FROM message_changes WHERE r.has_details AND room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
-WHERE r.room_id = :room_id ORDER BY m.seq DESC
-
 -- name: find_stored
 -- The messages with the given keys. LIMIT: see append_messages.
 SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}

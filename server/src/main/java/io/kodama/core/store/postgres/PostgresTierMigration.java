@@ -1,10 +1,13 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.RemoteChunkReader;
 import io.kodama.core.store.TierMigration;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Database.Work;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlParameters;
 import java.sql.Connection;
@@ -112,11 +115,15 @@ public final class PostgresTierMigration implements TierMigration {
       return new Step(0, null);
     }
     Window window = next.get();
-    int moved =
-        direction == Direction.OUT
-            ? moveOut(window)
-            : withRoomLock(window, connection -> moveBack(connection, window));
-    return new Step(moved, window.end());
+    if (direction == Direction.OUT) {
+      return new Step(moveOut(window), window.end());
+    }
+    return ReadBudget.fit(
+        window.toRequest().size(),
+        size -> {
+          Window part = window.upTo(window.from() + size - 1);
+          return new Step(withRoomLock(part, connection -> moveBack(connection, part)), part.end());
+        });
   }
 
   private Optional<Window> nextLocalWindow(MessagePosition after) {
@@ -164,9 +171,10 @@ public final class PostgresTierMigration implements TierMigration {
     }
     RemoteTier remote = remote().withDeadline();
     List<Message> messages =
-        remote.store().readRange(window.room(), window.from(), window.to()).stream()
-            .filter(message -> !local.contains(message.seq()))
-            .toList();
+        new RemoteChunkReader(remote.store(), MessageFields.ALL)
+            .readRange(window.room(), window.from(), window.to()).stream()
+                .filter(message -> !local.contains(message.seq()))
+                .toList();
     if (!messages.isEmpty()) {
       remote.loader().insertRows(connection, messages);
     }
@@ -189,7 +197,7 @@ public final class PostgresTierMigration implements TierMigration {
     Window window = next.get();
     return new Verification(
         new Step(window.toRequest().size(), window.end()),
-        remote().reader().lost(window.toRequest()),
+        remote().reader(MessageFields.METADATA).lost(window.toRequest()),
         Optional.of(window.room())
             .filter(room -> window.from() == 1 && remote().changes().isNewestChangeMissing(room)));
   }

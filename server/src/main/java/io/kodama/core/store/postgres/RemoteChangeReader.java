@@ -2,12 +2,14 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RemoteMessageStore.ChangeEntry;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.util.ArrayList;
@@ -154,11 +156,18 @@ public final class RemoteChangeReader {
     MessageRange.Request request =
         MessageRange.Request.first(
             range.room(), range.minSeq() - 1, Long.MAX_VALUE, MAX_SCANNED_MESSAGES);
-    return remote.reader().read(List.of(request)).getFirst().messages().stream()
-        .filter(message -> rev(message) > range.afterRev() && rev(message) <= range.toRev())
-        .sorted(Comparator.comparingLong(RemoteChangeReader::rev))
-        .limit(count)
-        .toList();
+    List<ChangeEntry> changes =
+        ReadBudget.exempt(() -> remote.reader(MessageFields.METADATA).read(List.of(request)))
+            .getFirst()
+            .messages()
+            .stream()
+            .filter(message -> rev(message) > range.afterRev() && rev(message) <= range.toRev())
+            .map(message -> new ChangeEntry(rev(message), message.seq()))
+            .sorted(Comparator.comparingLong(ChangeEntry::rev))
+            .toList();
+    List<Message> found = new ArrayList<>();
+    read(range.room(), changes, found, count);
+    return found;
   }
 
   private static long rev(Message message) {
@@ -184,15 +193,19 @@ public final class RemoteChangeReader {
   private void read(RoomId room, List<ChangeEntry> changes, List<Message> found, int count) {
     for (int from = 0; from < changes.size() && found.size() < count; ) {
       int readSize = Math.clamp(count - found.size(), MIN_READ_SIZE, MAX_READ_SIZE);
-      List<ChangeEntry> batch = changes.subList(from, Math.min(changes.size(), from + readSize));
-      Map<MessagePosition, Message> messages = remote.reader().readAt(positions(room, batch));
-      for (ChangeEntry changed : batch) {
-        Message message = messages.get(new MessagePosition(room, changed.seq()));
+      List<ChangeEntry> next = changes.subList(from, Math.min(changes.size(), from + readSize));
+      var batch =
+          ReadBudget.batches(
+                  next, part -> remote.reader(MessageFields.CLIENT).readAt(positions(room, part)))
+              .iterator()
+              .next();
+      for (ChangeEntry changed : batch.keys()) {
+        Message message = batch.result().get(new MessagePosition(room, changed.seq()));
         if (message != null && rev(message) == changed.rev() && found.size() < count) {
-          found.add(message);
+          found.add(Rows.charge(message));
         }
       }
-      from += batch.size();
+      from += batch.keys().size();
     }
   }
 

@@ -1,7 +1,9 @@
 package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.MemberReaction;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.RemoteChunkReader;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -30,10 +32,10 @@ public final class RemoteMessageLoader {
   private static final Sql DETAILS =
       Sql.combine(Sql.of("insert_details"), Sql.of(ReactionBatch.class, "upsert_reactions"));
 
-  private final RemoteMessageStore store;
+  private final RemoteChunkReader store;
 
   RemoteMessageLoader(RemoteMessageStore store) {
-    this.store = store;
+    this.store = new RemoteChunkReader(store, MessageFields.ALL);
   }
 
   /** Ensures that messages are in the database until the transaction ends. Locks their rooms. */

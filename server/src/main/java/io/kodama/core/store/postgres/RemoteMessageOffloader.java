@@ -6,6 +6,7 @@ import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.sql.Connection;
@@ -35,6 +36,7 @@ import java.util.stream.Gatherers;
 final class RemoteMessageOffloader {
 
   private static final Sql CLAIM_DUE_OFFLOADS = Sql.of("claim_due_offloads");
+  private static final Sql FIND_MESSAGES_AT = Sql.of(ChangeBatch.class, "find_messages_at");
   private static final Sql ANNOUNCE_MOVE = Sql.of("announce_move");
   private static final Sql IS_ACCEPTING_WRITES = Sql.of("is_accepting_writes");
   private static final Sql CLAIM_ANNOUNCED_MESSAGES = Sql.of("claim_announced_messages");
@@ -87,6 +89,23 @@ final class RemoteMessageOffloader {
    * @return the number of messages moved
    */
   int move(List<MessageRowKey> positions) {
+    int moved = 0;
+    for (var batch : ReadBudget.batches(positions, this::measure)) {
+      moved += moveBatch(batch.keys());
+    }
+    return moved;
+  }
+
+  /**
+   * Reads the messages only for their size. The budget cannot limit the claim, which also writes.
+   */
+  private int measure(List<MessageRowKey> positions) {
+    return MessageRowKey.bind(database.query(FIND_MESSAGES_AT), "room_ids", "seqs", positions)
+        .all(_ -> true)
+        .size();
+  }
+
+  private int moveBatch(List<MessageRowKey> positions) {
     MessageRowKey.bind(database.write(ANNOUNCE_MOVE), "room_ids", "seqs", positions).update();
     return database.transact(
         "move " + positions.size() + " messages", connection -> move(connection, positions));

@@ -2,7 +2,9 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.MemberReaction;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.RemoteChunkReader;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
@@ -47,11 +49,11 @@ public final class RemoteReactionReader {
   }
 
   private final ChatDatabase database;
-  private final RemoteMessageStore store;
+  private final RemoteChunkReader store;
 
   RemoteReactionReader(ChatDatabase database, RemoteMessageStore store) {
     this.database = database;
-    this.store = store;
+    this.store = new RemoteChunkReader(store, MessageFields.METADATA);
   }
 
   /** Returns the matching per-user reactions to messages of one room. */

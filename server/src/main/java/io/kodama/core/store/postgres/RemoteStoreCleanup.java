@@ -1,11 +1,14 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.RemoteChunkReader;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Query;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -151,7 +154,12 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
 
   private boolean sweepRoom() {
     Optional<DeletedRoom> next =
-        database.transact("remove messages of a deleted room", this::deleteBatch);
+        ReadBudget.fit(
+            BATCH_SIZE,
+            size ->
+                database.transact(
+                    "remove messages of a deleted room",
+                    connection -> deleteBatch(connection, size)));
     if (next.isPresent() && next.get().heldSeq() == DONE) {
       deleteRoom(next.get());
     }
@@ -161,7 +169,8 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
   /** A sentinel position: no data of the room remains in the database. */
   private static final long DONE = Long.MAX_VALUE;
 
-  private Optional<DeletedRoom> deleteBatch(Connection connection) throws SQLException {
+  private Optional<DeletedRoom> deleteBatch(Connection connection, int readSize)
+      throws SQLException {
     Optional<DeletedRoom> next =
         LOCK_NEXT_DELETED_ROOM
             .on(connection)
@@ -177,7 +186,7 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
     }
     DeletedRoom deleted = next.get();
     if (deleted.hasHolds() && deleted.heldSeq() < deleted.end().seq()) {
-      preserveHeldMessages(connection, deleted);
+      preserveHeldMessages(connection, deleted, readSize);
       return next;
     }
     return DatabaseSweeper.deleteMessageBatch(connection, deleted.room().value())
@@ -186,11 +195,12 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
         : Optional.of(new DeletedRoom(deleted.room(), deleted.end(), DONE, false));
   }
 
-  private void preserveHeldMessages(Connection connection, DeletedRoom deleted)
+  private void preserveHeldMessages(Connection connection, DeletedRoom deleted, int size)
       throws SQLException {
-    long upTo = Math.min(deleted.end().seq(), deleted.heldSeq() + BATCH_SIZE);
+    long upTo = Math.min(deleted.end().seq(), deleted.heldSeq() + size);
     List<Message> messages =
-        remote.withDeadline().store().readRange(deleted.room(), deleted.heldSeq() + 1, upTo);
+        new RemoteChunkReader(remote.withDeadline().store(), MessageFields.ALL)
+            .readRange(deleted.room(), deleted.heldSeq() + 1, upTo);
     Query statement =
         PRESERVE_HELD_MESSAGES.on(connection).set("room_id", deleted.room()).set("held_seq", upTo);
     MessageColumnBinder.bind(statement, messages);

@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.AdaptiveBatchSize;
 import io.kodama.core.store.DeadlineRemoteStore;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.feature.notifications.store.RemoteNotificationReader;
 import io.kodama.model.RoomId;
@@ -21,11 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
  *   <li>Those that read a list (threads and mentions) are also the same, but may return positions
  *       without messages ({@link MessageReference}).
  *   <li>Those that access arbitrary messages have a counterpart for this tier: appending ({@link
- *       RemoteAppendBatch}), pages ({@link RemotePageReader}), changes ({@link
- *       RemoteChangeReader}), reactions ({@link RemoteReactionReader}), notifications ({@link
- *       RemoteNotificationReader}), deleted rooms ({@link RemoteStoreCleanup}), and each room's
- *       newest message, search, data export and retention (all read through {@link
- *       TieredMessageReader}).
+ *       RemoteAppendBatch}), pages ({@link PageReader}), changes ({@link RemoteChangeReader}),
+ *       reactions ({@link RemoteReactionReader}), notifications ({@link RemoteNotificationReader}),
+ *       deleted rooms ({@link RemoteStoreCleanup}), and each room's newest message, search, data
+ *       export and retention (all read through {@link TieredMessageReader}).
  * </ul>
  *
  * @param store the external store; use {@link #withDeadline} inside a transaction
@@ -78,7 +78,11 @@ public record RemoteTier(
   }
 
   public TieredMessageReader reader() {
-    return new TieredMessageReader(database, store);
+    return reader(MessageFields.ALL);
+  }
+
+  public TieredMessageReader reader(MessageFields fields) {
+    return new TieredMessageReader(database, store, fields);
   }
 
   public RemoteMessageLoader loader() {

@@ -3,6 +3,7 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.ListedMessage;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.MessageSize;
 import io.kodama.core.store.Right;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
@@ -12,6 +13,7 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Array;
 import java.sql.ResultSet;
@@ -61,7 +63,12 @@ public final class Rows {
     Message message = message(row, offset);
     int details = offset + MESSAGE_COLUMNS;
     row.getLong(details + 1);
-    return row.wasNull() ? message : MessageDetailsCodec.read(message, row, details + 1);
+    return charge(row.wasNull() ? message : MessageDetailsCodec.read(message, row, details + 1));
+  }
+
+  /** Counts a message against the current {@link ReadBudget}. */
+  static Message charge(Message message) {
+    return ReadBudget.charge(message, MessageSize::of);
   }
 
   /** Reads a list entry, whose sort key is the second column. */

@@ -5,6 +5,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database.Work;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.UnknownCursorException;
@@ -60,6 +61,10 @@ public record ThreadStore(ChatDatabase database) {
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<ThreadWithUnread> listFollowed(UserId user, @Nullable String cursor, int limit) {
+    return ReadBudget.fit(limit, size -> readPage(user, cursor, size));
+  }
+
+  private Slice<ThreadWithUnread> readPage(UserId user, @Nullable String cursor, int limit) {
     Cursor before = cursor == null ? Cursor.START : Cursor.parse(cursor);
     List<MessageReference.Entry<ThreadWithUnread>> rows =
         database

@@ -4,7 +4,7 @@
 SELECT f.room_id, f.last_at, f.read_seq,
        (SELECT count(*) FROM message_changes
         WHERE room_id = f.room_id AND thread_seq = f.thread_seq AND seq > f.read_seq AND NOT deleted AND quiet IS NOT TRUE),
-       f.thread_seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
+       f.thread_seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
 FROM (
   SELECT f.room_id, f.thread_seq, f.read_seq, c.replies[3] AS last_at
   FROM thread_followers f

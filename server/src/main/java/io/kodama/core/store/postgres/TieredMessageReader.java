@@ -1,6 +1,8 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.RemoteChunkReader;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.MessageRange.Request;
@@ -42,10 +44,12 @@ public final class TieredMessageReader {
 
   private final ChatDatabase database;
   private final RemoteMessageStore store;
+  private final MessageFields fields;
 
-  TieredMessageReader(ChatDatabase database, RemoteMessageStore store) {
+  TieredMessageReader(ChatDatabase database, RemoteMessageStore store, MessageFields fields) {
     this.database = database;
     this.store = store;
+    this.fields = fields;
   }
 
   /** Queries the database for its messages in some ranges. */
@@ -181,21 +185,20 @@ public final class TieredMessageReader {
 
   /** Fills the gaps of ranges from the external store. */
   private List<MessageRange> fillFromRemote(List<MessageRange> ranges) {
+    RemoteChunkReader chunks = new RemoteChunkReader(store, fields);
     List<MessagePosition> scattered = new ArrayList<>();
     Map<MessagePosition, Message> found = new HashMap<>();
     for (MessageRange range : ranges) {
       List<MessagePosition> missing = range.isComplete() ? List.of() : range.missingPositions();
       if (missing.size() >= MIN_RANGE_READ_SIZE || (ranges.size() == 1 && missing.size() > 1)) {
-        store
+        chunks
             .readRange(range.room(), missing.getFirst().seq(), missing.getLast().seq())
             .forEach(message -> found.put(MessagePosition.of(message), message));
       } else {
         scattered.addAll(missing);
       }
     }
-    if (!scattered.isEmpty()) {
-      store.readAt(scattered).forEach(message -> found.put(MessagePosition.of(message), message));
-    }
+    chunks.readAt(scattered).forEach(message -> found.put(MessagePosition.of(message), message));
     return found.isEmpty() ? ranges : ranges.stream().map(range -> range.fillGaps(found)).toList();
   }
 
@@ -208,11 +211,12 @@ public final class TieredMessageReader {
 
   private record Row(int number, long after, long upTo, RoomMessageRow row) {}
 
-  private static List<MessageRange> readLocal(Connection connection, List<Request> requested)
+  private List<MessageRange> readLocal(Connection connection, List<Request> requested)
       throws SQLException {
     Map<Integer, List<Row>> rows =
         READ_LOCAL_RANGES
             .on(connection)
+            .set("fields", fields)
             .setLongs("room_ids", requested, range -> range.room().value())
             .setLongs("after_seqs", requested, Request::after)
             .setLongs("up_to", requested, Request::upTo)

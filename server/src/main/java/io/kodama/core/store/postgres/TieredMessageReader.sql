@@ -2,8 +2,9 @@
 -- The local messages of room ranges. A range is a number of positions after one seq, up to and including another: the
 -- first ones, or the last ones, excluding expired messages. A range without local messages yields one row without a
 -- message, which holds the range's bounds and the room's head.
-SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {details}, r.last_rev, r.last_seq, d.number, p.after_seq, p.up_to
+SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type,
+       CASE :fields::text WHEN 'metadata' THEN '' ELSE m.content END, m.accepted_at,
+       {selected_details}, r.last_rev, r.last_seq, d.number, p.after_seq, p.up_to
 FROM unnest(:room_ids::bigint[], :after_seqs::bigint[], :up_to::bigint[], :sizes::bigint[], :are_last::boolean[]) WITH ORDINALITY
   AS d (room_id, after_seq, up_to, size, is_last, number)
 CROSS JOIN LATERAL (SELECT * FROM rooms WHERE room_id = d.room_id LIMIT 1) r

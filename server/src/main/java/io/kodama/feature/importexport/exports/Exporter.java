@@ -2,6 +2,7 @@ package io.kodama.feature.importexport.exports;
 
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.MessageStore;
@@ -301,9 +302,9 @@ public final class Exporter {
       while (index == page.size() && hasMore) {
         PageRange range = new PageRange.After(after);
         MessagePage next =
-            selection == null
-                ? ports.messages().readPage(room, range, PAGE_SIZE, RoomHead.START)
-                : ports.messages().readPage(room, selection, range, PAGE_SIZE, RoomHead.START);
+            ports
+                .messages()
+                .readPage(room, selection, range, PAGE_SIZE, RoomHead.START, MessageFields.ALL);
         page = next.messages();
         index = 0;
         hasMore = next.hasMore() && !page.isEmpty();

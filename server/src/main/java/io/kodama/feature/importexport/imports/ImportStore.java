@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -133,7 +134,7 @@ public record ImportStore(ChatDatabase database) {
               .filter(seq -> !counted.containsKey(seq))
               .map(seq -> new MessagePosition(room, seq))
               .toList();
-      remote.reader().readAt(others).values().stream()
+      remote.reader(MessageFields.METADATA).readAt(others).values().stream()
           .filter(message -> !message.isDeleted())
           .forEach(message -> counted.put(message.seq(), message.files().size()));
     }

@@ -2,7 +2,10 @@ package io.kodama.feature.notifications.diagnostics;
 
 import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.core.rest.TimedWaits;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.PageRange;
+import io.kodama.core.store.RoomHead;
 import io.kodama.feature.notifications.diagnostics.DeliveryFacts.KnownDevice;
 import io.kodama.feature.notifications.diagnostics.DeliveryFacts.MemberFacts;
 import io.kodama.feature.notifications.store.PushLog;
@@ -68,15 +71,20 @@ public record DeliveryReports(
             .flatMap(
                 head ->
                     messages
-                        .readRange(
+                        .readPage(
                             head.getKey(),
-                            Math.max(1, head.getValue() - SCAN_SIZE + 1),
-                            head.getValue(),
-                            SCAN_SIZE)
-                        .stream())
+                            null,
+                            new PageRange.Before(head.getValue() + 1),
+                            SCAN_SIZE,
+                            new RoomHead(head.getValue(), 0),
+                            MessageFields.METADATA)
+                        .messages()
+                        .stream()
+                        .map(MessageFields.METADATA::select))
             .filter(message -> !message.userId().equals(user) && message.timestamp().isAfter(since))
             .sorted(Comparator.comparing(Message::messageId).reversed())
             .limit(LIST_SIZE)
+            .flatMap(message -> findMessage(message.roomId(), message.seq()).stream())
             .flatMap(message -> report(user, message).stream())
             .toList();
   }

@@ -25,6 +25,13 @@ public record MissedMessageComposer(
   private static final int MAX_LISTED = 20;
   private static final int MAX_QUOTE_LENGTH = 300;
 
+  /**
+   * Returns enough of a message for its quote, in which white space and mentions can get shorter.
+   */
+  static Message excerpt(Message message) {
+    return message.excerpt(2 * MAX_QUOTE_LENGTH);
+  }
+
   Email compose(
       String address, String language, String unsubscribeToken, List<MissedMessage> missed) {
     MissedMessageTexts texts = MissedMessageTexts.of(language);

@@ -16,6 +16,7 @@ import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.jobs.WorkQueue;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.telemetry.Meter;
@@ -202,10 +203,18 @@ public record MissedMessageMailer(
 
   /** Returns the current state of the entries' messages, without deleted and silent ones. */
   private List<MissedMessage> load(List<Entry> entries) {
-    Map<Range, List<Message>> messages =
-        new PendingNotificationStore(database)
-            .findNewestMessages(
-                entries.stream().map(Entry::range).distinct().toList(), MAX_MESSAGES_PER_ENTRY);
+    PendingNotificationStore store = new PendingNotificationStore(database);
+    List<Range> ranges = entries.stream().map(Entry::range).distinct().toList();
+    Map<Range, List<Message>> messages = new HashMap<>();
+    for (var batch :
+        ReadBudget.batches(
+            ranges, part -> store.findNewestMessages(part, MAX_MESSAGES_PER_ENTRY))) {
+      batch
+          .result()
+          .forEach(
+              (range, found) ->
+                  messages.put(range, found.stream().map(MissedMessageComposer::excerpt).toList()));
+    }
     Map<MessageId, MissedMessage> missed = new HashMap<>();
     for (Entry entry : entries) {
       for (Message message : messages.getOrDefault(entry.range(), List.of())) {

@@ -1,6 +1,7 @@
 package io.kodama.feature.notifications.store;
 
 import io.kodama.core.store.MessageChangeRules;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
@@ -105,7 +106,7 @@ public record PendingNotificationStore(ChatDatabase database) {
   public Map<Range, List<Message>> findNewestMessages(List<Range> ranges, int limitEach) {
     RemoteTier remote = database.remote();
     if (remote != null) {
-      return new RemoteNotificationReader(database, remote.reader())
+      return new RemoteNotificationReader(database, remote.reader(MessageFields.CLIENT))
           .findNewestMessages(ranges, limitEach);
     }
     return database
@@ -280,7 +281,7 @@ public record PendingNotificationStore(ChatDatabase database) {
       Collection<UserId> users, Instant now, Instant notBefore) {
     RemoteTier remote = database.remote();
     if (remote != null) {
-      return new RemoteNotificationReader(database, remote.reader())
+      return new RemoteNotificationReader(database, remote.reader(MessageFields.METADATA))
           .countUnread(users, now, notBefore);
     }
     return database.autocommit(

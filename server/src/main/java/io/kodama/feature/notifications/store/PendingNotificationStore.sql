@@ -19,7 +19,7 @@ ORDER BY room_id, user_id, device_id LIMIT :limit
 
 -- name: list_newest_messages
 -- The newest messages of several ranges, excluding deleted and silent ones, each with the ordinal of its range.
-SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}, d.number
+SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}, d.number
 FROM unnest(:room_ids::bigint[], :after_seqs::bigint[], :to_seqs::bigint[]) WITH ORDINALITY AS d (room_id, after_seq, to_seq,
   number)
 CROSS JOIN LATERAL (

@@ -1,17 +1,19 @@
 package io.kodama.feature.slack.chat;
 
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageSelection;
+import io.kodama.core.store.MessageSize;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.slack.api.SlackTimestamps;
 import io.kodama.feature.slack.api.SlackTs;
 import io.kodama.model.Message;
+import io.kodama.platform.db.ReadBudget;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,7 @@ record HistoryReader(MessageStore store, Membership member) {
   /** A page that reaches either limit ends early and has a cursor. */
   private static final int MAX_READS = 50;
 
-  private static final int MAX_PAGE_CHARS = 2_000_000;
+  private static final int MAX_PAGE_BYTES = ReadBudget.PAGE_BYTES;
   private static final int READ_SIZE = 200;
 
   /**
@@ -35,22 +37,27 @@ record HistoryReader(MessageStore store, Membership member) {
   Page read(MessageSelection selection, HistoryWindow window, int limit) {
     List<Message> found = new ArrayList<>();
     HistoryWindow rest = window;
-    int chars = 0;
+    int bytes = 0;
     for (int reads = 0; reads < MAX_READS; reads++) {
       int size = reads == 0 ? Math.min(limit + 1, READ_SIZE) : READ_SIZE;
       MessagePage page =
-          store.readPage(member.room().roomId(), selection, rest.nextRange(), size, member.head());
+          store.readPage(
+              member.room().roomId(),
+              selection,
+              rest.nextRange(),
+              size,
+              member.head(),
+              MessageFields.ALL);
       for (Message message : window.forward() ? page.messages() : page.messages().reversed()) {
         if (!rest.contains(message)) {
           return new Page(found, null);
         }
         if (isListed(message)) {
-          if (found.size() == limit || chars > MAX_PAGE_CHARS) {
+          if (found.size() == limit || bytes > MAX_PAGE_BYTES) {
             return new Page(found, rest.toCursor());
           }
           found.add(message);
-          chars +=
-              Objects.requireNonNullElse(message.extras().source(), message.content()).length();
+          bytes += MessageSize.of(message);
         }
         rest = rest.past(message);
       }

@@ -1,9 +1,10 @@
 package io.kodama.feature.slack.chat;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.BatchedList;
 import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.Right;
 import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.slack.api.SlackException;
@@ -19,6 +20,7 @@ import io.kodama.model.PostsFrom;
 import io.kodama.model.Room;
 import io.kodama.model.RoomType;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -61,21 +63,25 @@ public record PinMethods(ChatContext context) implements SlackMethods {
 
   private ObjectNode list(SlackRequest request) {
     Room room = context.requireMember(request).room();
-    List<Message> pinned = context.core().stores().changes().listPinned(room.roomId());
+    var batches = context.core().stores().changes().readPinned(room.roomId(), MessageFields.ALL);
     SlackMessageJson json = context.json(request);
+    return SlackJson.ok()
+        .putPOJO("items", new BatchedList<>(batches, pinned -> toItems(room, pinned, json)));
+  }
+
+  private static List<ObjectNode> toItems(Room room, List<Message> pinned, SlackMessageJson json) {
     Iterator<ObjectNode> converted = json.toJson(pinned).iterator();
-    ObjectNode response = SlackJson.ok();
-    ArrayNode items = response.putArray("items");
+    List<ObjectNode> items = new ArrayList<>();
     for (Message message : pinned) {
       Instant pinnedAt =
           Objects.requireNonNullElse(message.revision().pinnedAt(), message.timestamp());
-      items
-          .addObject()
-          .put("type", "message")
-          .put("channel", SlackIds.channel(room))
-          .put("created", pinnedAt.getEpochSecond())
-          .set("message", converted.next().put("permalink", json.permalink(message)));
+      items.add(
+          SlackJson.object()
+              .put("type", "message")
+              .put("channel", SlackIds.channel(room))
+              .put("created", pinnedAt.getEpochSecond())
+              .set("message", converted.next().put("permalink", json.permalink(message))));
     }
-    return response;
+    return items;
   }
 }

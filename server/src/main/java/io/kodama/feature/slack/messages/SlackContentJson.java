@@ -1,8 +1,10 @@
 package io.kodama.feature.slack.messages;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
@@ -15,6 +17,7 @@ import io.kodama.model.MessageText;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.Json;
 import io.kodama.platform.slack.MarkdownConverter;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +55,31 @@ final class SlackContentJson {
           .put("text", MarkdownConverter.toMrkdwn(forwarded.content(), List.of()));
     }
     return json;
+  }
+
+  /**
+   * Like {@link #of}, but keeps the values as text, because a tree can need 50 times as much
+   * memory.
+   */
+  static ObjectNode unparsed(Message message) {
+    String source = message.extras().source();
+    if (source == null) {
+      return of(message);
+    }
+    ObjectNode json = SlackJson.object().put("text", "");
+    try (JsonParser parser = Json.JSON.createParser(source.toCharArray())) {
+      parser.nextToken();
+      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        parser.nextToken();
+        int from = (int) parser.currentTokenLocation().getCharOffset();
+        parser.skipChildren().finishToken();
+        int to = (int) parser.currentLocation().getCharOffset();
+        json.putRawValue(name, new RawValue(source.substring(from, to)));
+      }
+      return json;
+    } catch (IOException e) {
+      throw new IllegalStateException("The stored source of a message is not a JSON object", e);
+    }
   }
 
   private static ObjectNode parse(String source) {

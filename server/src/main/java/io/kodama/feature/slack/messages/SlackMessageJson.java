@@ -3,6 +3,7 @@ package io.kodama.feature.slack.messages;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Profile;
 import io.kodama.feature.attachments.StagedFileStore;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +42,18 @@ public record SlackMessageJson(CoreStores stores, String baseUrl) {
       Map<FileId, StagedFileStore.FileOrigin> files) {}
 
   public ObjectNode toJson(Message message) {
-    return toJson(List.of(message)).getFirst();
+    return toJson(List.of(message), SlackContentJson::of).getFirst();
   }
 
   /**
    * Converts messages, with one query for their authors, one for their files and one per thread.
+   * Their content can be written but not inspected.
    */
   public List<ObjectNode> toJson(List<Message> messages) {
+    return toJson(messages, SlackContentJson::unparsed);
+  }
+
+  private List<ObjectNode> toJson(List<Message> messages, Function<Message, ObjectNode> content) {
     Map<UserId, Profile> authors =
         stores.profiles().findProfiles(messages.stream().map(Message::userId).distinct().toList());
     var files =
@@ -67,14 +74,15 @@ public record SlackMessageJson(CoreStores stores, String baseUrl) {
               read(message.roomId(), message.placement().threadSeq(), known),
               read(message.roomId(), replies == null ? null : replies.lastSeq(), known),
               files);
-      result.add(write(message, related));
+      result.add(write(message, content.apply(message), related));
     }
     return result;
   }
 
   /** Converts a message that a bot has just posted. Reads nothing, so an outage cannot fail it. */
   public ObjectNode toPostedJson(Message message, @Nullable Message threadRoot) {
-    return write(message, new Related(true, threadRoot, null, Map.of()));
+    return write(
+        message, SlackContentJson.of(message), new Related(true, threadRoot, null, Map.of()));
   }
 
   /** Returns the URL of a message in the web app. */
@@ -95,12 +103,15 @@ public record SlackMessageJson(CoreStores stores, String baseUrl) {
     }
     MessagePosition position = new MessagePosition(room, seq);
     if (!known.containsKey(position)) {
-      stores.messages().readRange(room, seq, seq, 1).forEach(found -> known.put(position, found));
+      stores
+          .messages()
+          .readRange(room, seq, seq, 1)
+          .forEach(found -> known.put(position, MessageFields.METADATA.select(found)));
     }
     return known.get(position);
   }
 
-  private ObjectNode write(Message message, Related related) {
+  private ObjectNode write(Message message, ObjectNode content, Related related) {
     String user = SlackIds.user(message.userId());
     ObjectNode json =
         SlackJson.object()
@@ -108,7 +119,7 @@ public record SlackMessageJson(CoreStores stores, String baseUrl) {
             .put("user", user)
             .put("team", SlackIds.TEAM)
             .put("ts", SlackTs.of(message).toString());
-    json.setAll(SlackContentJson.of(message));
+    json.setAll(content);
     if (related.byBot()) {
       json.put("bot_id", SlackIds.bot(message.userId()))
           .put("app_id", SlackIds.app(message.userId()));

@@ -33,4 +33,12 @@ class ChangeStoreWithRemoteIT extends ChangeStoreContractTest {
       return store;
     }
   }
+
+  @Nested
+  class LargeMessages extends LargeMessagesContractTest {
+    @Override
+    protected StoreFixture stores() {
+      return store;
+    }
+  }
 }

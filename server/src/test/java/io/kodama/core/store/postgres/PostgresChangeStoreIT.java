@@ -31,4 +31,12 @@ class PostgresChangeStoreIT extends ChangeStoreContractTest {
       return store;
     }
   }
+
+  @Nested
+  class LargeMessages extends LargeMessagesContractTest {
+    @Override
+    protected StoreFixture stores() {
+      return store;
+    }
+  }
 }

@@ -8,6 +8,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.PageRange;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -387,7 +389,13 @@ public class RemoteDifferenceIT {
     int limit = 1 + random.nextInt(20);
     assertSameResult("rooms", store -> store.rooms.listRooms(user, "", null, limit));
     assertSameResult("unread", store -> store.notices.countUnread(users, now(), NOW));
-    assertSameResult("pins", store -> store.changes.listPinned(room));
+    assertSameResult(
+        "pins",
+        store ->
+            StreamSupport.stream(
+                    store.changes.readPinned(room, MessageFields.ALL).spliterator(), false)
+                .flatMap(batch -> batch.result().stream())
+                .toList());
     assertSameResult("files", store -> store.files.listByRoom(room, null, limit));
     assertSameResult("mentions", store -> new MentionStore(store.database).list(user, null, limit));
     assertSameResult(

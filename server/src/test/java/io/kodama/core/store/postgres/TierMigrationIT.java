@@ -14,6 +14,7 @@ import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
@@ -26,6 +27,7 @@ import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -51,6 +53,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -213,7 +216,9 @@ class TierMigrationIT {
             });
     assertThat(store.send(room, ann, "next").seq()).isEqualTo(1_201);
     RemoteMessageLocator places =
-        new RemoteMessageLocator(store.database, new TieredMessageReader(store.database, remote));
+        new RemoteMessageLocator(
+            store.database,
+            new TieredMessageReader(store.database, remote, MessageFields.METADATA));
     for (Message kept : List.of(before.get(1), before.get(398), before.get(1_100))) {
       assertThat(places.find(ann, kept.messageId())).contains(MessagePosition.of(kept));
     }
@@ -430,6 +435,36 @@ class TierMigrationIT {
         assertThat(all.stream().map(Message::seq))
             .containsExactlyElementsOf(LongStream.rangeClosed(1, all.size()).boxed().toList());
       }
+    }
+  }
+
+  @Test
+  void shouldMoveLargeMessagesOutAndBackWithTheirSource() {
+    try (StoreFixture large = StoreFixture.withRemote(new MemoryRemoteMessageStore())) {
+      UserId bot = large.user();
+      RoomId builds = large.group(List.of(bot));
+      MessageExtras extras = MessageExtras.NONE.withSource("s".repeat(120_000));
+      large.messages.append(
+          Stream.generate(() -> StoreFixture.draft(builds, bot, "x").asImported(extras))
+              .limit(12)
+              .toList());
+      await()
+          .until(
+              () ->
+                  !new RemoteMessageOffloader(large.database.remote()).offloadBatch()
+                      && large.count("SELECT count(*) FROM messages") == 0);
+      var back = new PostgresTierMigration(large.database);
+      back.begin(Direction.BACK);
+
+      MessagePosition position = new MessagePosition(builds, 0);
+      while (position != null) {
+        position = back.move(Direction.BACK, position).next();
+      }
+
+      assertThat(
+              large.count(
+                  "SELECT count(*) FROM message_changes WHERE length(extras ->> 'source') = 120000"))
+          .isEqualTo(12);
     }
   }
 }

@@ -1,0 +1,21 @@
+-- name: list_messages_after
+-- If there are no messages, returns one row without a message, which holds the room's head. Details are looked up only
+-- in rooms that have any.
+SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+       {selected_details}, r.last_rev, r.last_seq, {is_large}
+FROM rooms r
+LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq > :seq ORDER BY seq LIMIT :limit) m ON true
+LEFT JOIN LATERAL (
+  SELECT * FROM message_changes WHERE r.has_details AND room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
+WHERE r.room_id = :room_id ORDER BY m.seq
+
+-- name: list_messages_before
+-- The newest messages below a seq, newest first. Expired messages are skipped.
+SELECT r.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+       {selected_details}, r.last_rev, r.last_seq, {is_large}
+FROM rooms r
+LEFT JOIN LATERAL (
+  SELECT * FROM messages WHERE room_id = r.room_id AND seq < :seq AND seq > r.expired_seq ORDER BY seq DESC LIMIT :limit) m ON true
+LEFT JOIN LATERAL (
+  SELECT * FROM message_changes WHERE r.has_details AND room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
+WHERE r.room_id = :room_id ORDER BY m.seq DESC
