@@ -1,12 +1,8 @@
 package io.kodama.platform.runtime;
 
-import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The free and total space of a disk. */
 public record DiskSpace(long freeBytes, long totalBytes) {
@@ -14,8 +10,6 @@ public record DiskSpace(long freeBytes, long totalBytes) {
   /** The error message for users. The web app recognizes it by "disk is full". */
   public static final String FULL_MESSAGE =
       "The server's disk is full. Ask an administrator to free up space, then try again.";
-
-  private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
 
   /**
    * PostgreSQL allocates its WAL in whole segments of this size (wal_segment_size). With less free
@@ -42,13 +36,12 @@ public record DiskSpace(long freeBytes, long totalBytes) {
     while (!Files.exists(existing) && existing.getParent() != null) {
       existing = existing.getParent();
     }
-    try {
-      FileStore store = Files.getFileStore(existing);
-      return new DiskSpace(store.getUsableSpace(), store.getTotalSpace());
-    } catch (IOException e) {
-      LOG.debug("Failed to read the free disk space of {}", existing, e);
-      return new DiskSpace(Long.MAX_VALUE, Long.MAX_VALUE);
-    }
+    // Unlike a FileStore, this does not read the mount table. A file system of unknown size reports
+    // 0.
+    long total = existing.toFile().getTotalSpace();
+    return total == 0
+        ? new DiskSpace(Long.MAX_VALUE, Long.MAX_VALUE)
+        : new DiskSpace(existing.toFile().getUsableSpace(), total);
   }
 
   boolean isFull() {
