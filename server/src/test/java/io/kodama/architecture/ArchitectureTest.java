@@ -245,6 +245,21 @@ class ArchitectureTest {
   }
 
   @Test
+  void shouldScheduleTheWorkOfFeaturesOnlyThroughTheJobRunner() {
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> Set.of("feature", "app").contains(layer(type)))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(
+                    dependency ->
+                        target(dependency)
+                            .getName()
+                            .matches("java\\.util\\.(Timer|concurrent\\.Scheduled\\w+)"))
+                .map(Dependency::getDescription))
+        .isEmpty();
+  }
+
+  @Test
   void shouldHaveNoCycles() {
     slices().matching("io.kodama.(**)").should().beFreeOfCycles().check(CLASSES);
     slices().matching("io.kodama.feature.(*)..").should().beFreeOfCycles().check(CLASSES);

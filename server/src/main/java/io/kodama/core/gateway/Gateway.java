@@ -139,13 +139,7 @@ public final class Gateway implements AutoCloseable {
             calls);
     reconciler =
         new GatewayReconciler(
-            connections,
-            feeds,
-            revisions,
-            changes,
-            ports.rooms(),
-            ports.messages(),
-            periods.reconcile());
+            connections, feeds, revisions, changes, ports.rooms(), ports.messages());
     removalPoller = new MemberRemovalPoller(connections, changes, ports.rooms(), clock);
     profilePoller = new ProfileChangePoller(connections, ports.profiles(), guests);
     tokens.onBecameGuest(
@@ -167,7 +161,7 @@ public final class Gateway implements AutoCloseable {
     handlers.watches().open();
     live.open(jobs, periods.watchers());
     calls.open();
-    reconciler.start();
+    reconciler.start(jobs, periods.reconcile());
     ChangeSignal commits = ports.commits();
     jobs.poll(CallRouter.JOB.withInterval(periods.calls()), commits, calls::reconcile);
     jobs.poll(ArchivedRooms.JOB.withInterval(periods.archive()), commits, archivedRooms::poll);
@@ -243,7 +237,6 @@ public final class Gateway implements AutoCloseable {
   @Override
   public void close() {
     draining = true;
-    reconciler.close();
 
     connections
         .shards()

@@ -27,7 +27,7 @@ record GatewayIntervals(
   static final GatewayIntervals DEFAULT =
       new GatewayIntervals(
           Duration.ofSeconds(1),
-          Duration.ofSeconds(3),
+          GatewayReconciler.JOB.interval(),
           ArchivedRooms.JOB.interval(),
           MemberRemovalPoller.JOB.interval(),
           ProfileChangePoller.JOB.interval(),

@@ -10,7 +10,8 @@ import io.kodama.core.store.RoomStore.RoomPosition;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -18,9 +19,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,24 +29,25 @@ import org.slf4j.LoggerFactory;
 /**
  * Reconciles the gateway's state with the store. Every few seconds it compares each room's newest
  * message and change, which detects silently lost hints. When the delivery bus reports a possible
- * loss, it also compares every user's room memberships. Runs on one virtual thread.
+ * loss, it also compares every user's room memberships.
  */
-public final class GatewayReconciler implements AutoCloseable {
+public final class GatewayReconciler {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatewayReconciler.class);
   private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(5);
   private static final int ROOM_BATCH_SIZE = 1_000;
 
-  private final BackgroundJob job = new BackgroundJob("reconciler");
+  static final Job JOB =
+      Job.delayed("delivery-reconciliation", Duration.ofSeconds(3)).formerly("reconciler");
+
   private final ConnectionRegistry connections;
   private final RoomFeeds feeds;
   private final MessageChangeDispatcher revisions;
   private final RoomChangeApplier changes;
   private final RoomStore rooms;
   private final MessageStore messages;
-  private final Duration period;
-  private final Semaphore losses = new Semaphore(0);
-  private final Thread thread = Thread.ofVirtual().name("reconciler").unstarted(this::run);
+  private final AtomicInteger losses = new AtomicInteger();
+  private volatile Runnable wake = () -> {};
 
   GatewayReconciler(
       ConnectionRegistry connections,
@@ -53,54 +55,33 @@ public final class GatewayReconciler implements AutoCloseable {
       MessageChangeDispatcher revisions,
       RoomChangeApplier changes,
       RoomStore rooms,
-      MessageStore messages,
-      Duration period) {
+      MessageStore messages) {
     this.connections = connections;
     this.feeds = feeds;
     this.revisions = revisions;
     this.changes = changes;
     this.rooms = rooms;
     this.messages = messages;
-    this.period = period;
   }
 
-  void start() {
-    thread.start();
+  void start(JobRunner jobs, Duration interval) {
+    wake = jobs.schedule(JOB.withInterval(interval), this::run)::wake;
   }
 
   /** Signals that hints may have been lost up to now. Callable from any thread. */
   void onPossibleLoss() {
-    losses.release();
+    losses.incrementAndGet();
+    wake.run();
   }
 
-  @Override
-  public void close() {
-    thread.interrupt();
-  }
-
-  private void run() {
-    boolean fullCheckPending = false;
-    while (!Thread.currentThread().isInterrupted()) {
-      try {
-        boolean loss =
-            losses.tryAcquire(period.toMillis(), TimeUnit.MILLISECONDS) || fullCheckPending;
-        losses.drainPermits();
-        fullCheckPending = loss;
-        compareRooms(loss);
-        if (loss) {
-          LOG.info(
-              "Delivery hints may have been lost; reconciling the rooms of all users with the"
-                  + " database");
-          compareMembers();
-        }
-        fullCheckPending = false;
-      } catch (InterruptedException e) {
-        return;
-      } catch (RuntimeException | Error e) {
-        if (!Thread.currentThread().isInterrupted()) {
-          job.failed(e);
-        }
-      }
+  private void run() throws InterruptedException {
+    int pending = losses.get();
+    compareRooms(pending > 0);
+    if (pending > 0) {
+      LOG.info(
+          "Delivery hints may have been lost; reconciling the rooms of all users with the database");
+      compareMembers();
+      losses.addAndGet(-pending);
     }
   }
 

@@ -49,11 +49,6 @@ public final class FairShareLimiter<K> {
     return held.keySet().stream().filter(key -> !admits(key)).collect(Collectors.toSet());
   }
 
-  /** Returns true if no key would get a permit. */
-  public synchronized boolean isFull() {
-    return used >= total;
-  }
-
   /** Returns true if no permit is in use. */
   public synchronized boolean isIdle() {
     return used == 0;

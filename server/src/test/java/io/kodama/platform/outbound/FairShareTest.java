@@ -23,7 +23,6 @@ class FairShareTest {
       assertThat(takeAll(key)).as(key).isEqualTo(1);
     }
 
-    assertThat(share.isFull()).isTrue();
     assertThat(takeAll("g")).isZero();
     share.release("a");
     assertThat(takeAll("a")).isZero();
