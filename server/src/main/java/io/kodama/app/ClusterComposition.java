@@ -50,12 +50,11 @@ import java.util.function.LongSupplier;
  */
 final class ClusterComposition implements ServerPorts {
 
-  private static final InstantSource CLOCK = InstantSource.system();
-
   /** How long to wait for a database that starts at the same time as this process. */
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
 
   private final Config config;
+  private final InstantSource clock;
   private final Metrics metrics;
   private final Readiness readiness;
   private final String instance;
@@ -73,9 +72,10 @@ final class ClusterComposition implements ServerPorts {
   private final LazyResource<RabbitIngestLog> log = new LazyResource<>(this::openLog);
 
   private ClusterComposition(
-      Config config, Metrics metrics, Readiness readiness, Lifecycle lifecycle)
+      Config config, InstantSource clock, Metrics metrics, Readiness readiness, Lifecycle lifecycle)
       throws StartupException {
     this.config = config;
+    this.clock = clock;
     this.metrics = metrics;
     this.readiness = readiness;
     this.lifecycle = lifecycle;
@@ -99,11 +99,12 @@ final class ClusterComposition implements ServerPorts {
         stores.database(), config.get(IngestSettings.GROUP).partitions());
   }
 
-  static ClusterComposition open(Config config, Metrics metrics, Readiness readiness)
+  static ClusterComposition open(
+      Config config, InstantSource clock, Metrics metrics, Readiness readiness)
       throws StartupException {
     Lifecycle lifecycle = new Lifecycle();
     try {
-      return new ClusterComposition(config, metrics, readiness, lifecycle);
+      return new ClusterComposition(config, clock, metrics, readiness, lifecycle);
     } catch (StartupException | RuntimeException e) {
       lifecycle.close();
       throw e;
@@ -119,7 +120,7 @@ final class ClusterComposition implements ServerPorts {
     RedisNodeNumber number = new RedisNodeNumber(redis, instance);
     lifecycle.onStop("the node number", number::close);
     readiness.add("node number", number::isReady);
-    return new IdGenerator(number, CLOCK);
+    return new IdGenerator(number, clock);
   }
 
   private static long noIds() {
@@ -151,7 +152,7 @@ final class ClusterComposition implements ServerPorts {
             "redis.url",
             () ->
                 new RedisPresence(
-                    redis, config.presence(), config.gateway().connectionsPerUser(), CLOCK));
+                    redis, config.presence(), config.gateway().connectionsPerUser(), clock));
     lifecycle.onStop("presence", opened::close);
     readiness.add("presence", opened::isReady);
     return opened;
@@ -171,6 +172,7 @@ final class ClusterComposition implements ServerPorts {
                     config.get(WorkerSettings.GROUP).prefetchFrames(),
                     instance,
                     refusals,
+                    clock,
                     metrics));
     lifecycle.onStop("the ingest log", opened::close);
     readiness.add("rabbitmq", opened::isReady);
@@ -235,7 +237,7 @@ final class ClusterComposition implements ServerPorts {
 
   @Override
   public StreamBuffers streams() {
-    return new RedisStreamBuffers(redis, InstantSource.system());
+    return new RedisStreamBuffers(redis, clock);
   }
 
   @Override
@@ -257,7 +259,7 @@ final class ClusterComposition implements ServerPorts {
   }
 
   private RedisDeliveryReceipts openReceipts() {
-    RedisDeliveryReceipts opened = new RedisDeliveryReceipts(redis);
+    RedisDeliveryReceipts opened = new RedisDeliveryReceipts(redis, clock);
     lifecycle.onStop("receipts", opened::close);
     return opened;
   }
@@ -274,7 +276,7 @@ final class ClusterComposition implements ServerPorts {
 
   @Override
   public ProcessSampleRegistry sampleBoard() {
-    return new RedisProcessSampleRegistry(redis, CLOCK);
+    return new RedisProcessSampleRegistry(redis, clock);
   }
 
   /**

@@ -93,6 +93,7 @@ record RoleStarter(
             ports.delivery(),
             ports.workerRoster(),
             config.get(WorkerSettings.GROUP),
+            clock,
             metrics);
     lifecycle.onStop("the worker", worker::close);
     worker.start();

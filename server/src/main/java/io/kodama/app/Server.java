@@ -272,7 +272,7 @@ public final class Server implements AutoCloseable {
   private ServerPorts openPorts() throws StartupException {
     return switch (config.composition()) {
       case EMBEDDED -> EmbeddedComposition.open(config, clock, metrics, readiness, jobs, disk);
-      case CLUSTER -> ClusterComposition.open(config, metrics, readiness);
+      case CLUSTER -> ClusterComposition.open(config, clock, metrics, readiness);
     };
   }
 

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -298,6 +300,21 @@ class ArchitectureTest {
     }
     assertThat(ParserRule.findViolations(new ClassFileImporter().importClasses(Unlimited.class)))
         .hasSize(1);
+  }
+
+  /** The server's clock is injected, so that a test can run a whole server through years. */
+  @Test
+  void shouldNotReadTheSystemClockInCoreOrFeatures() {
+    Pattern systemClock =
+        Pattern.compile(
+            "java\\.(time\\.(\\w+\\.now|(Clock|InstantSource)\\.system)|lang\\.System\\.currentTimeMillis|util\\.Date\\.<init>\\(\\))");
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> Set.of("core", "feature").contains(layer(type)))
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(access -> systemClock.matcher(access.getTarget().getFullName()).lookingAt())
+                .map(JavaAccess::getDescription))
+        .isEmpty();
   }
 
   /** Input can only be a parameter of a statement, never part of its text. */

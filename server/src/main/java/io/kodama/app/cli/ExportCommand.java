@@ -7,6 +7,7 @@ import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -56,7 +57,14 @@ final class ExportCommand extends InstallationCommand {
   int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
     Exporter.Summary summary =
         ExportRunner.run(
-            installation.stores(), config, file, kind, rooms, username, this::printToStderr);
+            installation.stores(),
+            InstantSource.system(),
+            config,
+            file,
+            kind,
+            rooms,
+            username,
+            this::printToStderr);
     summary.omitted().forEach(out::println);
     out.printf(
         "Wrote %s with %,d rooms and %,d messages.%n", file, summary.rooms(), summary.messages());

@@ -13,6 +13,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,7 @@ final class ImportCommand extends InstallationCommand {
         ImportRunner.run(
             installation.stores(),
             installation.ids(),
+            InstantSource.system(),
             config,
             file,
             zone,

@@ -78,8 +78,9 @@ public final class Worker implements AutoCloseable {
       Delivery delivery,
       WorkerRegistry roster,
       WorkerConfig config,
+      InstantSource clock,
       Metrics metrics) {
-    this(source, store, delivery, roster, config, metrics, System::nanoTime, Thread::sleep);
+    this(source, store, delivery, roster, config, clock, metrics, System::nanoTime, Thread::sleep);
   }
 
   /** Creates a worker that times partition handovers with the given clock and sleeper. */
@@ -89,6 +90,7 @@ public final class Worker implements AutoCloseable {
       Delivery delivery,
       WorkerRegistry roster,
       WorkerConfig config,
+      InstantSource clock,
       Metrics metrics,
       LongSupplier nanoTime,
       Sleeper sleeper) {
@@ -97,7 +99,7 @@ public final class Worker implements AutoCloseable {
     this.source = source;
     this.roster = roster;
     this.config = config;
-    BatchCommitter committer = new BatchCommitter(store, delivery, InstantSource.system(), metrics);
+    BatchCommitter committer = new BatchCommitter(store, delivery, clock, metrics);
     this.writers =
         Stream.generate(
                 () -> new BatchWriter(new GroupCommit(committer, config.batchDrafts()), committer))

@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 /** Runs the imports and exports that are requested through the API. */
 final class DefaultImportExportService implements ImportExportService {
 
-  private static final InstantSource CLOCK = InstantSource.system();
   private static final Path TEMP_DIRECTORY = Path.of(System.getProperty("java.io.tmpdir"));
 
   /** An export without progress for this long has lost its server or was never downloaded. */
@@ -45,6 +44,7 @@ final class DefaultImportExportService implements ImportExportService {
   private final Config config;
   private final CoreStores stores;
   private final LongSupplier ids;
+  private final InstantSource clock;
   private final @Nullable BlobStore blobStore;
   private final ImportQueue imports;
   private final ExportRunStore exports;
@@ -54,12 +54,14 @@ final class DefaultImportExportService implements ImportExportService {
       CoreStores stores,
       LongSupplier ids,
       JobRunner jobs,
+      InstantSource clock,
       @Nullable BlobStore blobStore) {
     this.config = config;
     this.stores = stores;
     this.ids = ids;
+    this.clock = clock;
     this.blobStore = blobStore;
-    this.imports = new ImportQueue(new ImportRunStore(stores.database())::saveRun, CLOCK, jobs);
+    this.imports = new ImportQueue(new ImportRunStore(stores.database())::saveRun, clock, jobs);
     this.exports = new ExportRunStore(stores.database());
     ScratchFolder.deleteAbandoned(TEMP_DIRECTORY);
   }
@@ -79,7 +81,16 @@ final class DefaultImportExportService implements ImportExportService {
             () -> DiskSpace.of(TEMP_DIRECTORY).freeBytes()),
         (file, progress) ->
             ImportRunner.run(
-                    stores, ids, config, file, zone, ImportFileFetcher.NONE, null, dryRun, progress)
+                    stores,
+                    ids,
+                    clock,
+                    config,
+                    file,
+                    zone,
+                    ImportFileFetcher.NONE,
+                    null,
+                    dryRun,
+                    progress)
                 .toJson());
     return id;
   }
@@ -125,17 +136,17 @@ final class DefaultImportExportService implements ImportExportService {
             export.rooms(),
             export.all(),
             export.messages(),
-            CLOCK.instant()));
+            clock.instant()));
   }
 
   @Override
   public Optional<Export> findExport(long id) {
-    return exports.find(id).map(DefaultImportExportService::export);
+    return exports.find(id).map(this::export);
   }
 
-  private static Export export(ExportRun run) {
+  private Export export(ExportRun run) {
     boolean isAbandoned =
-        run.state() == State.RUNNING && run.updatedAt().plus(STALE_AFTER).isBefore(CLOCK.instant());
+        run.state() == State.RUNNING && run.updatedAt().plus(STALE_AFTER).isBefore(clock.instant());
     return new Export(
         ExportFormat.valueOf(run.format().toUpperCase(Locale.ROOT)),
         isAbandoned ? State.FAILED : run.state(),
@@ -147,7 +158,7 @@ final class DefaultImportExportService implements ImportExportService {
 
   @Override
   public boolean claimExport(long id) {
-    return exports.claim(id, CLOCK.instant());
+    return exports.claim(id, clock.instant());
   }
 
   @Override

@@ -38,8 +38,6 @@ import org.jspecify.annotations.Nullable;
 /** Exports rooms and messages, whether or not the servers are running. */
 public final class ExportRunner {
 
-  private static final InstantSource CLOCK = InstantSource.system();
-
   private ExportRunner() {}
 
   /**
@@ -52,6 +50,7 @@ public final class ExportRunner {
    */
   public static Summary run(
       CoreStores stores,
+      InstantSource clock,
       Config config,
       Path file,
       OutputFormat format,
@@ -68,7 +67,7 @@ public final class ExportRunner {
     try (Lifecycle lifecycle = new Lifecycle();
         OutputStream out = Files.newOutputStream(partFile)) {
       BlobStores.Backend storage =
-          BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElse(null);
+          BlobStores.open(config, new Metrics(), clock, lifecycle).orElse(null);
       UserId member = username == null ? null : findUser(stores, username);
       Scope scope = username != null ? Scope.MEMBER : rooms.isEmpty() ? Scope.SERVER : Scope.ROOMS;
       Summary summary =

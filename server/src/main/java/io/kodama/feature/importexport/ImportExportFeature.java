@@ -39,6 +39,7 @@ public final class ImportExportFeature implements Feature {
                 core.stores(),
                 core.ids(),
                 core.jobs(),
+                core.clock(),
                 attachments.files().storage().map(AttachmentServices.Storage::blobs).orElse(null)));
   }
 

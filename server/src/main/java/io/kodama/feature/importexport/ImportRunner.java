@@ -40,8 +40,6 @@ import org.jspecify.annotations.Nullable;
 /** Imports data from another chat system, whether or not the servers are running. */
 public final class ImportRunner {
 
-  private static final InstantSource CLOCK = InstantSource.system();
-
   private ImportRunner() {}
 
   /**
@@ -56,6 +54,7 @@ public final class ImportRunner {
   public static ImportReport run(
       CoreStores stores,
       LongSupplier ids,
+      InstantSource clock,
       Config config,
       Path file,
       ZoneId zone,
@@ -64,7 +63,8 @@ public final class ImportRunner {
       boolean dryRun,
       Consumer<String> progress)
       throws StartupException {
-    return run(stores, ids, config, file, zone, fetcher, userList, dryRun, progress, _ -> {});
+    return run(
+        stores, ids, clock, config, file, zone, fetcher, userList, dryRun, progress, _ -> {});
   }
 
   /**
@@ -73,6 +73,7 @@ public final class ImportRunner {
   public static ImportReport run(
       CoreStores stores,
       LongSupplier ids,
+      InstantSource clock,
       Config config,
       Path file,
       ZoneId zone,
@@ -83,7 +84,7 @@ public final class ImportRunner {
       Consumer<String> skipped)
       throws StartupException {
     TeamSettingsService teamSettings =
-        new TeamSettingsService(stores.settings(), config.team(), CLOCK);
+        new TeamSettingsService(stores.settings(), config.team(), clock);
     try (ImportSource source = openSource(file, zone);
         Lifecycle lifecycle = new Lifecycle()) {
       Importer.Dependencies ports =
@@ -104,8 +105,8 @@ public final class ImportRunner {
               new PersonalStateStore(stores.database()),
               teamSettings,
               ids,
-              CLOCK,
-              dryRun ? null : fileReceiver(stores, ids, config, teamSettings, lifecycle),
+              clock,
+              dryRun ? null : fileReceiver(stores, ids, clock, config, teamSettings, lifecycle),
               fetcher,
               dryRun);
       return new Importer(ports, source, progress, skipped).run(userList);
@@ -132,12 +133,13 @@ public final class ImportRunner {
   private static @Nullable FileReceiver fileReceiver(
       CoreStores stores,
       LongSupplier ids,
+      InstantSource clock,
       Config config,
       TeamSettingsService teamSettings,
       Lifecycle lifecycle)
       throws StartupException {
     BlobStores.Backend storage =
-        BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElse(null);
+        BlobStores.open(config, new Metrics(), clock, lifecycle).orElse(null);
     if (storage == null) {
       return null;
     }
@@ -147,9 +149,9 @@ public final class ImportRunner {
     return new FileReceiver(
         storage.files(),
         new FileStore(stores.database()),
-        new StorageQuotas(new StorageUsageStore(stores.database()), teamSettings::current, CLOCK),
+        new StorageQuotas(new StorageUsageStore(stores.database()), teamSettings::current, clock),
         previews,
         ids,
-        CLOCK);
+        clock);
   }
 }

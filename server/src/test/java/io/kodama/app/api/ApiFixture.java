@@ -261,6 +261,7 @@ public final class ApiFixture {
             delivery,
             new SingleWorkerRegistry(),
             new WorkerConfig(500, 32, Duration.ofSeconds(1)),
+            InstantSource.system(),
             metrics);
     database.usePresence(OnlineFilter.of(presence, TIMEOUT));
     worker.start();

@@ -179,6 +179,7 @@ final class GatewayFixture implements AutoCloseable {
             delivery,
             new SingleWorkerRegistry(),
             new WorkerConfig(500, 32, Duration.ofSeconds(1)),
+            InstantSource.system(),
             metrics);
     worker.start();
     revocations.start(sessions, users, jobs);

@@ -21,6 +21,7 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,7 @@ class WorkerTest {
           delivery,
           registry,
           new WorkerConfig(500, 32, Duration.ofMillis(20)),
+          InstantSource.system(),
           metrics,
           nanos::get,
           time -> {
@@ -273,7 +275,9 @@ class WorkerTest {
         };
     WorkerConfig config = new WorkerConfig(500, 32, Duration.ofSeconds(1));
     try (Metrics own = new Metrics();
-        Worker _ = new Worker(backlogged, store, delivery, registry, config, own)) {
+        Worker _ =
+            new Worker(
+                backlogged, store, delivery, registry, config, InstantSource.system(), own)) {
       registry.live = Optional.of(List.of("me", "second", "third"));
       assertThat(own.scrape())
           .contains("kodama_worker_backlog_frames 300.0", "kodama_worker_partitions 0.0");

@@ -226,6 +226,7 @@ final class TestTeam implements AutoCloseable {
     return ImportRunner.run(
         stores,
         TestTeam::id,
+        InstantSource.system(),
         config,
         file,
         ZoneOffset.UTC,

@@ -75,9 +75,10 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
       int prefetchFrames,
       String connectionName,
       Consumer<IngestBatch.RejectedDraft> onRejected,
+      InstantSource clock,
       Metrics metrics) {
     return connect(
-        urls, config, prefetchFrames, connectionName, onRejected, metrics, System::nanoTime);
+        urls, config, prefetchFrames, connectionName, onRejected, clock, metrics, System::nanoTime);
   }
 
   /** Connects with the given clock for receipt and confirm timeouts. */
@@ -87,12 +88,12 @@ public final class RabbitIngestLog implements IngestLog, IngestSource {
       int prefetchFrames,
       String connectionName,
       Consumer<IngestBatch.RejectedDraft> onRejected,
+      InstantSource clock,
       Metrics metrics,
       LongSupplier nanoTime) {
     RabbitTopology topology = new RabbitTopology(config.partitions());
     RabbitConnector connector = new RabbitConnector(urls, connectionName);
     RabbitPublisher publisher = connectWithRetry(connector, topology, config, metrics, nanoTime);
-    InstantSource clock = InstantSource.system();
     RabbitDeadLetterQueue deadLetters =
         new RabbitDeadLetterQueue(
             new RabbitLazyConnection(connector, "parking"), topology, clock, metrics);

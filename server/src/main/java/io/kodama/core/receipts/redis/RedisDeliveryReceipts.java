@@ -6,6 +6,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.redis.RedisClients;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ public final class RedisDeliveryReceipts implements DeliveryReceipts, AutoClosea
     }
   }
 
+  private final InstantSource clock;
   private final ReceiptSets<UserId> ofUsers;
   private final ReceiptSets<UserDevice> ofDevices;
   private final List<Future<?>> flushTasks;
@@ -40,7 +42,8 @@ public final class RedisDeliveryReceipts implements DeliveryReceipts, AutoClosea
   /**
    * @param redis not closed by this object
    */
-  public RedisDeliveryReceipts(RedisClients redis) {
+  public RedisDeliveryReceipts(RedisClients redis, InstantSource clock) {
+    this.clock = clock;
     ofUsers = new ReceiptSets<>(redis, RETENTION);
     ofDevices = new ReceiptSets<>(redis, DEVICE_RETENTION);
     flushTasks =
@@ -49,10 +52,8 @@ public final class RedisDeliveryReceipts implements DeliveryReceipts, AutoClosea
             redis.every(DEVICE_FLUSH_INTERVAL, () -> ofDevices.flush(devicePrefix(0))));
   }
 
-  private static String devicePrefix(int periodsAgo) {
-    return "kodama:received:"
-        + (System.currentTimeMillis() / DEVICE_RETENTION.toMillis() - periodsAgo)
-        + ":";
+  private String devicePrefix(int periodsAgo) {
+    return "kodama:received:" + (clock.millis() / DEVICE_RETENTION.toMillis() - periodsAgo) + ":";
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.kodama.platform.telemetry.Metrics;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +48,8 @@ class RabbitClusterIT {
   @Test
   void shouldLoseNothingAndKeepOrderWhenANodeIsKilled() throws Exception {
     List<String> urls = nodes.stream().map(node -> node.uri() + "/" + VHOST).toList();
-    RabbitIngestLog log = RabbitIngestLog.connect(urls, CONFIG, 8, "test", _ -> {}, metrics);
+    RabbitIngestLog log =
+        RabbitIngestLog.connect(urls, CONFIG, 8, "test", _ -> {}, InstantSource.system(), metrics);
     String leaders = lost.rabbitmqctl("list_queues", "-p", VHOST, "name", "leader");
     try (IngestTraffic traffic = new IngestTraffic(log, 6)) {
       assertThat(leaders).containsPattern("ingest\\.\\d\\s+" + lost.nodeName());

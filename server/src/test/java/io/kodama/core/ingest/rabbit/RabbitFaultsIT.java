@@ -18,6 +18,7 @@ import io.kodama.platform.telemetry.Metrics;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -186,7 +187,13 @@ class RabbitFaultsIT {
     Metrics others = new Metrics();
     RabbitIngestLog other =
         RabbitIngestLog.connect(
-            List.of(broker.uri()), config(TIMEOUT), 4, "other", _ -> {}, others);
+            List.of(broker.uri()),
+            config(TIMEOUT),
+            4,
+            "other",
+            _ -> {},
+            InstantSource.system(),
+            others);
     PartitionReader first = log.open(0);
     try (PartitionReader second = other.open(0)) {
       join(append(0, 1).getFirst());
@@ -257,6 +264,7 @@ class RabbitFaultsIT {
                     4,
                     "other",
                     _ -> {},
+                    InstantSource.system(),
                     new Metrics()))
         .hasMessageContaining("created with 2");
   }
@@ -302,6 +310,7 @@ class RabbitFaultsIT {
         4,
         "test",
         _ -> {},
+        InstantSource.system(),
         metrics,
         () -> System.nanoTime() + skippedNanos.get());
   }

@@ -24,6 +24,7 @@ import io.kodama.platform.telemetry.Metrics;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -144,6 +145,7 @@ class RabbitIngestIT extends IngestContractTest {
             _ -> {
               throw new IllegalStateException("nobody there");
             },
+            InstantSource.system(),
             freshMetrics());
     append(drafts(ROOM, 0, 2)).forEach(IngestContractTest::join);
     try (PartitionReader reader = log.open(0)) {
@@ -362,11 +364,18 @@ class RabbitIngestIT extends IngestContractTest {
 
   private RabbitIngestLog connect(IngestConfig config, Metrics into) {
     return RabbitIngestLog.connect(
-        List.of(broker.uri()), config, PREFETCH, "test", notified::add, into);
+        List.of(broker.uri()),
+        config,
+        PREFETCH,
+        "test",
+        notified::add,
+        InstantSource.system(),
+        into);
   }
 
   private RabbitIngestLog connect(List<String> urls) {
-    return RabbitIngestLog.connect(urls, CONFIG, PREFETCH, "test", notified::add, freshMetrics());
+    return RabbitIngestLog.connect(
+        urls, CONFIG, PREFETCH, "test", notified::add, InstantSource.system(), freshMetrics());
   }
 
   /** Replaces the metrics registry, because each log registers its own gauges. */

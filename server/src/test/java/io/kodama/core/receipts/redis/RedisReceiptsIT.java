@@ -9,6 +9,7 @@ import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +27,7 @@ class RedisReceiptsIT extends DeliveryReceiptsContractTest {
 
   RedisReceiptsIT() {
     redis = time.connect(server.uri());
-    receipts = new RedisDeliveryReceipts(redis);
+    receipts = new RedisDeliveryReceipts(redis, InstantSource.system());
   }
 
   @BeforeAll
