@@ -90,7 +90,7 @@ public final class DatabaseDump {
   }
 
   /** Returns the tables without the views, each with its columns. */
-  private static Map<String, String> baseTables(Connection connection) throws SQLException {
+  public static Map<String, String> baseTables(Connection connection) throws SQLException {
     Map<String, String> tables = tables(connection);
     query(connection, VIEWS).forEach(row -> tables.remove(row.getFirst()));
     return tables;
@@ -131,7 +131,7 @@ public final class DatabaseDump {
     return connection.unwrap(PGConnection.class).getCopyAPI();
   }
 
-  static List<List<String>> query(Connection connection, String sql) throws SQLException {
+  public static List<List<String>> query(Connection connection, String sql) throws SQLException {
     List<List<String>> rows = new ArrayList<>();
     try (Statement statement = connection.createStatement();
         ResultSet found = statement.executeQuery(sql)) {

@@ -30,6 +30,7 @@ final class DatabaseSweeper {
           Sql.of("delete_old_codes"),
           Sql.of("delete_finished_forwards"),
           Sql.of("delete_expired_tokens"),
+          Sql.of("delete_orphaned_job_attempts"),
           Sql.of("delete_old_rejected_sign_ins"),
           Sql.of("clear_expired_statuses"));
 

@@ -26,6 +26,10 @@ DELETE FROM codes WHERE expires_at < :time
 DELETE FROM queued_forwards q WHERE queued_at < now() - interval '2 days'
   OR (SELECT true FROM messages m WHERE m.room_id = q.room_id AND m.user_id = q.user_id AND m.client_id = q.client_id)
 
+-- name: delete_orphaned_job_attempts
+-- An item can be deleted between an unfinished attempt and the next one.
+DELETE FROM job_attempts WHERE started_at < now() - interval '30 days'
+
 -- name: clear_expired_statuses
 UPDATE profiles SET status_emoji = NULL, status_text = NULL, status_until = NULL WHERE status_until <= now()
 
