@@ -6,6 +6,7 @@ import io.kodama.client.http.KodamaApi;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.db.embedded.RunningPostgres;
+import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.TestSettings;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -103,6 +105,14 @@ public final class TestServers {
       initDataDirectory(dataFolder);
     }
     return Server.start(config(dataFolder, Map.of()));
+  }
+
+  public static Server start(Config config, InstantSource clock) throws StartupException {
+    return Server.start(config, clock);
+  }
+
+  public static JobRunner jobs(Server server) {
+    return server.jobs();
   }
 
   public static KodamaApi api(Server server) {

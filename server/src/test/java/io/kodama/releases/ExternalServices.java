@@ -13,6 +13,7 @@ import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
 import io.kodama.platform.outbound.StandardWebhook;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
+import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,10 +38,10 @@ public final class ExternalServices implements AutoCloseable {
   static final String PUBLIC_URL = "https://chat.example.com";
 
   /** The receiver responds to this path with 503. */
-  static final String FAILING = "/failing";
+  public static final String FAILING = "/failing";
 
   /** The receiver responds to this path with a web page that has a title and an image. */
-  static final String PAGE = "/page";
+  public static final String PAGE = "/page";
 
   static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -135,7 +136,7 @@ public final class ExternalServices implements AutoCloseable {
     return text.replace(PROVIDER, client.issuer()).replace(RECEIVER, receiver(""));
   }
 
-  String receiver(String path) {
+  public String receiver(String path) {
     return "http://127.0.0.1:" + receiver.getAddress().getPort() + path;
   }
 
@@ -227,6 +228,10 @@ public final class ExternalServices implements AutoCloseable {
       }
     }
     return "";
+  }
+
+  public List<MimeMessage> emails() {
+    return List.of(mail.getReceivedMessages());
   }
 
   /** Stops the SMTP server, so that further email stays in the queue. */

@@ -79,12 +79,12 @@ public record PlainApiClient(HttpClient http, URI server) {
   }
 
   /** Returns the part of a URL after {@code /api/v1}. */
-  static String path(String url) {
+  public static String path(String url) {
     return url.substring(url.indexOf(BASE) + BASE.length());
   }
 
   /** Sends an arbitrary body. It is declared as JSON unless the headers specify another type. */
-  Response send(
+  public Response send(
       String method,
       String path,
       @Nullable String token,

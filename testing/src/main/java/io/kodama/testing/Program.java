@@ -27,7 +27,9 @@ public enum Program {
   /** Samba as an Active Directory domain controller. It needs root. */
   SAMBA,
   /** The OpenLDAP server. */
-  SLAPD;
+  SLAPD,
+  /** Permission to mount a tmpfs, which serves as a small disk. It needs root on Linux. */
+  TMPFS;
 
   /** Returns the name that {@code scripts/programs} uses. */
   @Override

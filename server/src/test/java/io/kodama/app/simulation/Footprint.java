@@ -1,0 +1,73 @@
+package io.kodama.app.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.docs.DataGrowthPage;
+import io.kodama.platform.runtime.FileTree;
+import io.kodama.releases.DatabaseDump;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Measures everything that the manual does not list as growing. */
+final class Footprint {
+
+  /** The current rows of these tables depend on network timing, so only overdue ones count. */
+private static final Map<String, String> OVERDUE_ROWS = Map.of(
+"untold", "untold WHERE given_up_at < (SELECT max(given_up_at) - interval '31 days' FROM untold)",
+"link_images", "link_images JOIN rooms USING (room_id) WHERE seq <= expired_seq");
+
+private Footprint() {}
+
+  /**
+   * @param permanentFiles the number of uploads that must never be deleted
+   */
+  static Map<String, Long> of(SimulatedServer server, int permanentFiles)
+      throws IOException, SQLException {
+    Map<String, Long> sizes = new TreeMap<>();
+    try (Connection database = server.connect()) {
+      List<String> growing = DataGrowthPage.names("Tables that grow");
+      for (String table : DatabaseDump.baseTables(database).keySet()) {
+        if (!growing.contains(table)) {
+          sizes.put(table, countRows(database, OVERDUE_ROWS.getOrDefault(table, table)));
+        }
+      }
+      // A forgotten slot would keep the whole write-ahead log.
+      sizes.put("replication slots", countRows(database, "pg_replication_slots"));
+      for (String table : List.of("messages", "message_changes", "thread_followers", "files")) {
+        sizes.put(
+            table + " of deleted rooms",
+            countRows(database, table + " WHERE room_id NOT IN (SELECT room_id FROM rooms)"));
+      }
+    }
+    Path data = server.directory();
+    assertThat(FileTree.list(data, "*"))
+        .map(path -> path.getFileName().toString())
+        .isSubsetOf(DataGrowthPage.names("Directories"));
+    for (String directory : List.of("files", "backups")) {
+      sizes.put(
+          "other files in " + directory, countFiles(data.resolve(directory)) - permanentFiles);
+    }
+    for (String directory : List.of("postgres", "search")) {
+      sizes.put(
+          "entries in " + directory, (long) FileTree.list(data.resolve(directory), "*").size());
+    }
+    return sizes;
+  }
+
+  private static long countRows(Connection database, String table) throws SQLException {
+    return DatabaseDump.query(database, "SELECT FROM " + table).size();
+  }
+
+  private static long countFiles(Path directory) throws IOException {
+    try (Stream<Path> paths = Files.walk(directory)) {
+      return paths.filter(Files::isRegularFile).count();
+    }
+  }
+}
