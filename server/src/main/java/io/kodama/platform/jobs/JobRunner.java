@@ -117,12 +117,21 @@ public final class JobRunner implements AutoCloseable {
     return start(
         job,
         database.commits(),
-        scheduled -> {
-          if (!sampler.hasWorkSoon(scheduled)) {
-            return Next.CHANGE;
+        new ScheduledJob.Work() {
+          @Override
+          public Next run(ScheduledJob scheduled) throws Exception {
+            if (!sampler.hasWorkSoon(scheduled)) {
+              return Next.CHANGE;
+            }
+            task.run();
+            return Next.INTERVAL;
           }
-          task.run();
-          return Next.INTERVAL;
+
+          @Override
+          public void runToCompletion(ScheduledJob scheduled) throws Exception {
+            sampler.expire();
+            run(scheduled);
+          }
         });
   }
 
