@@ -113,25 +113,15 @@ public final class JobRunner implements AutoCloseable {
   public ScheduledJob drain(
       Job job, Database database, Function<Instant, Backlog> backlog, Task task) {
     measureBacklog(job);
-    BacklogSampler sampler = new BacklogSampler(backlog, clock);
     return start(
         job,
         database.commits(),
-        new ScheduledJob.Work() {
-          @Override
-          public Next run(ScheduledJob scheduled) throws Exception {
-            if (!sampler.hasWorkSoon(scheduled)) {
-              return Next.CHANGE;
-            }
-            task.run();
-            return Next.INTERVAL;
+        scheduled -> {
+          if (!scheduled.hasWorkSoon(backlog)) {
+            return Next.CHANGE;
           }
-
-          @Override
-          public void runToCompletion(ScheduledJob scheduled) throws Exception {
-            sampler.expire();
-            run(scheduled);
-          }
+          task.run();
+          return Next.INTERVAL;
         });
   }
 

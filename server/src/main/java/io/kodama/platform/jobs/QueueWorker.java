@@ -34,7 +34,7 @@ final class QueueWorker<T> implements ScheduledJob.Work {
   private final WorkQueue<T> queue;
   private final Database database;
   private final InstantSource clock;
-  private final BacklogSampler backlog;
+
   private final Map<Thread, Attempt<T>> attempts = new ConcurrentHashMap<>();
 
   private record Attempt<T>(T item, Instant startedAt, AtomicBoolean finished) {}
@@ -43,7 +43,6 @@ final class QueueWorker<T> implements ScheduledJob.Work {
     this.queue = queue;
     this.database = database;
     this.clock = clock;
-    this.backlog = new BacklogSampler(queue::backlog, clock);
   }
 
   @Override
@@ -55,7 +54,7 @@ final class QueueWorker<T> implements ScheduledJob.Work {
             queue.release(attempt.item());
           }
         });
-    if (!backlog.hasWorkSoon(job)) {
+    if (!job.hasWorkSoon(queue::backlog)) {
       return Next.CHANGE;
     }
     int slots = queue.limits().concurrency() - attempts.size();
@@ -120,7 +119,7 @@ final class QueueWorker<T> implements ScheduledJob.Work {
       for (Thread thread : attempts.keySet()) {
         thread.join();
       }
-      backlog.expire();
+      job.expireBacklog();
       run(job);
     } while (!attempts.isEmpty());
   }

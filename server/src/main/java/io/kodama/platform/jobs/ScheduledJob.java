@@ -11,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ public final class ScheduledJob implements AutoCloseable {
   /** Leaves disk capacity for message writes. */
   private static final Duration BATCH_PAUSE = Duration.ofMillis(20);
 
+  /** Counting a long queue is expensive, so a busy job reuses the result. */
+  private static final Duration BACKLOG_MAX_AGE = Duration.ofSeconds(5);
+
   private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
   private static final int MAX_JITTER_MILLIS = 300;
   private static final int THROTTLE_RATIO = 4;
@@ -38,9 +42,9 @@ public final class ScheduledJob implements AutoCloseable {
     Next run(ScheduledJob job) throws Exception;
 
     default void runToCompletion(ScheduledJob job) throws Exception {
-      while (run(job) == Next.BATCH) {
-        Thread.yield();
-      }
+      do {
+        job.expireBacklog();
+      } while (run(job) == Next.BATCH);
     }
 
     default Stream<Instant> startTimes() {
@@ -65,7 +69,8 @@ public final class ScheduledJob implements AutoCloseable {
   /** The start of the first run after the last success. */
   private volatile @Nullable Instant tryingSince;
 
-  volatile Backlog backlog = Backlog.EMPTY;
+  private volatile Backlog backlog = Backlog.EMPTY;
+  private long busyUntilNanos = System.nanoTime();
 
   ScheduledJob(
       Job job, ChangeSignal changes, Work work, BackgroundJob failures, InstantSource clock) {
@@ -136,6 +141,26 @@ public final class ScheduledJob implements AutoCloseable {
     } finally {
       running.unlock();
     }
+  }
+
+  /**
+   * Measures the backlog, which decides whether the job polls or waits for a commit. Call it during
+   * a run.
+   */
+  boolean hasWorkSoon(Function<Instant, Backlog> query) {
+    if (System.nanoTime() - busyUntilNanos >= 0) {
+      Instant now = clock.instant();
+      backlog = query.apply(now);
+      if (!backlog.isDueBy(now.plus(ChangeSignal.LOOKAHEAD))) {
+        return false;
+      }
+      busyUntilNanos = System.nanoTime() + BACKLOG_MAX_AGE.toNanos();
+    }
+    return true;
+  }
+
+  void expireBacklog() {
+    busyUntilNanos = System.nanoTime();
   }
 
   /** Failures after {@link #close} are expected, because the job's resources are being closed. */

@@ -19,11 +19,13 @@ import java.util.stream.Stream;
 final class Footprint {
 
   /** The current rows of these tables depend on network timing, so only overdue ones count. */
-private static final Map<String, String> OVERDUE_ROWS = Map.of(
-"untold", "untold WHERE given_up_at < (SELECT max(given_up_at) - interval '31 days' FROM untold)",
-"link_images", "link_images JOIN rooms USING (room_id) WHERE seq <= expired_seq");
+  private static final Map<String, String> OVERDUE_ROWS =
+      Map.of(
+          "untold",
+              "untold WHERE given_up_at < (SELECT max(given_up_at) - interval '31 days' FROM untold)",
+          "link_images", "link_images JOIN rooms USING (room_id) WHERE seq <= expired_seq");
 
-private Footprint() {}
+  private Footprint() {}
 
   /**
    * @param permanentFiles the number of uploads that must never be deleted

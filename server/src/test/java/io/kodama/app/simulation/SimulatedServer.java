@@ -107,9 +107,9 @@ final class SimulatedServer implements AutoCloseable {
 
   /** Attempts a backup, and leaves it to the health checks to report a failure. */
   void runNight() throws IOException, SQLException {
-    
+
     jobs.get("nightly-backups").runNow();
-    
+
     runJobs();
     checkHealth();
   }

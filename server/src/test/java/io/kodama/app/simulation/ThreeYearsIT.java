@@ -24,8 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs an embedded server through three years without a restart. Each period has one workday and then jumps ahead in five steps. Every second period ends with a nightly backup and the health checks.
- * The first year has a full disk and a damaged search index. In the third year, only what the manual lists may grow.
+ * Runs an embedded server through three years without a restart. Each period has one workday and
+ * then jumps ahead in five steps. Every second period ends with a nightly backup and the health
+ * checks. The first year has a full disk and a damaged search index. In the third year, only what
+ * the manual lists may grow.
  */
 @Requires(Program.TMPFS)
 class ThreeYearsIT {
@@ -110,10 +112,10 @@ class ThreeYearsIT {
       server.skipDays(3);
       server.runJobsUntil(() -> workday.assertScheduledMessageWasSent(day));
       // The short steps let the queues finish the work that retention has caused.
-for (int days : List.of(periodDays - 9, 2, 2, 2)) {
-server.skipDays(days);
-server.runJobs();
-}
+      for (int days : List.of(periodDays - 9, 2, 2, 2)) {
+        server.skipDays(days);
+        server.runJobs();
+      }
       admin.get("/rooms"); // refreshes the session before the backup, so that it survives a restore
 
       diary.verifySearch();
@@ -162,18 +164,21 @@ server.runJobs();
   }
 
   /** A busy machine may cause a single warning, but no line may recur in every period. */
-private void runYearWithoutGrowth(int periods) throws Exception {
+  private void runYearWithoutGrowth(int periods) throws Exception {
     Map<String, Long> before = footprint();
     Path postgresLog = server.directory().resolve("postgres/postgres.log");
     int loggedBefore = Files.readAllLines(postgresLog).size();
     try (LogCapture log = new LogCapture()) {
       runPeriods(periods);
       assertThat(log.messages())
-.as("the log, without sign-ups, backups and the notifications of push.log")
-.filteredOn(line -> !line.matches("(new account|Wrote the backup|Copying \\d+ uploads|notification:) .*"))
-.hasSizeLessThan(periods);
-}
-assertThat(Files.readAllLines(postgresLog)).hasSizeLessThan(loggedBefore + periods);
+          .as("the log, without sign-ups, backups and the notifications of push.log")
+          .filteredOn(
+              line ->
+                  !line.matches(
+                      "(new account|Wrote the backup|Copying \\d+ uploads|notification:) .*"))
+          .hasSizeLessThan(periods);
+    }
+    assertThat(Files.readAllLines(postgresLog)).hasSizeLessThan(loggedBefore + periods);
     assertThat(footprint())
         .allSatisfy(
             (name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(before.get(name)));

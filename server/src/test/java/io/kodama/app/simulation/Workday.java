@@ -1,9 +1,5 @@
 package io.kodama.app.simulation;
 
-import java.sql.Connection;
-import java.sql.Statement;
-import java.sql.SQLException;
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +9,10 @@ import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.releases.ExternalServices;
 import io.kodama.releases.PlainApiClient;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -81,8 +81,8 @@ final class Workday {
     runProjectWithGuest();
     missCall();
     importAndExport();
-leaveOrphanedAttempt();
-}
+    leaveOrphanedAttempt();
+  }
 
   private void chat() {
     JsonNode question =
@@ -282,13 +282,16 @@ leaveOrphanedAttempt();
   }
 
   /** Adds the row that remains if a queue item is deleted after it has crashed the server. */
-private void leaveOrphanedAttempt() throws IOException, SQLException {
-try (Connection database = server.connect(); Statement sql = database.createStatement()) {
-sql.execute("INSERT INTO job_attempts (job, item) VALUES ('email-delivery', 'day %d')".formatted(server.day()));
-}
-}
+  private void leaveOrphanedAttempt() throws IOException, SQLException {
+    try (Connection database = server.connect();
+        Statement sql = database.createStatement()) {
+      sql.execute(
+          "INSERT INTO job_attempts (job, item) VALUES ('email-delivery', 'day %d')"
+              .formatted(server.day()));
+    }
+  }
 
-private String inAnHour() {
+  private String inAnHour() {
     return server.now().plus(Duration.ofHours(1)).toString();
   }
 }
