@@ -206,7 +206,8 @@ class ThreeYearsIT {
   private void assertEmailedNotices() throws Exception {
     List<String> subjects = new ArrayList<>();
     for (MimeMessage email : services.emails()) {
-      if (email.getHeader("To", ",").contains(ADMIN_EMAIL)) {
+      if (email.getHeader("To", ",").contains(ADMIN_EMAIL)
+          && email.getSubject().matches("(Problem|Resolved): .*")) {
         subjects.add(email.getSubject());
       }
     }

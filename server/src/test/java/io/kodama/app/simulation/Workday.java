@@ -24,14 +24,6 @@ import java.util.UUID;
  */
 final class Workday {
 
-  private static final String MATTERMOST_EXPORT =
-      """
-      {"type":"version","version":1}
-      {"type":"team","team":{"name":"a","display_name":"Alder"}}
-      {"type":"channel","channel":{"team":"a","name":"old","display_name":"Imported","type":"O"}}
-      {"type":"user","user":{"username":"yuzu","teams":[{"name":"a","channels":[{"name":"old"}]}]}}
-      {"type":"post","post":{"team":"a","channel":"old","user":"yuzu","message":"Imported","create_at":%d}}
-      """;
   private static final Map<String, ?> MEMBER = Map.of("role", "member");
 
   private final SimulatedServer server;
@@ -266,7 +258,16 @@ final class Workday {
   }
 
   private void importAndExport() {
-    byte[] file = MATTERMOST_EXPORT.formatted(server.now().toEpochMilli()).getBytes(UTF_8);
+    byte[] file =
+        """
+        {"type":"version","version":1}
+        {"type":"team","team":{"name":"a","display_name":"Alder"}}
+        {"type":"channel","channel":{"team":"a","name":"old","display_name":"Imported","type":"O"}}
+        {"type":"user","user":{"username":"yuzu","teams":[{"name":"a","channels":[{"name":"old"}]}]}}
+        {"type":"post","post":{"team":"a","channel":"old","user":"yuzu","message":"Imported","create_at":%d}}
+        """
+            .formatted(server.now().toEpochMilli())
+            .getBytes(UTF_8);
     String id =
         server
             .api()
