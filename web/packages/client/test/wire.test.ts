@@ -210,6 +210,7 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   getRoomNotificationSettings: (api) => api.roomNotificationSettings("5"),
   putRoomNotificationSettings: (api, body) => api.setRoomNotificationSettings("5", body),
   getStats: (api) => api.stats(),
+  getHealthProblems: (api) => api.admin.health(),
   getOperations: (api) => api.admin.metrics(),
   createUsers: (api, { users, rejectExisting }: { users: never; rejectExisting?: boolean }) =>
     api.admin.createUsers(users, { rejectExisting }),
