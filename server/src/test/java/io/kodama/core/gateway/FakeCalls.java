@@ -3,6 +3,7 @@ package io.kodama.core.gateway;
 import io.kodama.core.call.Call;
 import io.kodama.core.call.CallDirectory;
 import io.kodama.core.call.memory.MemoryCallBus;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +22,16 @@ final class FakeCalls implements CallDirectory {
 
   private final Map<Long, Call> stored = new ConcurrentHashMap<>();
 
+  private final ChangeSignal commits;
+
+  FakeCalls(ChangeSignal commits) {
+    this.commits = commits;
+  }
+
   /** Commits a version without publishing it. */
   void store(Call call) {
     stored.put(call.id(), call);
+    commits.signal();
   }
 
   /** Commits a version, and waits until the gateway has applied it. */

@@ -118,7 +118,7 @@ final class GatewayFixture implements AutoCloseable {
   final LossyDelivery delivery = new LossyDelivery(bus);
   final MemoryLiveEventBus live = new MemoryLiveEventBus(1_000, 256 * 1024, System::nanoTime);
   final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(System::nanoTime);
-  final FakeCalls calls = new FakeCalls();
+  final FakeCalls calls;
   final Metrics metrics = new Metrics();
   private final TokenStore sessions;
   final RevocationCache revocations =
@@ -184,6 +184,7 @@ final class GatewayFixture implements AutoCloseable {
     worker.start();
     revocations.start(sessions, users, jobs);
     rules = new SendingRules(new SendingRuleStore(database));
+    calls = new FakeCalls(database.commits());
     gateway =
         new Gateway(
             new GatewayPorts(
