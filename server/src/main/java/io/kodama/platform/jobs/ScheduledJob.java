@@ -32,6 +32,7 @@ public final class ScheduledJob implements AutoCloseable {
   private static final Duration BACKLOG_MAX_AGE = Duration.ofSeconds(5);
 
   private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
   private static final int MAX_JITTER_MILLIS = 300;
   private static final int THROTTLE_RATIO = 4;
   private static final Duration STUCK_AFTER = Duration.ofMinutes(15);
@@ -115,8 +116,11 @@ public final class ScheduledJob implements AutoCloseable {
       return Duration.ofMillis(remaining > interval / 4 ? remaining : remaining + interval);
     }
     long throttle = has(Job.Option.THROTTLED) ? runNanos * THROTTLE_RATIO : 0;
-    long minimum = failure == null ? throttle : MIN_RETRY_DELAY.toNanos();
-    return Duration.ofNanos(Math.max(minimum, job.interval().toNanos()));
+    long nanos = job.interval().toNanos();
+    return Duration.ofNanos(
+        failure == null
+            ? Math.max(throttle, nanos)
+            : Math.clamp(nanos, MIN_RETRY_DELAY.toNanos(), MAX_RETRY_DELAY.toNanos()));
   }
 
   /** Returns true if the job was woken. */
