@@ -1,9 +1,17 @@
 package io.kodama.platform.http;
 
 import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param etag the entity tag (RFC 9110, 8.8.3), which is weak because all variants share it
  */
 record StaticFile(
-    Buffer plain, Map<Compression, Buffer> compressed, String contentType, String etag) {
+    Supplier<Buffer> plain, Map<Compression, Buffer> compressed, String contentType, String etag) {
+
+  /**
+   * Browsers accept compression, so a larger file is kept uncompressed only after a client has
+   * needed that.
+   */
+  private static final int MAX_EAGER_BYTES = 8 * 1024;
 
   private static final Map<String, String> CONTENT_TYPES =
       Map.ofEntries(
@@ -47,7 +61,27 @@ record StaticFile(
     if (gzipped != null) {
       compressed.put(Compression.GZIP, Buffer.buffer(gzipped));
     }
-    return new StaticFile(Buffer.buffer(bytes), compressed, type, etagOf(bytes));
+    return new StaticFile(
+        plain(bytes, compressed.get(Compression.GZIP)), compressed, type, etagOf(bytes));
+  }
+
+  private static Supplier<Buffer> plain(byte[] bytes, @Nullable Buffer gzipped) {
+    if (gzipped == null || bytes.length <= MAX_EAGER_BYTES) {
+      Buffer plain = Buffer.buffer(bytes);
+      return () -> plain;
+    }
+    AtomicReference<@Nullable Buffer> cache = new AtomicReference<>();
+    return () ->
+        Objects.requireNonNull(
+            cache.updateAndGet(known -> known == null ? gunzip(gzipped) : known));
+  }
+
+  private static Buffer gunzip(Buffer gzipped) {
+    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(gzipped.getBytes()))) {
+      return Buffer.buffer(in.readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static boolean isText(String type) {

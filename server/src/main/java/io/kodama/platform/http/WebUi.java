@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,7 +152,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
 
   private static void send(HttpServerRequest request, StaticFile file, boolean immutable) {
     HttpServerResponse response = request.response();
-    Buffer body = file.plain();
+
     response
         .putHeader("ETag", file.etag())
         .putHeader("Cache-Control", immutable ? "public, max-age=31536000, immutable" : "no-cache");
@@ -162,14 +163,16 @@ public final class WebUi implements Handler<HttpServerRequest> {
       response.setStatusCode(304).end();
       return;
     }
+    Supplier<Buffer> content = file.plain();
     String accepted = request.getHeader("Accept-Encoding");
     for (Map.Entry<Compression, Buffer> variant : file.compressed().entrySet()) {
       if (variant.getKey().isAccepted(accepted)) {
         response.putHeader("Content-Encoding", variant.getKey().coding());
-        body = variant.getValue();
+        content = variant::getValue;
         break;
       }
     }
+    Buffer body = content.get();
     response.putHeader("Content-Type", file.contentType());
     if (HttpMethod.HEAD.equals(request.method())) {
       response.putHeader("Content-Length", String.valueOf(body.length())).end();

@@ -66,6 +66,7 @@ class WebUiIT {
                 Map.entry("odd", bytes("?")),
                 Map.entry("api-docs/index.html", bytes("the reference")),
                 Map.entry("embed/room.html", bytes("a room")),
+                Map.entry("assets/large.js", bytes(SCRIPT.repeat(1_000))),
                 Map.entry("data.gz", bytes("a file that is compressed by itself"))),
             new ClientAddress("127.0.0.1"::equals),
             Optional.of("https://files.example"),
@@ -313,6 +314,12 @@ class WebUiIT {
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void shouldServeALargeFileUncompressedOnRequest() throws Exception {
+    assertThat(encoding("/assets/large.js")).hasValue("gzip");
+    assertThat(get("/assets/large.js").body()).isEqualTo(SCRIPT.repeat(1_000));
   }
 
   private static byte[] gzipped(String text) throws IOException {
