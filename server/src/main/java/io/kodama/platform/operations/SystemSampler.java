@@ -1,11 +1,11 @@
 package io.kodama.platform.operations;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.platform.telemetry.MetricsSnapshot;
 import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryUsage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,6 +42,11 @@ public final class SystemSampler {
   private final ProcessSampleRegistry registry;
   private final InstantSource clock;
   private final Deque<SystemSample> history = new ArrayDeque<>();
+  private final OperatingSystemMXBean system =
+      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+  private final int processors = system.getAvailableProcessors();
+  private long previousNanos = System.nanoTime();
+  private long previousCpuNanos = system.getProcessCpuTime();
   private MetricsSnapshot previous = MetricsSnapshot.NONE;
   private volatile List<ProcessSample> processes = List.of();
 
@@ -125,14 +130,20 @@ public final class SystemSampler {
             });
   }
 
+  /** Computes the CPU load itself, because the JVM's figure reads several cgroup files. */
   private ProcessSample.Condition condition() {
-    MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
+    Runtime jvm = Runtime.getRuntime();
+    long nanos = System.nanoTime();
+    long cpuNanos = system.getProcessCpuTime();
     double cpu =
-        ManagementFactory.getOperatingSystemMXBean()
-                instanceof com.sun.management.OperatingSystemMXBean system
-            ? Math.max(0, system.getProcessCpuLoad())
-            : 0;
-    return new ProcessSample.Condition(failing.get(), cpu, heap.getUsed(), heap.getMax());
+        (double) (cpuNanos - previousCpuNanos) / Math.max(1, nanos - previousNanos) / processors;
+    previousNanos = nanos;
+    previousCpuNanos = cpuNanos;
+    return new ProcessSample.Condition(
+        failing.get(),
+        Math.clamp(cpu, 0, 1),
+        jvm.totalMemory() - jvm.freeMemory(),
+        jvm.maxMemory());
   }
 
   private static Instant slot(Instant time) {

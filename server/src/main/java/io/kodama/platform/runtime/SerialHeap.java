@@ -13,6 +13,8 @@ import java.util.Optional;
  */
 record SerialHeap(MemoryPoolMXBean eden, MemoryPoolMXBean old) implements SerialHeapSizer.Heap {
 
+  private static final ThreadMXBean THREADS =
+      ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
   private static final String MIN_FREE = "MinHeapFreeRatio";
   private static final String MAX_FREE = "MaxHeapFreeRatio";
 
@@ -30,7 +32,7 @@ record SerialHeap(MemoryPoolMXBean eden, MemoryPoolMXBean old) implements Serial
 
   @Override
   public long allocatedBytes() {
-    return ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes();
+    return THREADS.getTotalThreadAllocatedBytes();
   }
 
   @Override

@@ -104,6 +104,8 @@ public final class Metrics implements AutoCloseable {
   private final DistributionSummary frame =
       sizeSummary("kodama.ingest.frame.drafts", "Messages per ingest frame");
 
+  private final Map<String, Gauge> gaugesByName = new ConcurrentHashMap<>();
+  private final Map<Timer, LatencyHistogram> histograms = new ConcurrentHashMap<>();
   private final MessageTracer traces;
 
   /** Creates metrics with tracing disabled. */
@@ -399,7 +401,7 @@ public final class Metrics implements AutoCloseable {
 
   /** Returns the current value of a gauge, or 0 if this process has no such gauge. */
   private double gauge(String name) {
-    Gauge gauge = registry.find(name).gauge();
+    Gauge gauge = gaugesByName.get(name);
     double value = gauge == null ? 0 : gauge.value();
     return Double.isNaN(value) ? 0 : value;
   }
@@ -420,8 +422,15 @@ public final class Metrics implements AutoCloseable {
     return new MetricsSnapshot.BatchStats(summary.count(), (long) summary.totalAmount());
   }
 
+  /** Reuses the last result while nothing is recorded, which keeps an idle server cheap. */
+  private LatencyHistogram toHistogram(Timer timer) {
+    return histograms.compute(
+        timer,
+        (_, last) -> last != null && last.count() == timer.count() ? last : readBuckets(timer));
+  }
+
   /** Converts the registry's cumulative buckets to non-cumulative ones. */
-  private static LatencyHistogram toHistogram(Timer timer) {
+  private static LatencyHistogram readBuckets(Timer timer) {
     NavigableMap<Long, Long> buckets = new TreeMap<>();
     long below = 0;
     for (CountAtBucket bucket : timer.takeSnapshot().histogramCounts()) {
@@ -475,9 +484,11 @@ public final class Metrics implements AutoCloseable {
   }
 
   private <T> void gauge(String name, String description, T source, ToDoubleFunction<T> value) {
-    Gauge.builder(name, source, value)
-        .description(description)
-        .strongReference(true)
-        .register(registry);
+    gaugesByName.put(
+        name,
+        Gauge.builder(name, source, value)
+            .description(description)
+            .strongReference(true)
+            .register(registry));
   }
 }
