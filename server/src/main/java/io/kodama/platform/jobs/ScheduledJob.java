@@ -33,7 +33,7 @@ public final class ScheduledJob implements AutoCloseable {
 
   private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
-  private static final int MAX_JITTER_MILLIS = 300;
+  private static final int MAX_JITTER_MILLIS = 1_000;
   private static final int THROTTLE_RATIO = 4;
   private static final Duration STUCK_AFTER = Duration.ofMinutes(15);
   private static final Duration LONG_RUN_STUCK_AFTER = Duration.ofHours(12);
@@ -116,7 +116,8 @@ public final class ScheduledJob implements AutoCloseable {
       return Duration.ofMillis(remaining > interval / 4 ? remaining : remaining + interval);
     }
     long throttle = has(Job.Option.THROTTLED) ? runNanos * THROTTLE_RATIO : 0;
-    long nanos = job.interval().toNanos();
+    long nanos =
+        job.interval().plus(job.interval().toMinutes() > 0 ? jitter() : Duration.ZERO).toNanos();
     return Duration.ofNanos(
         failure == null
             ? Math.max(throttle, nanos)

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /** Wakes idle background jobs when the data that they poll may have changed. Thread-safe. */
@@ -30,8 +31,10 @@ public final class ChangeSignal {
      */
     public boolean await(Semaphore wakeUps) throws InterruptedException {
       waiters.add(wakeUps);
-      boolean woken =
-          !hasOccurred() && wakeUps.tryAcquire(MAX_IDLE_TIME.toMillis(), TimeUnit.MILLISECONDS);
+      // The random part keeps idle jobs apart, so that they share one database connection.
+      long millis =
+          (long) (MAX_IDLE_TIME.toMillis() * ThreadLocalRandom.current().nextDouble(0.9, 1));
+      boolean woken = !hasOccurred() && wakeUps.tryAcquire(millis, TimeUnit.MILLISECONDS);
       waiters.remove(wakeUps);
       wakeUps.drainPermits();
       return woken && hasOccurred();
