@@ -1,5 +1,17 @@
 package io.kodama.app;
 
+import io.kodama.feature.readreceipts.ReadReceiptsFeature;
+
+import io.kodama.feature.threads.ThreadsFeature;
+
+import io.kodama.feature.polls.PollsFeature;
+
+import io.kodama.feature.reactions.ReactionsFeature;
+
+import io.kodama.feature.mentions.MentionsFeature;
+
+import io.kodama.feature.pins.PinsFeature;
+
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.admin.AdminFeature;
@@ -54,6 +66,12 @@ public final class Features {
     var attachments = add(new AttachmentsFeature(core));
     var integrations = add(new IntegrationsFeature(core));
     var streams = add(new StreamsFeature(core));
+    add(new PollsFeature());
+    add(new ReactionsFeature(core));
+    add(new ThreadsFeature(core));
+    add(new PinsFeature(core));
+    add(new MentionsFeature(core));
+    add(new ReadReceiptsFeature(core));
     add(new GuestsFeature(core));
     add(new ModerationFeature(core));
     add(new LdapFeature(core, signIn, groups));

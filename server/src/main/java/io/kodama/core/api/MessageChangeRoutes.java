@@ -8,14 +8,12 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
-import io.kodama.core.rest.BatchedList;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
-import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
@@ -24,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Edits, deletes and pins messages, and lists the changes since a revision. */
+/** Edits and deletes messages, and lists the changes since a revision. */
 public record MessageChangeRoutes(
     MessageChangeStore store, MessageChangeService changes, RoomAccess access) implements Routes {
 
@@ -36,15 +34,10 @@ public record MessageChangeRoutes(
     return List.of(
         Endpoint.of("PATCH", MESSAGE_PATH, WRITE, this::edit),
         Endpoint.of("DELETE", MESSAGE_PATH, WRITE, this::delete),
-        Endpoint.of("PUT", MESSAGE_PATH + "/pin", WRITE, request -> pin(request, true)),
-        Endpoint.of("DELETE", MESSAGE_PATH + "/pin", WRITE, request -> pin(request, false)),
-        Endpoint.of("GET", "/rooms/:room_id/pins", READ, this::listPins),
         Endpoint.of("GET", "/rooms/:room_id/changes", READ, this::listChanges));
   }
 
   public record EditMessageRequest(@Nullable String content, @Nullable Long rev) {}
-
-  record PinnedMessagesResponse(BatchedList<Message> messages) {}
 
   record ChangesResponse(List<Message> messages, long rev, boolean hasMore) {}
 
@@ -83,22 +76,8 @@ public record MessageChangeRoutes(
     return ApiResponse.noContent();
   }
 
-  private ApiResponse pin(ApiRequest request, boolean pinned) {
-    changes.submit(requireMembership(request), request.seqInPath(), new Change.Pin(pinned));
-    return ApiResponse.noContent();
-  }
-
   private Membership requireMembership(ApiRequest request) {
     return access.requireMember(request.roomInPath(), request.userId());
-  }
-
-  private ApiResponse listPins(ApiRequest request) {
-    RoomId room = requireMembership(request).room().roomId();
-    BatchedList<Message> pinned =
-        new BatchedList<>(
-            store.readPinned(room, MessageFields.CLIENT),
-            batch -> store.withOwnReactions(request.userId(), batch));
-    return pinned.respond(new PinnedMessagesResponse(pinned));
   }
 
   private ApiResponse listChanges(ApiRequest request) {

@@ -2,11 +2,11 @@ package io.kodama.core.feature;
 
 import io.kodama.core.call.CallBus;
 import io.kodama.core.delivery.Delivery;
+import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.live.StreamBuffers;
 import io.kodama.core.presence.Presence;
-import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.platform.ratelimit.RateLimiter;
 import io.kodama.platform.runtime.StartupException;
 

@@ -5,20 +5,15 @@ import io.kodama.core.api.HistoryRoutes;
 import io.kodama.core.api.LiveEventRoutes;
 import io.kodama.core.api.MembershipNotifier;
 import io.kodama.core.api.MembershipPublisher;
-import io.kodama.core.api.MentionRoutes;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.MessageChangeService;
 import io.kodama.core.api.MessageRoutes;
 import io.kodama.core.api.MessageSubmitter;
-import io.kodama.core.api.ReactionRoutes;
-import io.kodama.core.api.ReadStateRoutes;
-import io.kodama.core.api.ResponseRoutes;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.ServerStatus;
 import io.kodama.core.api.SyncRoutes;
-import io.kodama.core.api.ThreadRoutes;
 import io.kodama.core.auth.ApiKeyService;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.intake.Intake;
@@ -32,7 +27,6 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.room.DeviceCursorStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
-import io.kodama.core.store.postgres.MentionStore;
 import io.kodama.platform.runtime.StartupException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -141,13 +135,8 @@ public record ApiContext(
   private void addMessagingRoutes(CoreServices core) throws StartupException {
     CoreStores stores = core.stores();
     add(new MessageRoutes(messageSubmitter, stores.profiles()));
-    add(new ReadStateRoutes(stores, access, roomChanges));
     add(new MessageChangeRoutes(stores.changes(), messageChanges, access));
-    add(new ReactionRoutes(stores, messageChanges, access));
-    add(new ResponseRoutes(messageChanges, access));
     add(new HistoryRoutes(stores, access, status));
-    add(new ThreadRoutes(stores, access, limits, roomChanges));
-    add(new MentionRoutes(new MentionStore(stores.database()), stores.changes()));
     add(new SyncRoutes(new DeviceCursorStore(stores.database())));
     add(
         new LiveEventRoutes(

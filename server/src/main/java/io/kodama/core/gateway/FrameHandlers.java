@@ -20,7 +20,8 @@ record FrameHandlers(
     RoomFeeds feeds,
     HandshakeHandler handshake,
     SendFrameHandler sender,
-    SignalHandler signals,
+    ReadMarkerHandler readMarkers,
+    TypingHandler typingIndicators,
     HistoryReader history,
     PresenceSubscriptions watches,
     LiveEventService live,
@@ -39,9 +40,10 @@ record FrameHandlers(
           connection.reject(frame, ErrorCode.BAD_REQUEST, "This bot has read-only access.", null);
       case ClientFrame.Send send -> sender.send(connection, identity, send);
       case ClientFrame.Question request -> connection.historyQueue().add(request);
-      case ClientFrame.Read read -> signals.read(connection, identity, read);
-      case ClientFrame.Delivered delivered -> signals.delivered(connection, identity, delivered);
-      case ClientFrame.Typing typing -> signals.typing(connection, identity, typing);
+      case ClientFrame.Read read -> readMarkers.read(connection, identity, read);
+      case ClientFrame.Delivered delivered ->
+          readMarkers.delivered(connection, identity, delivered);
+      case ClientFrame.Typing typing -> typingIndicators.typing(connection, identity, typing);
       case ClientFrame.Focus _ when !connection.usesFocus() ->
           connection.reject(
               frame, ErrorCode.BAD_REQUEST, "List focus in the features of hello first.", null);

@@ -131,8 +131,9 @@ public final class Gateway implements AutoCloseable {
             new HandshakeHandler(
                 ports, tokens, config, serverName, connections, feeds, virtualThreads),
             new SendFrameHandler(intake, archivedRooms, ports.inbox().gatewayId()),
-            new SignalHandler(
-                ports.delivery(), ports.rooms(), ports.receipts(), ports.rules(), virtualThreads),
+            new ReadMarkerHandler(
+                ports.delivery(), ports.rooms(), ports.receipts(), virtualThreads),
+            new TypingHandler(ports.delivery(), ports.rules()),
             new HistoryReader(ports, changes, virtualThreads),
             new PresenceSubscriptions(ports.presence(), guests),
             live,

@@ -1,5 +1,7 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.gateway.socket.ConnectionRateLimits;
+
 import io.kodama.core.gateway.ConnectionState.AwaitingHello;
 import io.kodama.core.gateway.ConnectionState.Closing;
 import io.kodama.core.gateway.ConnectionState.Identity;

@@ -1,6 +1,6 @@
 package io.kodama.feature.notifications;
 
-import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Member;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;

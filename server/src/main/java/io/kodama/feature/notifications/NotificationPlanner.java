@@ -1,7 +1,7 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.presence.Presence;
-import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.core.store.RoomHead;
 import io.kodama.feature.notifications.GracePeriodTracker.PendingRoom;
 import io.kodama.feature.notifications.store.EndedStreams;

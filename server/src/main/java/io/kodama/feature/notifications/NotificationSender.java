@@ -1,6 +1,6 @@
 package io.kodama.feature.notifications;
 
-import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.notifications.push.DisplayNames;
 import io.kodama.feature.notifications.push.PushNotification;

@@ -2,8 +2,8 @@ package io.kodama.feature.notifications;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.presence.Presence;
-import io.kodama.core.receipts.DeliveryReceipts;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.notifications.push.NotificationQueue;

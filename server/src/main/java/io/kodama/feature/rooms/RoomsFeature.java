@@ -69,11 +69,5 @@ public final class RoomsFeature implements Feature {
         new MemberRoutes(
             rooms, core.stores().profiles(), api.access(), memberships(api), administration));
     api.add(new RoomEventRoutes(rooms, api.access()));
-    api.add(
-        new ReaderRoutes(
-            new ReaderStore(core.database()),
-            core.stores().messages(),
-            core.stores().profiles(),
-            api.access()));
   }
 }

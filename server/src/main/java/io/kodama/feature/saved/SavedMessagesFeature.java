@@ -1,5 +1,7 @@
 package io.kodama.feature.saved;
 
+import io.kodama.feature.saved.reminders.Reminders;
+
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;

@@ -10,11 +10,8 @@ import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.api.LiveEventRoutes;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.MessageRoutes;
-import io.kodama.core.api.ReadStateRoutes;
-import io.kodama.core.api.ResponseRoutes;
 import io.kodama.core.api.SettingsUpdate;
 import io.kodama.core.api.SyncRoutes;
-import io.kodama.core.api.ThreadRoutes;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.docs.ApiSpecification;
 import io.kodama.docs.WireExamples;
@@ -43,6 +40,8 @@ import io.kodama.feature.moderation.ReportRoutes;
 import io.kodama.feature.notifications.DeviceRoutes;
 import io.kodama.feature.notifications.NotificationSettingsRoutes;
 import io.kodama.feature.notifications.email.EmailNotificationRoutes;
+import io.kodama.feature.polls.PollRoutes;
+import io.kodama.feature.readreceipts.ReadStateRoutes;
 import io.kodama.feature.rooms.MemberRoutes;
 import io.kodama.feature.rooms.RoomManagementRoutes;
 import io.kodama.feature.rooms.RoomRoutes;
@@ -62,6 +61,7 @@ import io.kodama.feature.signin.SignInCodeRoutes;
 import io.kodama.feature.signin.SingleSignOnRoutes;
 import io.kodama.feature.signin.TwoFactorRoutes;
 import io.kodama.feature.streams.StreamRoutes;
+import io.kodama.feature.threads.ThreadRoutes;
 import io.kodama.feature.users.UserRoutes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -162,7 +162,7 @@ class ApiWireExamplesTest {
           entry("banUser", BanRoutes.BanRequest.class),
           entry("reportMessage", ReportRoutes.ReportRequest.class),
           entry("updateReport", ReportRoutes.ReportUpdate.class),
-          entry("vote", ResponseRoutes.VoteRequest.class),
+          entry("vote", PollRoutes.VoteRequest.class),
           entry("createSignInCode", Reauthenticator.ProofFields.class),
           entry("getSignInCodeAccount", SignInCodeRoutes.CodeRequest.class),
           entry("signInByCode", SignInCodeRoutes.CodeRequest.class),

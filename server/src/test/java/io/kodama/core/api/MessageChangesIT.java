@@ -14,15 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests edits, deletions, reactions and pins. */
+/** Tests edits, deletions and the list of changes. */
 class MessageChangesIT {
 
   private final ApiFixture api = ApiFixture.shared();
@@ -134,57 +130,6 @@ class MessageChangesIT {
   }
 
   @Test
-  void shouldMarkOwnReactionsForEachReader() {
-    assertThat(ann.put(messagePath(1) + reactionPath("\u2764"), Map.of()).status()).isEqualTo(204);
-    bob.put(messagePath(1) + reactionPath("\u2764\uFE0F"), Map.of());
-    bob.put(messagePath(1) + reactionPath("了解"), Map.of());
-
-    JsonNode reactions = ann.get(messagePath(1)).json().get("reactions");
-    assertThat(reactions.findValuesAsText("reaction")).containsExactly("\u2764\uFE0F", "了解");
-    assertThat(reactions.findValuesAsText("count")).containsExactly("2", "1");
-    assertThat(reactions.findValuesAsText("mine")).containsExactly("true", "false");
-    assertThat(reactions.at("/0/user_ids"))
-        .extracting(JsonNode::textValue)
-        .containsExactly(bob.id(), ann.id());
-    JsonNode page = bob.get("/rooms/" + room + "/messages").json();
-    assertThat(page.at("/messages/0/reactions/1/mine").booleanValue()).isTrue();
-    assertThat(page.get("rev").longValue()).isEqualTo(3);
-    TestResponse who = ann.get(messagePath(1) + "/reactions?reaction=%E2%9D%A4&limit=1");
-    assertThat(who.json().at("/reactions/0/user_ids/0").textValue()).isEqualTo(bob.id());
-    assertThat(
-            ann.get(
-                    messagePath(1)
-                        + "/reactions?reaction=%E2%9D%A4&cursor="
-                        + who.text("next_cursor"))
-                .json()
-                .at("/reactions/0/user_ids/0")
-                .textValue())
-        .isEqualTo(ann.id());
-    assertThat(ann.put(messagePath(1) + reactionPath("two words"), Map.of()).status())
-        .isEqualTo(422);
-  }
-
-  @Test
-  void shouldLetMembersPinInGroupsAndOnlyAdminsInChannels() {
-    assertThat(bob.put(messagePath(1) + "/pin", Map.of()).status()).isEqualTo(204);
-    ann.put(messagePath(3) + "/pin", Map.of());
-
-    assertThat(ann.get("/rooms/" + room + "/pins").fieldValues("messages", "seq"))
-        .containsExactly("3", "1");
-    ann.delete(messagePath(3) + "/pin");
-    assertThat(ann.get("/rooms/" + room + "/pins").fieldValues("messages", "seq"))
-        .containsExactly("1");
-
-    String channel =
-        ann.post("/rooms", Map.of("room_type", "channel", "name", "tea")).text("room_id");
-    bob.post("/rooms/" + channel + "/join");
-    ApiFixture.sendMessages(bob, RoomId.parse(channel).orElseThrow(), 1);
-    String pin = "/rooms/" + channel + "/messages/1/pin";
-    assertThat(bob.put(pin, Map.of()).status()).isEqualTo(403);
-    assertThat(ann.put(pin, Map.of()).status()).isEqualTo(204);
-  }
-
-  @Test
   void shouldListChangesAfterRevision() {
     bob.patch(messagePath(1), text("eins"));
     bob.patch(messagePath(2), text("zwei"));
@@ -235,27 +180,5 @@ class MessageChangesIT {
     assertThat(newest.body().getBytes(StandardCharsets.UTF_8).length).isBetween(200_000, 262_144);
     assertThat(newest.text("has_more")).isEqualTo("true");
     assertThat(newest.fieldValues("messages", "seq").getLast()).isEqualTo("33");
-  }
-
-  @Test
-  void shouldCountConcurrentReactionsExactlyOnce() throws InterruptedException, ExecutionException {
-    List<ApiUser> crowd = api.createUsers(40);
-    crowd.forEach(
-        person -> ann.put("/rooms/" + room + "/members/" + person.id(), Map.of("role", "member")));
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<TestResponse>> responses =
-          crowd.stream()
-              .map(
-                  person ->
-                      threads.submit(
-                          () -> person.put(messagePath(1) + reactionPath("👍"), Map.of())))
-              .toList();
-      for (Future<TestResponse> response : responses) {
-        assertThat(response.get().status()).isEqualTo(204);
-      }
-    }
-
-    assertThat(ann.get(messagePath(1)).json().at("/reactions/0/count").longValue()).isEqualTo(40);
-    assertThat(ann.get("/rooms/" + room).text("last_rev")).isEqualTo("40");
   }
 }

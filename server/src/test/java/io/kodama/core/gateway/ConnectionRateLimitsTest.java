@@ -1,5 +1,7 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.gateway.socket.ConnectionRateLimits;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.protocol.ClientFrame;

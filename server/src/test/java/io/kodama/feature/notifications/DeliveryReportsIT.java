@@ -7,7 +7,7 @@ import io.kodama.app.SettingsCatalog;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
-import io.kodama.core.receipts.memory.MemoryDeliveryReceipts;
+import io.kodama.core.deliveryreceipts.memory.MemoryDeliveryReceipts;
 import io.kodama.feature.notifications.diagnostics.DeliveryReport;
 import io.kodama.feature.notifications.diagnostics.DeliveryReports;
 import io.kodama.feature.notifications.push.PushNotification;

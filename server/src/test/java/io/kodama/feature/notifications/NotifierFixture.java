@@ -3,10 +3,10 @@ package io.kodama.feature.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.core.deliveryreceipts.memory.MemoryDeliveryReceipts;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.core.presence.Presence.Status;
 import io.kodama.core.presence.memory.MemoryPresence;
-import io.kodama.core.receipts.memory.MemoryDeliveryReceipts;
 import io.kodama.core.room.PostgresRoomStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;

@@ -105,6 +105,7 @@ public class FanoutBenchmark {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -55,11 +55,12 @@ public final class ChangeBatch {
       Sql.combine(WRITE_MESSAGES, Sql.of("update_contents"), ReactionBatch.WRITE, COMMIT);
 
   // A batch runs the statements for votes and confirmations, those for other changes, or both.
-  private static final Sql READ_RESPONSES = Sql.combine(READ_MESSAGES, ResponseBatch.READ);
+  private static final Sql READ_RESPONSES =
+      Sql.combine(READ_MESSAGES, VoteAndConfirmationBatch.READ);
   private static final Sql WRITE_RESPONSES =
-      Sql.combine(ResponseBatch.WRITE, WRITE_MESSAGES, COMMIT);
-  private static final Sql READ_BOTH = Sql.combine(READ, ResponseBatch.READ);
-  private static final Sql WRITE_BOTH = Sql.combine(ResponseBatch.WRITE, WRITE);
+      Sql.combine(VoteAndConfirmationBatch.WRITE, WRITE_MESSAGES, COMMIT);
+  private static final Sql READ_BOTH = Sql.combine(READ, VoteAndConfirmationBatch.READ);
+  private static final Sql WRITE_BOTH = Sql.combine(VoteAndConfirmationBatch.WRITE, WRITE);
 
   private final Connection connection;
   private final @Nullable RemoteTier remote;
@@ -67,7 +68,7 @@ public final class ChangeBatch {
   private final Map<MessageRowKey, Message> messages = new HashMap<>();
   private final Map<RoomId, Integer> pins = new HashMap<>();
   private final MentionResolver mentionResolver;
-  private final ResponseBatch responses = new ResponseBatch();
+  private final VoteAndConfirmationBatch responses = new VoteAndConfirmationBatch();
   private final ReactionBatch reactions = new ReactionBatch();
   private final DeletedReplies deletedReplies = new DeletedReplies();
   private boolean onlyResponses;

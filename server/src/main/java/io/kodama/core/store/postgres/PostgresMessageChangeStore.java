@@ -93,13 +93,13 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
   public List<OwnReaction> listReactions(RoomId room, List<Message> messages) {
     return Stream.concat(
             listOnlyReactions(room, messages).stream(),
-            new ResponseReader(database).list(room, messages, true).stream())
+            new VoteAndConfirmationReader(database).list(room, messages, true).stream())
         .toList();
   }
 
   @Override
   public List<OwnReaction> listPublicResponses(RoomId room, List<Message> messages) {
-    return new ResponseReader(database).list(room, messages, false);
+    return new VoteAndConfirmationReader(database).list(room, messages, false);
   }
 
   private List<OwnReaction> listOnlyReactions(RoomId room, List<Message> messages) {
@@ -134,7 +134,7 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
 
   @Override
   public List<Message> withOwnReactions(UserId reader, List<Message> unmarked) {
-    List<Message> messages = new ResponseReader(database).markOwn(reader, unmarked);
+    List<Message> messages = new VoteAndConfirmationReader(database).markOwn(reader, unmarked);
     List<Message> reacted = filterWithReactions(messages);
     if (reacted.isEmpty()) {
       return messages;

@@ -1,6 +1,6 @@
 package io.kodama.feature.notifications.diagnostics;
 
-import io.kodama.core.receipts.DeliveryReceipts;
+import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.rest.TimedWaits;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessageStore;

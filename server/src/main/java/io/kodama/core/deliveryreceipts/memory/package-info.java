@@ -1,0 +1,5 @@
+/** Delivery receipts for a single process. */
+@NullMarked
+package io.kodama.core.deliveryreceipts.memory;
+
+import org.jspecify.annotations.NullMarked;

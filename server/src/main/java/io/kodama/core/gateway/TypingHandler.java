@@ -1,0 +1,24 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.delivery.Delivery;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.gateway.ConnectionState.Identity;
+import io.kodama.core.protocol.ClientFrame;
+import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.rules.SendingRules;
+import io.kodama.model.RoomId;
+
+/** Forwards typing indicators. They are ephemeral, so a failure to publish one is ignored. */
+record TypingHandler(Delivery delivery, SendingRules rules) {
+  /** Runs on the event loop. */
+  void typing(GatewayConnection connection, Identity identity, ClientFrame.Typing typing) {
+    RoomId room = typing.roomId().orElse(null);
+    if (room == null || !connection.isMember(room)) {
+      connection.reject(typing, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
+      return;
+    }
+    if (!rules.of(room).blocked()) {
+      delivery.publishSignal(new RoomSignal.Typing(room, identity.userId(), typing.isTyping()));
+    }
+  }
+}

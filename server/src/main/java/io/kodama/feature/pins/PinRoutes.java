@@ -1,0 +1,52 @@
+package io.kodama.feature.pins;
+
+import static io.kodama.core.rest.Permission.READ;
+import static io.kodama.core.rest.Permission.WRITE;
+
+import io.kodama.core.api.MessageChangeRoutes;
+import io.kodama.core.api.MessageChangeService;
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.BatchedList;
+import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Routes;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageFields;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import java.util.List;
+
+/** Pins and unpins messages, and lists the pinned messages of a room. */
+record PinRoutes(MessageChangeStore store, MessageChangeService changes, RoomAccess access)
+    implements Routes {
+  private static final String PATH = MessageChangeRoutes.MESSAGE_PATH + "/pin";
+
+  @Override
+  public List<Endpoint> endpoints() {
+    return List.of(
+        Endpoint.of("PUT", PATH, WRITE, request -> pin(request, true)),
+        Endpoint.of("DELETE", PATH, WRITE, request -> pin(request, false)),
+        Endpoint.of("GET", "/rooms/:room_id/pins", READ, this::listPins));
+  }
+
+  record PinnedMessagesResponse(BatchedList<Message> messages) {}
+
+  private ApiResponse pin(ApiRequest request, boolean pinned) {
+    changes.submit(
+        access.requireMember(request.roomInPath(), request.userId()),
+        request.seqInPath(),
+        new Change.Pin(pinned));
+    return ApiResponse.noContent();
+  }
+
+  private ApiResponse listPins(ApiRequest request) {
+    RoomId room = access.requireMember(request.roomInPath(), request.userId()).room().roomId();
+    BatchedList<Message> pinned =
+        new BatchedList<>(
+            store.readPinned(room, MessageFields.CLIENT),
+            batch -> store.withOwnReactions(request.userId(), batch));
+    return pinned.respond(new PinnedMessagesResponse(pinned));
+  }
+}

@@ -1,0 +1,12 @@
+package io.kodama.feature.polls;
+
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.Feature;
+
+/** Votes in polls, and confirmations of messages. */
+public record PollsFeature() implements Feature {
+  @Override
+  public void registerRoutes(ApiContext api) {
+    api.add(new PollRoutes(api.messageChanges(), api.access()));
+  }
+}

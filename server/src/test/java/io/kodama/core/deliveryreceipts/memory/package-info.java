@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.deliveryreceipts.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.core.receipts.memory;
-
-import org.jspecify.annotations.NullMarked;

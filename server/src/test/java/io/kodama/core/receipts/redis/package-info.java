@@ -1,4 +1,0 @@
-@NullMarked
-package io.kodama.core.receipts.redis;
-
-import org.jspecify.annotations.NullMarked;

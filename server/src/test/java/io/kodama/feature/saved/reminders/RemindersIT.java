@@ -1,0 +1,102 @@
+package io.kodama.feature.saved.reminders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
+import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.delivery.StateChange;
+import io.kodama.core.delivery.memory.MemoryDelivery;
+import io.kodama.core.protocol.Timestamps;
+import io.kodama.core.rules.SendingRuleStore;
+import io.kodama.core.rules.SendingRules;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.PooledQuery;
+import io.kodama.platform.db.Sql;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RemindersIT {
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final ApiUser ann = api.createUser();
+  private final RoomId room = api.createGroup(ann);
+  private final String later = Timestamps.format(Instant.now().plusSeconds(3_600));
+
+  private String save(int seq, Map<String, String> body) {
+    ApiFixture.sendMessages(ann, room, 1);
+    String path = "/saved/" + api.messages.readRange(room, seq, seq, 1).getFirst().messageId();
+    assertThat(ann.put(path, body).status()).isEqualTo(204);
+    return path;
+  }
+
+  private JsonNode firstSaved() {
+    return ann.get("/saved").json().at("/messages/0");
+  }
+
+  private PooledQuery sql(String text) {
+    return api.database.query(Sql.parse(text)).set("room_id", room);
+  }
+
+  @Test
+  void shouldSetKeepAndRemoveAReminder() {
+    String path = save(1, Map.of("remind_at", later));
+    assertThat(ann.put(path, Map.of()).status()).isEqualTo(204);
+    assertThat(ann.put(path, Map.of("remind_at", "2020-01-01T00:00:00Z")).status()).isEqualTo(422);
+    assertThat(firstSaved().path("remind_at").asText()).isEqualTo(later);
+
+    ann.put(path, Map.of("remind_at", ""));
+    assertThat(firstSaved().has("remind_at")).isFalse();
+  }
+
+  @Test
+  void shouldQueueOnePushAndKeepTheMessageSaved() {
+    assertThat(
+            ann.put(
+                    "/devices/phone/push",
+                    Map.of("kind", "fcm", "subscription", Map.of("token", "r" + ann.id())))
+                .status())
+        .isEqualTo(204);
+    String path = save(1, Map.of("remind_at", later));
+    save(2, Map.of("remind_at", later));
+    sql("UPDATE saved_messages SET remind_at = now() WHERE room_id = :room_id AND seq = 1")
+        .update();
+
+    List<Duration> delays = new ArrayList<>();
+    try (MemoryDelivery delivery = new MemoryDelivery("reminders")) {
+      delivery.open(api.deliveries);
+      SendingRules rules = new SendingRules(new SendingRuleStore(api.database));
+      Reminders reminders =
+          new Reminders(
+              api.database,
+              new RoomChangePublisher(delivery, rules),
+              InstantSource.system(),
+              delays::add);
+      reminders.runOnce();
+      reminders.runOnce();
+      await()
+          .until(
+              () ->
+                  api.deliveries
+                      .stateChangesOf(ann.userId())
+                      .contains(new StateChange(ann.userId(), StateChange.Topic.REMINDERS, null)));
+    }
+
+    List<Long> pushed =
+        sql("DELETE FROM direct_pushes WHERE room_id = :room_id RETURNING seq")
+            .all(row -> row.getLong(1));
+    assertThat(pushed).containsExactly(1L);
+    assertThat(delays).hasSize(1);
+    assertThat(firstSaved().has("remind_at")).isFalse();
+    assertThat(firstSaved().has("reminded_at")).isTrue();
+    ann.put(path, Map.of("remind_at", ""));
+    assertThat(firstSaved().has("reminded_at")).isFalse();
+  }
+}
