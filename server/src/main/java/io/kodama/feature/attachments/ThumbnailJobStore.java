@@ -1,6 +1,6 @@
 package io.kodama.feature.attachments;
 
-import io.kodama.core.store.postgres.AttachmentColumns;
+import io.kodama.core.store.postgres.columns.AttachmentColumns;
 import io.kodama.model.Attachment;
 import io.kodama.model.Attachment.Dimensions;
 import io.kodama.model.FileId;

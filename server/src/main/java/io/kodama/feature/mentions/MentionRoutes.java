@@ -8,7 +8,6 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageChangeStore;
-import io.kodama.core.store.postgres.MentionStore;
 import java.util.List;
 
 /** Lists the messages that mention the caller. */

@@ -3,7 +3,6 @@ package io.kodama.feature.mentions;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
-import io.kodama.core.store.postgres.MentionStore;
 
 /** The list of a user's mentions. */
 public record MentionsFeature(CoreServices core) implements Feature {

@@ -2,9 +2,9 @@ package io.kodama.feature.search;
 
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.MessageRange;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.MessageRange;
 import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.Message;

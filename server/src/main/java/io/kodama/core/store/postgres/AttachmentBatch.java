@@ -1,5 +1,6 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.postgres.columns.AttachmentColumns;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;

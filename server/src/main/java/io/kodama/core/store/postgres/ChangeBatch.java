@@ -10,6 +10,8 @@ import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
 import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.core.store.ReactionsJson;
+import io.kodama.core.store.postgres.columns.AttachmentColumns;
+import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;

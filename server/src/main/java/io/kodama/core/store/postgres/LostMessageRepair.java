@@ -4,6 +4,7 @@ import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.MessageRange;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.MessageText;

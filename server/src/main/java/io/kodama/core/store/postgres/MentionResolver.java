@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.MessageChangeRules;
+import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.model.Mention;
 import io.kodama.model.Mentions;
 import io.kodama.model.Message;

@@ -5,6 +5,8 @@ import io.kodama.core.store.AppendOutcome.Stored;
 import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.core.store.RoomTail;
+import io.kodama.core.store.postgres.columns.AttachmentColumns;
+import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param message null if the message is in the external store
  * @param toItem converts the message to the list's item
  */
-record MessageReference<T>(
+public record MessageReference<T>(
     MessagePosition position, @Nullable Message message, Function<Message, T> toItem) {
 
   /**
    * Reads a row in the format of {@link Rows#messageWithDetails}, which may contain only the
    * position.
    */
-  static <T> MessageReference<T> read(ResultSet row, int offset, Function<Message, T> toItem)
+  public static <T> MessageReference<T> read(ResultSet row, int offset, Function<Message, T> toItem)
       throws SQLException {
     MessagePosition position =
         new MessagePosition(new RoomId(row.getLong(1)), row.getLong(offset + 2));
@@ -37,14 +37,14 @@ record MessageReference<T>(
   }
 
   /** A row of a paginated list, with the cursor for the page after it. */
-  record Entry<T>(MessageReference<T> reference, String cursor) {}
+  public record Entry<T>(MessageReference<T> reference, String cursor) {}
 
   /**
    * Returns a page. The rows determine the next cursor, because their messages may no longer exist.
    *
    * @param rows up to {@code limit + 1} rows; the extra row indicates a next page
    */
-  static <T> Slice<T> slice(ChatDatabase database, List<Entry<T>> rows, int limit) {
+  public static <T> Slice<T> slice(ChatDatabase database, List<Entry<T>> rows, int limit) {
     return new Slice<>(
         resolve(
             database,
@@ -54,7 +54,7 @@ record MessageReference<T>(
   }
 
   /** Resolves references to items, in order. Omits those of a room that has just been deleted. */
-  static <T> List<T> resolve(
+  public static <T> List<T> resolve(
       ChatDatabase database, List<MessageReference<T>> references, MessageFields fields) {
     List<MessagePosition> remotePositions =
         references.stream()

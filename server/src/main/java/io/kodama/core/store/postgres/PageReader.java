@@ -2,9 +2,11 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
+import io.kodama.core.store.MessageRange;
+import io.kodama.core.store.MessageRange.Request;
+import io.kodama.core.store.MessageScanner;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.postgres.MessageRange.Request;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Database.Work;

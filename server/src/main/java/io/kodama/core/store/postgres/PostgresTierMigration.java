@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.MessageRange;
 import io.kodama.core.store.RemoteChunkReader;
 import io.kodama.core.store.TierMigration;
 import io.kodama.model.Message;

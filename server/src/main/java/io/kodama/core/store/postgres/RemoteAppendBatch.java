@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.postgres.columns.MessageColumnBinder;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;

@@ -4,6 +4,7 @@ import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.MessageRange;
 import io.kodama.core.store.RemoteMessageStore.ChangeEntry;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;

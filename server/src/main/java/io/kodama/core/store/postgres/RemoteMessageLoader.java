@@ -5,6 +5,7 @@ import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RemoteChunkReader;
 import io.kodama.core.store.RemoteMessageStore;
+import io.kodama.core.store.postgres.columns.MessageColumnBinder;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Query;

@@ -1,7 +1,8 @@
 package io.kodama.core.store.postgres;
 
+
 import io.kodama.core.store.MessagePosition;
-import io.kodama.core.store.postgres.MessageRange.Request;
+import io.kodama.core.store.MessageRange.Request;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;

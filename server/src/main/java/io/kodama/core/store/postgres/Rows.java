@@ -5,6 +5,7 @@ import io.kodama.core.store.ListedMessage;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.MessageSize;
 import io.kodama.core.store.Right;
+import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.PostsFrom;

@@ -2,10 +2,11 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.MessageRange;
+import io.kodama.core.store.MessageRange.Request;
 import io.kodama.core.store.RemoteChunkReader;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.postgres.MessageRange.Request;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;

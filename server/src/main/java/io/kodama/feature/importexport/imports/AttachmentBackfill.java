@@ -1,10 +1,10 @@
 package io.kodama.feature.importexport.imports;
 
 import io.kodama.core.store.postgres.AttachmentBatch;
-import io.kodama.core.store.postgres.AttachmentColumns;
 import io.kodama.core.store.postgres.ChangeBatch;
 import io.kodama.core.store.postgres.MessageRowKey;
 import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.store.postgres.columns.AttachmentColumns;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;

@@ -1,9 +1,9 @@
 package io.kodama.feature.notifications.store;
 
+import io.kodama.core.store.MessageRange.Request;
+import io.kodama.core.store.MessageScanner;
+import io.kodama.core.store.MessageScanner.Matches;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.MessageRange.Request;
-import io.kodama.core.store.postgres.MessageScanner;
-import io.kodama.core.store.postgres.MessageScanner.Matches;
 import io.kodama.core.store.postgres.TieredMessageReader;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
 import io.kodama.model.Message;

@@ -17,6 +17,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.feature.compliance.DataExportStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.compliance.RetentionStore.ExpiryResult;
+import io.kodama.feature.mentions.MentionStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;

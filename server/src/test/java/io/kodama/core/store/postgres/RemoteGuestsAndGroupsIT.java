@@ -10,6 +10,7 @@ import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.UserVisibility;
 import io.kodama.feature.groups.GroupStore;
+import io.kodama.feature.mentions.MentionStore;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Duration;

@@ -23,6 +23,7 @@ import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.feature.saved.SavedMessageStore.SaveResult;
 import io.kodama.feature.search.PostgresSearchStore;
 import io.kodama.feature.search.SearchStore;
+import io.kodama.feature.threads.ThreadStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;

@@ -1,4 +1,4 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store.postgres.columns;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -80,7 +80,7 @@ public final class AttachmentColumns {
     json.writeEndArray();
   }
 
-  static List<Attachment> read(@Nullable String text) {
+  public static List<Attachment> read(@Nullable String text) {
     if (text == null) {
       return List.of();
     }

@@ -1,4 +1,4 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store.postgres.columns;
 
 import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MessageExtrasJson;
@@ -38,7 +38,7 @@ public final class MessageDetailsCodec {
    * @param firstColumn the index of the column that shows whether the row exists; the other columns
    *     follow it
    */
-  static Message read(Message message, ResultSet row, int firstColumn) throws SQLException {
+  public static Message read(Message message, ResultSet row, int firstColumn) throws SQLException {
     Placement placement =
         new Placement(
             SqlValues.longOrNull(row, firstColumn + 5),
@@ -63,7 +63,7 @@ public final class MessageDetailsCodec {
   }
 
   /** Reads an array column. Returns an empty array for null. */
-  static Long[] readLongArray(ResultSet row, int column) throws SQLException {
+  public static Long[] readLongArray(ResultSet row, int column) throws SQLException {
     Array numbers = row.getArray(column);
     return numbers == null ? new Long[0] : (Long[]) numbers.getArray();
   }
@@ -95,7 +95,7 @@ public final class MessageDetailsCodec {
                             m.userId() == null ? ALL_MEMBERS : m.userId().value())));
   }
 
-  static @Nullable ThreadSummary decodeReplies(Long[] numbers) {
+  public static @Nullable ThreadSummary decodeReplies(Long[] numbers) {
     return numbers.length == 0
         ? null
         : new ThreadSummary(
@@ -106,7 +106,7 @@ public final class MessageDetailsCodec {
   }
 
   /** Returns the thread summary as an array literal, or null if there is none. */
-  static @Nullable String write(@Nullable ThreadSummary replies) {
+  public static @Nullable String write(@Nullable ThreadSummary replies) {
     return replies == null
         ? null
         : toArrayLiteral(

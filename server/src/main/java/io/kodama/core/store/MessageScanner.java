@@ -1,7 +1,6 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store;
 
-import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.postgres.MessageRange.Request;
+import io.kodama.core.store.MessageRange.Request;
 import io.kodama.model.Message;
 import io.kodama.platform.db.ReadBudget;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ public final class MessageScanner {
             .stream()
                 .filter(filter)
                 .limit(size - messages.size())
-                .map(Rows::charge)
+                .map(message -> ReadBudget.charge(message, MessageSize::of))
                 .forEach(messages::add);
         if (messages.size() < size && range.messages().size() == window.size()) {
           next.set(index, nextWindow(window, range));

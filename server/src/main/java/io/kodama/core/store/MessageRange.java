@@ -1,7 +1,5 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store;
 
-import io.kodama.core.store.MessagePosition;
-import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import java.util.ArrayList;
@@ -41,7 +39,7 @@ public record MessageRange(
       return new Request(room, after, upTo, Math.min(size, maxSize), isLast);
     }
 
-    static Request of(MessagePosition position) {
+    public static Request of(MessagePosition position) {
       return first(position.roomId(), Math.max(1, position.seq()) - 1, position.seq(), 1);
     }
   }
@@ -52,16 +50,16 @@ public record MessageRange(
   }
 
   /** Returns whether the room had reached at least this position. */
-  boolean hasReached(RoomHead known) {
+  public boolean hasReached(RoomHead known) {
     return head.seq() >= known.seq() && head.rev() >= known.rev();
   }
 
-  boolean isComplete() {
+  public boolean isComplete() {
     return messages.size() >= upTo - after;
   }
 
   /** Returns the positions without a message. */
-  List<MessagePosition> missingPositions() {
+  public List<MessagePosition> missingPositions() {
     Set<Long> present = messages.stream().map(Message::seq).collect(Collectors.toSet());
     return LongStream.rangeClosed(after + 1, upTo)
         .filter(seq -> !present.contains(seq))
@@ -70,7 +68,7 @@ public record MessageRange(
   }
 
   /** Returns this range with its gaps filled from the given messages. */
-  MessageRange fillGaps(Map<MessagePosition, Message> found) {
+  public MessageRange fillGaps(Map<MessagePosition, Message> found) {
     if (isComplete()) {
       return this;
     }

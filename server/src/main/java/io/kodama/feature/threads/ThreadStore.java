@@ -1,5 +1,9 @@
-package io.kodama.core.store.postgres;
+package io.kodama.feature.threads;
 
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.MessageReference;
+import io.kodama.core.store.postgres.MessageRowKey;
+import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.ThreadSummary;

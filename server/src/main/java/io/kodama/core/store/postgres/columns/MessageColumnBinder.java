@@ -1,4 +1,4 @@
-package io.kodama.core.store.postgres;
+package io.kodama.core.store.postgres.columns;
 
 import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MemberReaction;
@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Binds messages to a statement as one array per column. */
-final class MessageColumnBinder {
+public final class MessageColumnBinder {
 
   private MessageColumnBinder() {}
 
   /** Binds the columns of {@code messages}. */
-  static void bind(Query statement, List<Message> messages) {
+  public static void bind(Query statement, List<Message> messages) {
     statement.setLongs("room_ids", messages, message -> message.roomId().value());
     statement.setLongs("seqs", messages, Message::seq);
     statement.setLongs("message_ids", messages, message -> message.messageId().value());
@@ -32,7 +32,7 @@ final class MessageColumnBinder {
    * Binds the columns of {@code message_changes} that are not retained when a message moves to the
    * external store.
    */
-  static void bindDetails(Query statement, List<Message> messages) {
+  public static void bindDetails(Query statement, List<Message> messages) {
     statement.setLongs("room_ids", messages, message -> message.roomId().value());
     statement.setLongs("seqs", messages, Message::seq);
     statement.setLongs("revs", messages, message -> message.revision().rev());
@@ -50,7 +50,8 @@ final class MessageColumnBinder {
   private record Row(MessagePosition position, MemberReaction reaction) {}
 
   /** Binds the columns of {@code reactions}. */
-  static void bindReactions(Query statement, Map<MessagePosition, List<MemberReaction>> reactions) {
+  public static void bindReactions(
+      Query statement, Map<MessagePosition, List<MemberReaction>> reactions) {
     List<Row> rows = new ArrayList<>();
     reactions.forEach(
         (position, all) -> all.forEach(reaction -> rows.add(new Row(position, reaction))));

@@ -1,6 +1,8 @@
-package io.kodama.core.store.postgres;
+package io.kodama.feature.mentions;
 
 import io.kodama.core.store.ListedMessage;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.MessageReference;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.ReadBudget;
