@@ -151,6 +151,16 @@ class ArchitectureTest {
                 && to.getPackageName().equals(BASE + "core.store.postgres"));
   }
 
+  /** Features use {@code StoredMessages}, which works with either message store. */
+  @Test
+  void shouldHideTheExternalMessageStoreFromFeatures() {
+    assertNoDependency(
+        (from, to) ->
+            layer(from).equals("feature")
+                && module(to).equals("core.store")
+                && outermost(to).getSimpleName().matches(".*(Remote|Tier|Cassandra).*"));
+  }
+
   @Test
   void shouldHaveOneEntryClassPerFeature() {
     Set<String> features =

@@ -4,7 +4,6 @@ import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.Message;
 import io.kodama.model.UserId;
@@ -55,18 +54,16 @@ record RoomListReader(ChatDatabase database) {
 
   /** Adds the newest messages that are in the external store. */
   private List<ActiveRoom> withRemote(List<ActiveRoom> rooms) {
-    RemoteTier remote = database.remote();
     List<MessagePosition> positions =
-        remote == null
-            ? List.of()
-            : rooms.stream()
-                .filter(ActiveRoom::lacksMessage)
-                .map(ActiveRoom::lastMessagePosition)
-                .toList();
-    if (remote == null || positions.isEmpty()) {
+        rooms.stream()
+            .filter(ActiveRoom::lacksMessage)
+            .map(ActiveRoom::lastMessagePosition)
+            .toList();
+    if (positions.isEmpty()) {
       return rooms;
     }
-    Map<MessagePosition, Message> messages = remote.reader(MessageFields.CLIENT).readAt(positions);
+    Map<MessagePosition, Message> messages =
+        database.messages().readAt(positions, MessageFields.CLIENT);
     return rooms.stream().map(room -> room.withLastMessage(messages)).toList();
   }
 

@@ -41,10 +41,7 @@ SELECT user_id, seq IS NOT NULL FROM found
 -- Newest message first. :before_seq and :before_file come from the last row of the previous page, or are the maximum
 -- values.
 SELECT {file}, f.seq, f.user_id, m.accepted_at FROM files f
-CROSS JOIN LATERAL (
-  SELECT accepted_at FROM messages WHERE room_id = f.room_id AND seq = f.seq
-  UNION ALL
-  SELECT sent_at FROM message_changes WHERE room_id = f.room_id AND seq = f.seq AND sent_at IS NOT NULL LIMIT 1) m
+CROSS JOIN LATERAL ({file_sent_at}) m
 WHERE f.room_id = :room_id AND f.seq IS NOT NULL AND (f.seq, f.file_id) < (:before_seq, :before_file)
 ORDER BY f.seq DESC, f.file_id DESC LIMIT :limit
 

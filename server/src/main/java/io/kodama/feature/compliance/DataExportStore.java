@@ -1,13 +1,11 @@
 package io.kodama.feature.compliance;
 
+import io.kodama.core.store.Chunk;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
-import io.kodama.core.store.MessageFields;
-import io.kodama.core.store.MessagePosition;
-import io.kodama.core.store.MessageRange;
+import io.kodama.core.store.Range;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
-import io.kodama.core.store.postgres.TieredMessageReader;
+import io.kodama.core.store.postgres.StoredMessages.UserReaction;
 import io.kodama.core.store.postgres.columns.AttachmentColumns;
 import io.kodama.feature.compliance.LegalHoldStore.LegalHold;
 import io.kodama.model.Attachment;
@@ -23,8 +21,6 @@ import io.kodama.platform.db.SqlValues;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
@@ -42,8 +38,6 @@ public record DataExportStore(ChatDatabase database) {
 
   private static final Sql FIND_USER_EMAIL = Sql.of("find_user_email");
   private static final Sql LIST_USER_MEMBERSHIPS = Sql.of("list_user_memberships");
-  private static final Sql LIST_MESSAGES_FOR_EXPORT = Sql.of("list_messages_for_export");
-  private static final Sql LIST_USER_REACTIONS = Sql.of("list_user_reactions");
   private static final Sql LIST_USER_RESPONSES = Sql.of("list_user_responses");
   private static final Sql LIST_ROOM_AUTHORS = Sql.of("list_room_authors");
   private static final Sql FIND_HELD_USER = Sql.of("find_held_user");
@@ -89,78 +83,12 @@ public record DataExportStore(ChatDatabase database) {
    * @param author the author to filter by; null for all
    */
   public Chunk<Message> listMessages(Room room, @Nullable UserId author, long from) {
-    return ReadBudget.fit(CHUNK_SIZE, size -> readMessages(room, author, from, size));
-  }
-
-  private Chunk<Message> readMessages(Room room, @Nullable UserId author, long from, int size) {
-    RemoteTier remote = database.remote();
-    if (remote != null) {
-      return readMessages(remote.reader(), room, author, from, size);
-    }
-    long upTo = from + SCAN_WINDOW;
-    List<Message> found =
-        database
-            .query(LIST_MESSAGES_FOR_EXPORT)
-            .set("room_id", room.roomId())
-            .set("after", from)
-            .set("up_to", upTo)
-            .setOrNull("user_id", author == null ? null : author.value())
-            .set("limit", size)
-            .all(Rows::messageWithDetails);
-    long reached = found.size() == size ? found.getLast().seq() : upTo;
-    return new Chunk<>(found, reached < room.lastSeq() ? reached : null);
-  }
-
-  private static Chunk<Message> readMessages(
-      TieredMessageReader reader, Room room, @Nullable UserId author, long from, int size) {
-    MessageRange range =
-        reader
-            .read(List.of(MessageRange.Request.first(room.roomId(), from, room.lastSeq(), size)))
-            .getFirst();
-    List<Message> found =
-        range.messages().stream()
-            .filter(message -> !message.isDeleted())
-            .filter(message -> author == null || message.userId().equals(author))
-            .toList();
-    return new Chunk<>(found, range.messages().size() == size ? range.upTo() : null);
+    return database.messages().scan(new Range(room.roomId(), from, room.lastSeq()), author);
   }
 
   /** Returns a user's reactions in a room. */
   public Chunk<UserReaction> listReactions(Room room, UserId user, long from) {
-    RemoteTier remote = database.remote();
-    if (remote != null) {
-      return listReactions(remote, room, user, from);
-    }
-    long upTo = from + SCAN_WINDOW;
-    List<UserReaction> found =
-        database
-            .query(LIST_USER_REACTIONS)
-            .set("room_id", room.roomId())
-            .set("after", from)
-            .set("up_to", upTo)
-            .set("user_id", user)
-            .all(row -> new UserReaction(row.getLong(1), row.getString(2)));
-    return new Chunk<>(found, upTo < room.lastSeq() ? upTo : null);
-  }
-
-  private static Chunk<UserReaction> listReactions(
-      RemoteTier remote, Room room, UserId user, long from) {
-    Chunk<Message> chunk =
-        readMessages(remote.reader(MessageFields.METADATA), room, null, from, CHUNK_SIZE);
-    List<MessagePosition> positions =
-        chunk.items().stream()
-            .filter(message -> !message.revision().reactions().isEmpty())
-            .map(MessagePosition::of)
-            .toList();
-    List<UserReaction> found = new ArrayList<>();
-    remote
-        .reactions()
-        .findByUser(user, positions)
-        .forEach(
-            (position, all) ->
-                all.forEach(reaction -> found.add(new UserReaction(position.seq(), reaction))));
-    found.sort(Comparator.comparingLong(UserReaction::seq).thenComparing(UserReaction::reaction));
-    return new Chunk<>(found, chunk.next());
+    return database.messages().scanReactions(new Range(room.roomId(), from, room.lastSeq()), user);
   }
 
   /**
@@ -256,13 +184,6 @@ public record DataExportStore(ChatDatabase database) {
   }
 
   /**
-   * A part of a list.
-   *
-   * @param next the cursor of the next chunk; null for the last chunk
-   */
-  public record Chunk<T>(List<T> items, @Nullable Long next) {}
-
-  /**
    * A room membership.
    *
    * @param leftAt null if the user is still a member
@@ -274,8 +195,6 @@ public record DataExportStore(ChatDatabase database) {
       Role role,
       Instant joinedAt,
       @Nullable Instant leftAt) {}
-
-  public record UserReaction(long seq, String reaction) {}
 
   public record Author(
       UserId userId, String username, String displayName, @Nullable String email) {}

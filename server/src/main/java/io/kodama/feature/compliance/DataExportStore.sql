@@ -9,22 +9,6 @@ FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 LEFT JOIN former_room_names f ON f.room_id = m.room_id AND f.user_id = m.user_id AND f.left_at = m.left_at
 WHERE m.user_id = :user_id ORDER BY m.room_id
 
--- name: list_messages_for_export
--- One user's messages, or all messages for null, in a range of a room, excluding deleted ones. Adding zero stops the
--- planner from collecting all of the user's messages for each range.
-SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}
-FROM (
-  SELECT * FROM messages
-  WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND message_type <> 'deleted'
-    AND (:user_id::bigint IS NULL OR user_id + 0 = :user_id)
-  ORDER BY seq LIMIT :limit) m
-LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
-ORDER BY m.seq
-
--- name: list_user_reactions
-SELECT seq, reaction FROM reactions
-WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND user_id = :user_id AND is_on ORDER BY seq, reaction
-
 -- name: list_user_responses
 -- Excludes anonymous votes. The details of a poll stay in this database when its message moves to the external store.
 SELECT r.seq, r.kind, r.choices FROM message_responses r

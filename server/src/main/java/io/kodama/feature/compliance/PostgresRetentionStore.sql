@@ -1,11 +1,8 @@
--- name: find_room_expiry
+-- name: lock_room_expiry
 -- The last expired seq and the retention period in days; 0 means forever. :days is the default for rooms without their
 -- own period.
 SELECT r.expired_seq, coalesce(t.days, :days::integer) FROM rooms r LEFT JOIN room_retention t ON t.room_id = r.room_id
-WHERE r.room_id = :room_id
-
--- name: update_oldest_at
-UPDATE rooms SET oldest_at = :oldest_at WHERE room_id = :room_id AND oldest_at IS DISTINCT FROM :oldest_at
+WHERE r.room_id = :room_id FOR NO KEY UPDATE OF r
 
 -- name: find_retention_days
 SELECT days FROM room_retention WHERE room_id = :room_id
@@ -18,8 +15,7 @@ ON CONFLICT (room_id) DO UPDATE SET days = excluded.days
 DELETE FROM room_retention WHERE room_id = :room_id
 
 -- name: list_overdue_rooms
--- Rooms whose oldest message has expired, with the time of expiry, longest overdue first. If that message is in the
--- external store (V39), the room's row has its timestamp.
+-- Rooms whose oldest message has expired, with the time of expiry, longest overdue first.
 SELECT r.room_id, oldest.accepted_at + r.days * interval '24 hours' AS since
 FROM (
   SELECT r.room_id, r.expired_seq, r.oldest_at, t.days FROM room_retention t JOIN rooms r ON r.room_id = t.room_id WHERE t.days > 0
@@ -27,9 +23,7 @@ FROM (
   SELECT r.room_id, r.expired_seq, r.oldest_at, :days::integer FROM rooms r
   WHERE :days > 0 AND r.last_seq > r.expired_seq AND NOT EXISTS (SELECT FROM room_retention t WHERE t.room_id = r.room_id)
 ) r
-CROSS JOIN LATERAL (
-  SELECT coalesce((SELECT accepted_at FROM messages WHERE room_id = r.room_id AND seq = r.expired_seq + 1), r.oldest_at)
-    AS accepted_at) oldest
+CROSS JOIN LATERAL (SELECT {oldest_message_at} AS accepted_at) oldest
 WHERE oldest.accepted_at < :now::timestamptz - r.days * interval '24 hours'
 ORDER BY since LIMIT :limit
 
@@ -37,19 +31,10 @@ ORDER BY since LIMIT :limit
 -- One lock for all rooms, held until the transaction ends. Returns false if another server has it.
 SELECT pg_try_advisory_xact_lock(7205759403792793622)
 
--- name: list_oldest_messages
--- The oldest remaining messages of a room, and whether each has expired.
-SELECT m.seq, m.user_id, m.message_type = 'deleted', r.days > 0 AND m.accepted_at < :now::timestamptz - r.days * interval '24 hours'
-FROM (
-  SELECT r.room_id, r.expired_seq, coalesce(t.days, :days::integer) AS days
-  FROM rooms r LEFT JOIN room_retention t ON t.room_id = r.room_id WHERE r.room_id = :room_id
-) r
-CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND seq > r.expired_seq ORDER BY seq LIMIT :limit) m
-ORDER BY m.seq
-
 -- name: advance_expired_seq
--- Also removes the expired messages from users' saved messages.
+-- Also removes the expired messages from users' saved messages. :oldest_at is the time of the first remaining message.
 WITH saved_gone AS (
   DELETE FROM saved_messages USING (SELECT expired_seq FROM rooms WHERE room_id = :room_id) r
   WHERE room_id = :room_id AND seq > r.expired_seq AND seq <= :seq)
-UPDATE rooms SET expired_seq = :seq WHERE room_id = :room_id AND expired_seq < :seq
+UPDATE rooms SET expired_seq = :seq, oldest_at = :oldest_at
+WHERE room_id = :room_id AND (expired_seq < :seq OR oldest_at IS DISTINCT FROM :oldest_at)

@@ -1,8 +1,8 @@
 package io.kodama.feature.compliance;
 
 import io.kodama.core.rest.ApiJson;
+import io.kodama.core.store.Chunk;
 import io.kodama.feature.attachments.AttachmentServices;
-import io.kodama.feature.compliance.DataExportStore.Chunk;
 import io.kodama.model.Attachment;
 import io.kodama.model.Message;
 import io.kodama.platform.blob.Blob;

@@ -2,6 +2,7 @@ package io.kodama.feature.notifications;
 
 import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.presence.Presence;
+import io.kodama.core.store.Range;
 import io.kodama.core.store.RoomHead;
 import io.kodama.feature.notifications.GracePeriodTracker.PendingRoom;
 import io.kodama.feature.notifications.store.EndedStreams;
@@ -12,7 +13,6 @@ import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Candidate;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Edits;
 import io.kodama.feature.notifications.store.PendingNotificationStore.PendingNotification;
-import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;

@@ -1,6 +1,7 @@
 package io.kodama.feature.notifications;
 
 import io.kodama.core.deliveryreceipts.DeliveryReceipts;
+import io.kodama.core.store.Range;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.notifications.push.DisplayNames;
 import io.kodama.feature.notifications.push.PushNotification;
@@ -10,7 +11,6 @@ import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.feature.notifications.store.PendingNotificationStore.LeaseResult;
 import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
-import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
 import io.kodama.feature.notifications.store.PushLog;
 import io.kodama.feature.notifications.store.PushResult;
 import io.kodama.model.Message;

@@ -1,12 +1,9 @@
 package io.kodama.feature.saved;
 
-import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.MessageRowKey;
-import io.kodama.core.store.postgres.RemoteMessageLocator;
-import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.store.postgres.StoredMessages;
 import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database.Work;
@@ -19,7 +16,6 @@ import io.kodama.platform.db.UnknownCursorException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 public record SavedMessageStore(ChatDatabase database) {
 
   static final Sql ERASE_USER = Sql.of("erase_user");
-
   private static final Sql SAVE = Sql.of("save_message");
   private static final Sql DELETE_SAVED_MESSAGE = Sql.of("delete_saved_message");
   private static final Sql LIST_SAVED_MESSAGES = Sql.of("list_saved_messages");
@@ -56,29 +51,11 @@ public record SavedMessageStore(ChatDatabase database) {
                 .set("remind_at", remindAt)
                 .one(row -> row.getBoolean(1) ? SaveResult.DELETED : SaveResult.DONE)
                 .orElse(SaveResult.NO_MESSAGE);
-    Optional<MessagePosition> position = findRemotePosition(user, message);
-    RemoteTier remote = database.remoteInTransaction();
-    if (remote == null || position.isEmpty()) {
-      return database.autocommit("save message " + message, save);
-    }
-    return database.transact(
-        "save message " + message,
-        connection -> {
-          remote.loader().ensureLocal(connection, List.of(MessageRowKey.of(position.get())));
-          return save.run(connection);
-        });
-  }
-
-  /**
-   * Finds the position of a message that may be in the external store. Returns empty if there is no
-   * such store.
-   */
-  private Optional<MessagePosition> findRemotePosition(UserId user, MessageId message) {
-    RemoteTier remote = database.remote();
-    return remote == null
-        ? Optional.empty()
-        : new RemoteMessageLocator(database, remote.reader(MessageFields.METADATA))
-            .find(user, message);
+    StoredMessages messages = database.messages();
+    return messages
+        .locate(user, message)
+        .map(position -> messages.withLocal(position, "save message " + message, save))
+        .orElse(SaveResult.NO_MESSAGE);
   }
 
   /**
@@ -86,13 +63,16 @@ public record SavedMessageStore(ChatDatabase database) {
    * user.
    */
   public boolean remove(UserId user, MessageId message) {
-    boolean isLocal =
-        database
-            .query(DELETE_SAVED_MESSAGE)
-            .set("user_id", user)
-            .set("message_id", message)
-            .exists();
-    return isLocal || findRemotePosition(user, message).isPresent();
+    Optional<MessagePosition> found = database.messages().locate(user, message);
+    found.ifPresent(
+        position ->
+            database
+                .query(DELETE_SAVED_MESSAGE)
+                .set("user_id", user)
+                .set("room_id", position.roomId())
+                .set("seq", position.seq())
+                .update());
+    return found.isPresent();
   }
 
   /**

@@ -14,15 +14,7 @@ WITH wanted AS (
 SELECT deleted FROM wanted
 
 -- name: delete_saved_message
--- Returns the message's seq, or no row if the user may not see it.
-WITH wanted AS (
-  SELECT m.room_id, m.seq FROM messages m
-  JOIN room_members p ON p.room_id = m.room_id AND p.user_id = :user_id AND p.left_at IS NULL
-  WHERE m.message_id = :message_id
-), gone AS (
-  DELETE FROM saved_messages s USING wanted w WHERE s.room_id = w.room_id AND s.seq = w.seq AND s.user_id = :user_id
-)
-SELECT seq FROM wanted
+DELETE FROM saved_messages WHERE room_id = :room_id AND seq = :seq AND user_id = :user_id
 
 -- name: list_saved_messages
 -- Most recently saved first. :before is the last number of the previous page, or the maximum value.

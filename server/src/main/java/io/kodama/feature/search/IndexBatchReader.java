@@ -1,7 +1,7 @@
 package io.kodama.feature.search;
 
+import io.kodama.core.store.Range;
 import io.kodama.core.store.RoomHead;
-import io.kodama.feature.search.SearchStore.Range;
 import io.kodama.feature.search.index.IndexCheckpoints.Checkpoint;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;

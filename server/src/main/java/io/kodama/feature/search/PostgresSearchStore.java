@@ -2,11 +2,9 @@ package io.kodama.feature.search;
 
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
-import io.kodama.core.store.MessageRange;
+import io.kodama.core.store.Range;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.RemoteTier;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -14,7 +12,6 @@ import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.runtime.ChangeSignal;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The PostgreSQL implementation of {@link SearchStore}. */
@@ -34,16 +30,9 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
   private static final Sql CONFIRM_REBUILD = Sql.of("confirm_rebuild");
   private static final Sql FIND_CONFIRMATION = Sql.of("find_rebuild_confirmation");
   private static final Sql LIST_ACTIVE_ROOMS = Sql.of("list_active_rooms");
-  private static final Sql LIST_NEW_MESSAGES = Sql.of("list_new_messages");
-  private static final Sql LIST_CHANGED_MESSAGES = Sql.of("list_changed_messages");
   private static final Sql LIST_SEARCHABLE_ROOMS = Sql.of("list_searchable_rooms");
   private static final Sql FIND_USERS_BY_NAME = Sql.of("find_users_by_name");
-  private static final Sql FIND_VISIBLE_MESSAGES = Sql.of("find_visible_messages");
-
   private static final Sql FILTER_MEMBER_ROOMS = Sql.of("filter_member_rooms");
-
-  /** Must match the limit in the SQL statements. */
-  private static final int MAX_MESSAGES_PER_RANGE = 10_000;
 
   @Override
   public ChangeSignal changes() {
@@ -111,60 +100,12 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
 
   @Override
   public List<Message> readMessages(Collection<Range> ranges) {
-    RemoteTier remote = database.remote();
-    return remote == null ? read(LIST_NEW_MESSAGES, ranges) : read(remote, ranges);
-  }
-
-  private static List<Message> read(RemoteTier remote, Collection<Range> ranges) {
-    List<MessageRange.Request> parts =
-        ranges.stream()
-            .map(
-                range ->
-                    MessageRange.Request.first(
-                        range.roomId(), range.after(), range.upTo(), MAX_MESSAGES_PER_RANGE))
-            .toList();
-    return remote.reader(MessageFields.CLIENT).read(parts).stream()
-        .flatMap(part -> part.messages().stream())
-        .toList();
+    return database.messages().read(ranges, MessageFields.CLIENT);
   }
 
   @Override
   public List<Message> readChanges(Collection<Range> ranges) {
-    List<Message> local = read(LIST_CHANGED_MESSAGES, ranges);
-    RemoteTier remote = database.remote();
-    if (remote == null || ranges.isEmpty()) {
-      return local;
-    }
-    Map<RoomId, Long> remoteRevs =
-        remote.changes().lastRemoteRev(ranges.stream().map(Range::roomId).toList());
-    Set<RoomId> roomsWithRemoteChanges =
-        ranges.stream()
-            .filter(one -> remoteRevs.getOrDefault(one.roomId(), 0L) > one.after())
-            .map(Range::roomId)
-            .collect(Collectors.toSet());
-    List<Message> all = new ArrayList<>(local);
-    all.removeIf(message -> roomsWithRemoteChanges.contains(message.roomId()));
-    ranges.stream()
-        .filter(one -> roomsWithRemoteChanges.contains(one.roomId()))
-        .forEach(
-            one ->
-                all.addAll(
-                    remote
-                        .changes()
-                        .listChangesBetween(
-                            one.roomId(), one.after(), one.upTo(), MAX_MESSAGES_PER_RANGE)));
-    return all;
-  }
-
-  private List<Message> read(Sql sql, Collection<Range> ranges) {
-    return ranges.isEmpty()
-        ? List.of()
-        : database
-            .query(sql)
-            .setLongs("room_ids", ranges, range -> range.roomId().value())
-            .setLongs("after", ranges, Range::after)
-            .setLongs("up_to", ranges, Range::upTo)
-            .all(Rows::messageWithDetails);
+    return database.messages().readChanged(ranges);
   }
 
   @Override
@@ -200,22 +141,9 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
 
   @Override
   public List<Message> findVisible(UserId reader, List<MessagePosition> positions) {
-    RemoteTier remote = database.remote();
-    if (remote != null && !positions.isEmpty()) {
-      return findVisible(remote, reader, positions);
+    if (positions.isEmpty()) {
+      return List.of();
     }
-    return positions.isEmpty()
-        ? List.of()
-        : database
-            .query(FIND_VISIBLE_MESSAGES)
-            .set("reader", reader)
-            .setLongs("room_ids", positions, position -> position.roomId().value())
-            .setLongs("seqs", positions, MessagePosition::seq)
-            .all(Rows::messageWithDetails);
-  }
-
-  private List<Message> findVisible(
-      RemoteTier remote, UserId reader, List<MessagePosition> positions) {
     Set<RoomId> rooms =
         Set.copyOf(
             database
@@ -223,11 +151,10 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
                 .set("user_id", reader)
                 .setLongs("room_ids", positions, position -> position.roomId().value())
                 .all(row -> new RoomId(row.getLong(1))));
+    List<MessagePosition> visible =
+        positions.stream().filter(position -> rooms.contains(position.roomId())).toList();
     Map<MessagePosition, Message> messages =
-        remote
-            .reader(MessageFields.CLIENT)
-            .readAt(
-                positions.stream().filter(position -> rooms.contains(position.roomId())).toList());
+        database.messages().readAt(visible, MessageFields.CLIENT);
     return positions.stream().map(messages::get).filter(Objects::nonNull).toList();
   }
 }

@@ -28,19 +28,6 @@ SELECT r.room_id, r.last_seq, r.last_rev, s.mark
 FROM (SELECT pg_snapshot_xmin(pg_current_snapshot())::text AS mark) s
 LEFT JOIN rooms r ON :mark::text IS NULL OR age(r.xmin) <= age(:mark::xid8::xid)
 
--- name: list_new_messages
-SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
-FROM unnest(:room_ids::bigint[], :after::bigint[], :up_to::bigint[]) AS d (room_id, after, up_to)
-CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq > d.after AND seq <= d.up_to ORDER BY seq LIMIT 10000) m
-LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = d.room_id AND seq = m.seq LIMIT 1) c ON true
-
--- name: list_changed_messages
-SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
-FROM unnest(:room_ids::bigint[], :after::bigint[], :up_to::bigint[]) AS d (room_id, after, up_to)
-CROSS JOIN LATERAL (
-  SELECT * FROM message_changes WHERE room_id = d.room_id AND rev > d.after AND rev <= d.up_to ORDER BY rev LIMIT 10000) c
-CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq = c.seq LIMIT 1) m
-
 -- name: list_searchable_rooms
 SELECT r.room_id, coalesce(r.name, u.display_name, others.names, '')
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
@@ -58,12 +45,3 @@ WHERE m.user_id = :user_id AND m.left_at IS NULL
 SELECT user_id, strpos(search_key, E'\n' || :name || E'\n') > 0 OR username_key = :name
 FROM users u WHERE name_parts(search_key) @> name_parts(:name) AND strpos(search_key, :name) > 0
   AND ({user_visible} OR {user_is_author}) LIMIT 1000
-
--- name: find_visible_messages
-SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
-FROM unnest(:room_ids::bigint[], :seqs::bigint[]) WITH ORDINALITY AS d (room_id, seq, place)
-CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
-CROSS JOIN LATERAL (
-  SELECT FROM room_members WHERE room_id = d.room_id AND user_id = :reader AND left_at IS NULL LIMIT 1) member
-LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) c ON true
-ORDER BY d.place

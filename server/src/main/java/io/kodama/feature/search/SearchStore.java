@@ -1,6 +1,7 @@
 package io.kodama.feature.search;
 
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.Range;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -40,14 +41,6 @@ public interface SearchStore {
    * @param watermark null for all rooms
    */
   ActiveRooms findActiveRooms(@Nullable String watermark);
-
-  /**
-   * A range of messages or changes in a room.
-   *
-   * @param after the exclusive lower bound
-   * @param upTo the inclusive upper bound
-   */
-  record Range(RoomId roomId, long after, long upTo) {}
 
   /** Returns the current state of the messages in ranges of {@code seq}. */
   List<Message> readMessages(Collection<Range> ranges);

@@ -3,6 +3,5 @@ SELECT room_id, seq FROM message_changes WHERE extras -> 'streaming' IS NOT NULL
 
 -- name: count_open_streams
 -- Those of all bots, and those of one.
-SELECT count(*), count(*) FILTER (
-  WHERE coalesce(c.sent_by, (SELECT user_id FROM messages WHERE room_id = c.room_id AND seq = c.seq)) = :user_id)
+SELECT count(*), count(*) FILTER (WHERE {message_author} = :user_id)
 FROM message_changes c WHERE extras -> 'streaming' IS NOT NULL

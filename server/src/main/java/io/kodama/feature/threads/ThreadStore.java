@@ -1,9 +1,8 @@
 package io.kodama.feature.threads;
 
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.MessageReference;
-import io.kodama.core.store.postgres.MessageRowKey;
-import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.ThreadSummary;
@@ -149,22 +148,12 @@ public record ThreadStore(ChatDatabase database) {
   }
 
   /**
-   * Runs a statement. If it finds no message, brings the message in from the external store and
-   * runs it again.
+   * Runs a statement that returns whether it found the message. The first attempt needs no lock.
    */
   private boolean runWithLocalMessage(
       RoomId room, long seq, String operation, Work<Boolean> statement) {
-    boolean isDone = database.autocommit(operation, statement);
-    RemoteTier remote = isDone ? null : database.remoteInTransaction();
-    if (remote == null) {
-      return isDone;
-    }
-    return database.transact(
-        operation,
-        connection -> {
-          remote.loader().ensureLocal(connection, List.of(new MessageRowKey(room, seq)));
-          return statement.run(connection);
-        });
+    return database.autocommit(operation, statement)
+        || database.messages().withLocal(new MessagePosition(room, seq), operation, statement);
   }
 
   /**

@@ -5,22 +5,17 @@ import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
-import io.kodama.core.store.MessageFields;
-import io.kodama.core.store.MessageRange;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
-import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.AccountDeactivation;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -44,13 +39,7 @@ public record UserAdminStore(ChatDatabase database) {
   private static final Sql FIND_EMAIL_STATUSES = Sql.of("find_email_statuses");
   private static final Sql LOCK_USER_DETAILS = Sql.of("lock_user_details");
   private static final Sql UPDATE_USER = Sql.of("update_user");
-
   private static final Sql LOCK_USER = Sql.of("lock_user");
-
-  /** Small enough that each transaction takes only tens of milliseconds. */
-  private static final int DELETE_BATCH_SIZE = 500;
-
-  private static final int SCAN_BATCH_SIZE = 1_000;
 
   /**
    * Lists users whose name or email address contains a text, ignoring case, newest first. Bots are
@@ -162,7 +151,7 @@ public record UserAdminStore(ChatDatabase database) {
           if (admins.equals(List.of(user))) {
             return new DeleteResult.LastAdmin();
           }
-          UserErasure deletion = new UserErasure(connection, database.remoteInTransaction(), user);
+          UserErasure deletion = new UserErasure(connection, user);
           List<Departure> departures = deletion.leaveRooms(now);
           CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
           deletion.anonymize(featureStatements);
@@ -179,53 +168,11 @@ public record UserAdminStore(ChatDatabase database) {
     List<RoomId> rooms =
         database.autocommit(
             "list rooms of user " + user,
-            connection ->
-                new UserErasure(connection, database.remoteInTransaction(), user).listAllRooms());
+            connection -> new UserErasure(connection, user).listAllRooms());
     for (RoomId room : rooms) {
-      boolean hasMore;
-      do {
-        hasMore =
-            ReadBudget.fit(DELETE_BATCH_SIZE, size -> deleteLocal(room, user, size, now) == size);
-      } while (hasMore);
-      RemoteTier remote = database.remote();
-      if (remote != null) {
-        deleteRemote(remote, room, user, now);
-      }
+      database.messages().deleteByAuthor(room, user, now);
     }
     database.write(ERASE_REPORTED_MESSAGES).set("user_id", user).update();
-  }
-
-  private int deleteLocal(RoomId room, UserId user, int limit, Instant now) {
-    return database.transact(
-        "delete messages of user " + user,
-        connection ->
-            new UserErasure(connection, database.remoteInTransaction(), user)
-                .deleteMessages(room, limit, now));
-  }
-
-  /** The external store has no index by author, so this scans the whole room. */
-  private void deleteRemote(RemoteTier remote, RoomId room, UserId user, Instant now) {
-    MessageRange query = MessageRange.empty(room);
-    do {
-      query =
-          remote
-              .reader(MessageFields.METADATA)
-              .read(
-                  List.of(
-                      MessageRange.Request.first(
-                          room, query.upTo(), Long.MAX_VALUE, SCAN_BATCH_SIZE)))
-              .getFirst();
-      ReadBudget.batches(query.messages(), part -> deleteAmong(part, user, now)).forEach(_ -> {});
-    } while (query.messages().size() == SCAN_BATCH_SIZE);
-  }
-
-  private boolean deleteAmong(List<Message> messages, UserId user, Instant now) {
-    return database.transact(
-        "delete remote messages of user " + user,
-        connection -> {
-          new UserErasure(connection, database.remoteInTransaction(), user).delete(messages, now);
-          return true;
-        });
   }
 
   private static AccountStatus readStatus(Connection connection, UserId user) throws SQLException {

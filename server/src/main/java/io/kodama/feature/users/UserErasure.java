@@ -1,12 +1,7 @@
 package io.kodama.feature.users;
 
 import io.kodama.core.room.MembershipChange;
-import io.kodama.core.store.MessageChangeStore.Change;
-import io.kodama.core.store.MessageChangeStore.ChangeRequest;
-import io.kodama.core.store.postgres.ChangeBatch;
-import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.feature.users.UserAdminStore.Departure;
-import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -15,7 +10,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Erases a user's data. Bound to one connection. */
 final class UserErasure {
@@ -24,20 +18,12 @@ final class UserErasure {
   private static final Sql ANONYMIZE_USER = Sql.of("anonymize_user");
   private static final Sql DELETE_PERSONAL_DATA = Sql.of("delete_personal_data");
   private static final Sql LIST_ALL_USER_ROOMS = Sql.of("list_all_user_rooms");
-  private static final Sql LIST_USER_MESSAGE_SEQS = Sql.of("list_user_message_seqs");
 
   private final Connection connection;
-  private final @Nullable RemoteTier remote;
   private final UserId user;
 
-  /**
-   * Creates an instance.
-   *
-   * @param remote null if all messages are in the database
-   */
-  UserErasure(Connection connection, @Nullable RemoteTier remote, UserId user) {
+  UserErasure(Connection connection, UserId user) {
     this.connection = connection;
-    this.remote = remote;
     this.user = user;
   }
 
@@ -68,34 +54,5 @@ final class UserErasure {
     for (Sql sql : featureStatements) {
       sql.on(connection).set("user_id", user).update();
     }
-  }
-
-  /** Deletes a batch of the user's messages in a room and returns their number. */
-  int deleteMessages(RoomId room, int limit, Instant now) throws SQLException {
-    List<ChangeRequest> deletions =
-        LIST_USER_MESSAGE_SEQS
-            .on(connection)
-            .set("room_id", room)
-            .set("user_id", user)
-            .set("limit", limit)
-            .all(row -> deletion(room, row.getLong(1), now));
-    new ChangeBatch(connection, remote).apply(deletions);
-    return deletions.size();
-  }
-
-  /** Deletes the given messages that the user wrote. */
-  void delete(List<Message> messages, Instant now) throws SQLException {
-    List<ChangeRequest> deletions =
-        messages.stream()
-            .filter(message -> message.userId().equals(user) && !message.isDeleted())
-            .map(message -> deletion(message.roomId(), message.seq(), now))
-            .toList();
-    if (!deletions.isEmpty()) {
-      new ChangeBatch(connection, remote).apply(deletions);
-    }
-  }
-
-  private ChangeRequest deletion(RoomId room, long seq, Instant now) {
-    return new ChangeRequest(room, seq, user, new Change.Delete(), false, Instant.EPOCH, now);
   }
 }

@@ -24,7 +24,3 @@ UPDATE audit_log SET address = '' WHERE user_id = :user_id
 
 -- name: list_all_user_rooms
 SELECT room_id FROM room_members WHERE user_id = :user_id ORDER BY room_id
-
--- name: list_user_message_seqs
--- A batch of a user's messages in a room, excluding deleted ones.
-SELECT seq FROM messages WHERE room_id = :room_id AND user_id = :user_id AND message_type <> 'deleted' LIMIT :limit

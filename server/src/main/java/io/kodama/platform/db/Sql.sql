@@ -54,6 +54,20 @@ CASE WHEN r.has_details AND m.read_seq < r.last_seq THEN
      WHERE room_id = r.room_id AND deleted AND seq > greatest(m.read_seq, r.expired_seq) AND skipped IS NULL)
 ELSE 0 END
 
+-- name: message_author
+-- The author of the reply, stream or message with files that has the message_changes row "c", in either message store.
+coalesce(c.sent_by, (SELECT user_id FROM messages WHERE room_id = c.room_id AND seq = c.seq))
+
+-- name: file_sent_at
+-- Selects the accepted_at of the message that has the file "f", in either message store.
+SELECT accepted_at FROM messages WHERE room_id = f.room_id AND seq = f.seq
+UNION ALL
+SELECT sent_at FROM message_changes WHERE room_id = f.room_id AND seq = f.seq AND sent_at IS NOT NULL LIMIT 1
+
+-- name: oldest_message_at
+-- The time of the oldest unexpired message of the room "r", in either message store.
+coalesce((SELECT accepted_at FROM messages WHERE room_id = r.room_id AND seq = r.expired_seq + 1), r.oldest_at)
+
 -- name: profile
 -- The profile of a users row "u" and its profiles row "p", in the order that ProfileStore reads it. An expired status is omitted.
 u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,

@@ -1,6 +1,7 @@
 package io.kodama.feature.search;
 
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.Range;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;

@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeBatch {
 
   private static final Sql FIND_MESSAGES_AT = Sql.of("find_messages_at");
-
   private static final Sql READ_MESSAGES = Sql.combine(Sql.of("lock_rooms"), FIND_MESSAGES_AT);
   private static final Sql WRITE_MESSAGES =
       Sql.combine(Sql.of("update_room_revs"), Sql.of("upsert_changes"));
@@ -86,7 +85,7 @@ public final class ChangeBatch {
    *
    * @param remote null if all messages are in the database
    */
-  public ChangeBatch(Connection connection, @Nullable RemoteTier remote) {
+  ChangeBatch(Connection connection, @Nullable RemoteTier remote) {
     this(connection, remote, OnlineFilter.NONE);
   }
 

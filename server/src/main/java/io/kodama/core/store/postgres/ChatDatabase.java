@@ -73,13 +73,18 @@ public final class ChatDatabase extends Database {
     return presence;
   }
 
+  /** Returns the messages of both stores. */
+  public StoredMessages messages() {
+    return new StoredMessages(this);
+  }
+
   /** Returns the external store, or null if all messages are in the database. */
-  public @Nullable RemoteTier remote() {
+  @Nullable RemoteTier remote() {
     return remote;
   }
 
   /** Returns the external store with a deadline for one transaction, or null if there is none. */
-  public @Nullable RemoteTier remoteInTransaction() {
+  @Nullable RemoteTier remoteInTransaction() {
     RemoteTier currentRemote = remote;
     return currentRemote == null ? null : currentRemote.withDeadline();
   }

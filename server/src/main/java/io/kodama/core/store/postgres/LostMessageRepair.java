@@ -1,7 +1,5 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.core.store.MessageChangeStore.Change;
-import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.MessageRange;
@@ -81,8 +79,7 @@ final class LostMessageRepair {
           .set("room_id", range.room())
           .setLongs("seqs", placeholders, Message::seq)
           .update();
-      new ChangeBatch(connection, remote)
-          .apply(placeholders.stream().map(message -> deletion(message, now)).toList());
+      remote.database().messages().delete(connection, placeholders, now);
     }
     return placeholders.size();
   }
@@ -117,16 +114,5 @@ final class LostMessageRepair {
         MessageText.DEFAULT_TYPE,
         Message.DELETED_CONTENT,
         predecessor.time());
-  }
-
-  private static ChangeRequest deletion(Message message, Instant now) {
-    return new ChangeRequest(
-        message.roomId(),
-        message.seq(),
-        PLACEHOLDER_AUTHOR,
-        new Change.Delete(),
-        false,
-        Instant.EPOCH,
-        now);
   }
 }

@@ -61,11 +61,8 @@ public record MessageReference<T>(
             .filter(one -> one.message() == null)
             .map(MessageReference::position)
             .toList();
-    RemoteTier remote = database.remote();
     Map<MessagePosition, Message> found =
-        remote == null || remotePositions.isEmpty()
-            ? Map.of()
-            : remote.reader(fields).readAt(remotePositions);
+        remotePositions.isEmpty() ? Map.of() : database.messages().readAt(remotePositions, fields);
     List<T> items = new ArrayList<>(references.size());
     for (MessageReference<T> reference : references) {
       Message message =

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * message that moves in between is listed twice and never missed. A message that now has a greater
  * {@code rev} is returned at that revision.
  */
-public final class RemoteChangeReader {
+final class RemoteChangeReader {
 
   private static final Sql FIND_REMOTE_REVS = Sql.of("find_remote_revs");
   private static final Sql LIST_LOCAL_CHANGES = Sql.of("list_local_changes");
@@ -57,7 +57,7 @@ public final class RemoteChangeReader {
    * Returns, for each room, the {@code rev} after which all changes are in the database. It only
    * increases, so it also applies to earlier reads from the database.
    */
-  public Map<RoomId, Long> lastRemoteRev(Collection<RoomId> rooms) {
+  Map<RoomId, Long> lastRemoteRev(Collection<RoomId> rooms) {
     return database
         .query(FIND_REMOTE_REVS)
         .setLongs("room_ids", rooms, RoomId::value)
@@ -87,7 +87,7 @@ public final class RemoteChangeReader {
   /**
    * Returns the first messages with a {@code rev} after one revision, up to and including another.
    */
-  public List<Message> listChangesBetween(RoomId room, long afterRev, long toRev, int limit) {
+  List<Message> listChangesBetween(RoomId room, long afterRev, long toRev, int limit) {
     return find(new RevisionRange(room, afterRev, toRev, 0), limit).messages();
   }
 

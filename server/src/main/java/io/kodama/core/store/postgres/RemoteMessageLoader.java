@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * unchanged. Their external copies are then erased ({@link RemoteStoreCleanup}), and later they are
  * moved back ({@link RemoteMessageOffloader}).
  */
-public final class RemoteMessageLoader {
+final class RemoteMessageLoader {
 
   private static final Sql LOCK = Sql.of(RemoteAppendBatch.class, "lock_rooms");
   private static final Sql FIND_MISSING_MESSAGES = Sql.of("find_missing_messages");
@@ -40,14 +40,12 @@ public final class RemoteMessageLoader {
   }
 
   /** Ensures that messages are in the database until the transaction ends. Locks their rooms. */
-  public void ensureLocal(Connection connection, Collection<MessageRowKey> positions)
-      throws SQLException {
+  void ensureLocal(Connection connection, Collection<MessageRowKey> positions) throws SQLException {
     lockRooms(connection, positions.stream().map(MessageRowKey::room).collect(Collectors.toSet()));
     loadMissing(connection, positions);
   }
 
-  public static void lockRooms(Connection connection, Collection<RoomId> rooms)
-      throws SQLException {
+  static void lockRooms(Connection connection, Collection<RoomId> rooms) throws SQLException {
     LOCK.on(connection).setLongs("locked_rooms", rooms, RoomId::value).run();
   }
 

@@ -25,7 +25,7 @@ import java.util.Set;
  * Reads reactions from either store; they are stored with their message. Queries both stores in the
  * same way as {@link TieredMessageReader}.
  */
-public final class RemoteReactionReader {
+final class RemoteReactionReader {
 
   private static final Sql LIST_LOCAL_REACTIONS = Sql.of("list_local_reactions");
 
@@ -70,8 +70,7 @@ public final class RemoteReactionReader {
   }
 
   /** Returns a user's current reactions, for the messages that have any. */
-  public Map<MessagePosition, Set<String>> findByUser(
-      UserId user, Collection<MessagePosition> positions) {
+  Map<MessagePosition, Set<String>> findByUser(UserId user, Collection<MessagePosition> positions) {
     ReactionFilter filter = new ReactionFilter(user.value(), user.value(), 0, Long.MAX_VALUE);
     Map<MessagePosition, Set<String>> active = new HashMap<>();
     for (Map.Entry<MessagePosition, List<MemberReaction>> message :

@@ -4,7 +4,6 @@ import io.kodama.core.store.AdaptiveBatchSize;
 import io.kodama.core.store.DeadlineRemoteStore;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.RemoteMessageStore;
-import io.kodama.feature.notifications.store.RemoteNotificationReader;
 import io.kodama.model.RoomId;
 import java.time.Duration;
 import java.util.Set;
@@ -23,9 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
  *       without messages ({@link MessageReference}).
  *   <li>Those that access arbitrary messages have a counterpart for this tier: appending ({@link
  *       RemoteAppendBatch}), pages ({@link PageReader}), changes ({@link RemoteChangeReader}),
- *       reactions ({@link RemoteReactionReader}), notifications ({@link RemoteNotificationReader}),
+ *       reactions ({@link RemoteReactionReader}), notifications ({@link UnreadMessageReader}),
  *       deleted rooms ({@link RemoteStoreCleanup}), and each room's newest message, search, data
- *       export and retention (all read through {@link TieredMessageReader}).
+ *       export and retention (all read through {@link StoredMessages}).
  * </ul>
  *
  * @param store the external store; use {@link #withDeadline} inside a transaction
@@ -36,7 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param roomsWithUncommittedWrites rooms that may have entries above their head because an append
  *     did not commit
  */
-public record RemoteTier(
+record RemoteTier(
     ChatDatabase database,
     RemoteMessageStore store,
     boolean acceptsNewMessages,
@@ -77,23 +76,23 @@ public record RemoteTier(
         roomsWithUncommittedWrites);
   }
 
-  public TieredMessageReader reader() {
+  TieredMessageReader reader() {
     return reader(MessageFields.ALL);
   }
 
-  public TieredMessageReader reader(MessageFields fields) {
+  TieredMessageReader reader(MessageFields fields) {
     return new TieredMessageReader(database, store, fields);
   }
 
-  public RemoteMessageLoader loader() {
+  RemoteMessageLoader loader() {
     return new RemoteMessageLoader(store);
   }
 
-  public RemoteChangeReader changes() {
+  RemoteChangeReader changes() {
     return new RemoteChangeReader(this);
   }
 
-  public RemoteReactionReader reactions() {
+  RemoteReactionReader reactions() {
     return new RemoteReactionReader(database, store);
   }
 }

@@ -19,9 +19,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads messages from the database and the external store. This is the only class that merges the
@@ -32,7 +34,7 @@ import java.util.stream.IntStream;
  * moves between the two queries is in neither result, so both are repeated. If a message is in both
  * stores, the database takes precedence.
  */
-public final class TieredMessageReader {
+final class TieredMessageReader {
 
   private static final Sql READ_LOCAL_RANGES = Sql.of("read_local_ranges");
   private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 3;
@@ -44,10 +46,14 @@ public final class TieredMessageReader {
   private static final int MIN_RANGE_READ_SIZE = 200;
 
   private final ChatDatabase database;
-  private final RemoteMessageStore store;
+  private final @Nullable RemoteMessageStore store;
   private final MessageFields fields;
 
-  TieredMessageReader(ChatDatabase database, RemoteMessageStore store, MessageFields fields) {
+  /**
+   * @param store null if all messages are in the database
+   */
+  TieredMessageReader(
+      ChatDatabase database, @Nullable RemoteMessageStore store, MessageFields fields) {
     this.database = database;
     this.store = store;
     this.fields = fields;
@@ -59,13 +65,12 @@ public final class TieredMessageReader {
   }
 
   /** Returns one complete range per request, in order. */
-  public List<MessageRange> read(List<Request> requested) {
+  List<MessageRange> read(List<Request> requested) {
     return complete(requested, readLocal(requested), this::readLocal);
   }
 
   /** Reads complete ranges on a transaction's connection. */
-  public List<MessageRange> read(Connection connection, List<Request> requested)
-      throws SQLException {
+  List<MessageRange> read(Connection connection, List<Request> requested) throws SQLException {
     return complete(
         requested,
         readLocal(connection, requested),
@@ -87,7 +92,7 @@ public final class TieredMessageReader {
    * Returns the current state of the messages at these positions. Omits positions without a
    * message.
    */
-  public Map<MessagePosition, Message> readAt(Collection<MessagePosition> positions) {
+  Map<MessagePosition, Message> readAt(Collection<MessagePosition> positions) {
     return byPosition(read(positions.stream().map(Request::of).toList()));
   }
 
@@ -117,7 +122,8 @@ public final class TieredMessageReader {
       Set<MessageKey> keys, Map<RoomId, Long> ends, LocalQuery<E> localQuery) throws E {
     List<MessageKey> candidates =
         keys.stream().filter(key -> ends.getOrDefault(key.roomId(), 0L) > 0).toList();
-    List<Message> found = candidates.isEmpty() ? List.of() : store.find(candidates, ends);
+    List<Message> found =
+        store == null || candidates.isEmpty() ? List.of() : store.find(candidates, ends);
     if (found.isEmpty()) {
       return found;
     }
@@ -138,6 +144,9 @@ public final class TieredMessageReader {
 
   private <E extends Exception> List<MessageRange> complete(
       List<Request> requested, List<MessageRange> local, LocalQuery<E> localQuery) throws E {
+    if (store == null) {
+      return local;
+    }
     List<MessageRange> ranges = new ArrayList<>(fillFromRemote(local));
     for (int attempt = 1; ; attempt++) {
       int[] incomplete =
@@ -186,7 +195,7 @@ public final class TieredMessageReader {
 
   /** Fills the gaps of ranges from the external store. */
   private List<MessageRange> fillFromRemote(List<MessageRange> ranges) {
-    RemoteChunkReader chunks = new RemoteChunkReader(store, fields);
+    RemoteChunkReader chunks = new RemoteChunkReader(Objects.requireNonNull(store), fields);
     List<MessagePosition> scattered = new ArrayList<>();
     Map<MessagePosition, Message> found = new HashMap<>();
     for (MessageRange range : ranges) {

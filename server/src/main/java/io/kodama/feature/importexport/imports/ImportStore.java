@@ -5,11 +5,11 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.MessageRowKey;
-import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.core.user.Usernames;
 import io.kodama.model.FileId;
 import io.kodama.model.Mention;
+import io.kodama.model.Message;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Map.Entry;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,6 @@ public record ImportStore(ChatDatabase database) {
   private static final Sql INSERT_IMPORTED_MESSAGES = Sql.of("insert_imported_messages");
   private static final Sql FIND_FILES = Sql.of("find_imported_files");
   private static final Sql INSERT_IMPORTED_FILE = Sql.of("insert_imported_file");
-  private static final Sql COUNT_MESSAGE_FILES = Sql.of("count_message_files");
   private static final Sql FIND_USERS_BY_EMAIL = Sql.of("find_users_by_email");
   private static final Sql FIND_USERS_BY_USERNAME = Sql.of("find_users_by_username");
   private static final Sql UPDATE_IMPORTED_ACCOUNTS = Sql.of("update_imported_accounts");
@@ -126,40 +126,11 @@ public record ImportStore(ChatDatabase database) {
 
   /** Returns the number of files of each message by {@code seq}, excluding deleted messages. */
   public Map<Long, Integer> countFiles(RoomId room, Collection<Long> seqs) {
-    Map<Long, Integer> counted = countLocalFiles(room, seqs);
-    RemoteTier remote = database.remote();
-    if (remote != null && counted.size() < seqs.size()) {
-      List<MessagePosition> others =
-          seqs.stream()
-              .filter(seq -> !counted.containsKey(seq))
-              .map(seq -> new MessagePosition(room, seq))
-              .toList();
-      remote.reader(MessageFields.METADATA).readAt(others).values().stream()
-          .filter(message -> !message.isDeleted())
-          .forEach(message -> counted.put(message.seq(), message.files().size()));
-    }
-    return counted;
-  }
-
-  private Map<Long, Integer> countLocalFiles(RoomId room, Collection<Long> seqs) {
-    return database
-        .query(COUNT_MESSAGE_FILES)
-        .set("room_id", room)
-        .setLongs("seqs", seqs, seq -> seq)
-        .toMap(row -> row.getLong(1), row -> row.getInt(2));
-  }
-
-  /**
-   * Brings messages that may be in the external store into the database before they are modified.
-   */
-  private void ensureLocal(Connection connection, RoomId room, Collection<Long> seqs)
-      throws SQLException {
-    RemoteTier remote = database.remoteInTransaction();
-    if (remote != null) {
-      remote
-          .loader()
-          .ensureLocal(connection, seqs.stream().map(seq -> new MessageRowKey(room, seq)).toList());
-    }
+    List<MessagePosition> positions =
+        seqs.stream().map(seq -> new MessagePosition(room, seq)).toList();
+    return database.messages().readAt(positions, MessageFields.METADATA).values().stream()
+        .filter(message -> !message.isDeleted())
+        .collect(Collectors.toMap(Message::seq, message -> message.files().size()));
   }
 
   /**
@@ -173,7 +144,7 @@ public record ImportStore(ChatDatabase database) {
     return database.transact(
         "add files to a message",
         connection -> {
-          ensureLocal(connection, room, List.of(seq));
+          database.messages().makeLocal(connection, room, List.of(seq));
           return AttachmentBackfill.add(
               connection, new MessageRowKey(room, seq), files, placeholder);
         });
@@ -357,7 +328,7 @@ public record ImportStore(ChatDatabase database) {
     database.transact(
         "mark imported messages as edited",
         connection -> {
-          ensureLocal(connection, room, times.keySet());
+          database.messages().makeLocal(connection, room, times.keySet());
           return MARK_EDITED
               .on(connection)
               .set("room_id", room)
@@ -372,7 +343,9 @@ public record ImportStore(ChatDatabase database) {
     database.transact(
         "set mentions and quotes of imported messages",
         connection -> {
-          ensureLocal(connection, room, references.stream().map(References::seq).toList());
+          database
+              .messages()
+              .makeLocal(connection, room, references.stream().map(References::seq).toList());
           SET_REFERENCES
               .on(connection)
               .set("room_id", room)
@@ -393,7 +366,7 @@ public record ImportStore(ChatDatabase database) {
     database.transact(
         "link an imported forward",
         connection -> {
-          ensureLocal(connection, room, List.of(seq));
+          database.messages().makeLocal(connection, room, List.of(seq));
           return LINK_FORWARD
               .on(connection)
               .set("room_id", room)

@@ -139,8 +139,3 @@ WHERE i.source_id = ANY (:source_ids::uuid[]) AND f.seq IS NOT NULL
 
 -- name: insert_imported_file
 INSERT INTO imported_files (file_id, source_id) VALUES (:file_id, :source_id::uuid) ON CONFLICT DO NOTHING
-
--- name: count_message_files
--- Excludes deleted messages.
-SELECT m.seq, (SELECT count(*) FROM files f WHERE f.room_id = m.room_id AND f.seq = m.seq)
-FROM messages m WHERE m.room_id = :room_id AND m.seq = ANY (:seqs) AND m.message_type <> 'deleted'

@@ -1,8 +1,6 @@
 package io.kodama.feature.importexport.personal;
 
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.MessageRowKey;
-import io.kodama.core.store.postgres.RemoteTier;
 import io.kodama.feature.importexport.personal.PersonalState.EmailPreference;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -86,12 +84,7 @@ public record PersonalStateStore(ChatDatabase database) {
     database.transact(
         "import a saved message",
         connection -> {
-          RemoteTier remote = database.remoteInTransaction();
-          if (remote != null) {
-            remote
-                .loader()
-                .ensureLocal(connection, List.of(new MessageRowKey(saved.room(), saved.seq())));
-          }
+          database.messages().makeLocal(connection, saved.room(), List.of(saved.seq()));
           return IMPORT_SAVED
               .on(connection)
               .set("user_id", user)

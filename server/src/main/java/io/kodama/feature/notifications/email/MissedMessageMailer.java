@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications.email;
 
+import io.kodama.core.store.Range;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.notifications.email.MissedMessageQueue.Entry;
 import io.kodama.feature.notifications.email.MissedMessageQueue.MissedMessage;
@@ -7,7 +8,6 @@ import io.kodama.feature.notifications.email.MissedMessageQueue.RecipientLease;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
-import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.UserId;

@@ -1,6 +1,6 @@
 package io.kodama.feature.notifications.email;
 
-import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
+import io.kodama.core.store.Range;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;

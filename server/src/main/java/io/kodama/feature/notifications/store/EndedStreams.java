@@ -1,7 +1,7 @@
 package io.kodama.feature.notifications.store;
 
+import io.kodama.core.store.Range;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Edits;
-import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;

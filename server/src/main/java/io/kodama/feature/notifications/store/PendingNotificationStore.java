@@ -1,10 +1,9 @@
 package io.kodama.feature.notifications.store;
 
 import io.kodama.core.store.MessageChangeRules;
-import io.kodama.core.store.MessageFields;
+import io.kodama.core.store.Range;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.RemoteTier;
-import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.store.postgres.UnreadMessageReader.CountRequest;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.DeviceId;
@@ -42,8 +41,6 @@ public record PendingNotificationStore(ChatDatabase database) {
 
   private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql LIST_PUSH_CANDIDATES = Sql.of("list_push_candidates");
-  private static final Sql LIST_NEWEST_MESSAGES = Sql.of("list_newest_messages");
-  private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
   private static final Sql LIST_THREAD_FOLLOWERS = Sql.of("list_thread_followers");
   private static final Sql FIND_GROUP_RECIPIENTS = Sql.of("find_group_recipients");
   private static final Sql FIND_KNOWN_NAMES = Sql.of("find_known_names");
@@ -53,7 +50,7 @@ public record PendingNotificationStore(ChatDatabase database) {
   private static final Sql DELETE_SENT_NOTIFICATIONS = Sql.of("delete_sent_notifications");
   private static final Sql LEASE_DUE_NOTIFICATIONS = Sql.of("lease_due_notifications");
   private static final Sql FIND_NOTIFICATION_DETAILS = Sql.of("find_notification_details");
-  private static final Sql COUNT_UNREAD = Sql.of("count_unread");
+  private static final Sql LIST_UNREAD_ROOMS = Sql.of("list_unread_rooms");
   private static final Sql RELEASE_NOTIFICATIONS = Sql.of("release_notifications");
 
   /** All batch writers use this order, which prevents deadlocks. */
@@ -104,20 +101,7 @@ public record PendingNotificationStore(ChatDatabase database) {
    * Omits empty ranges.
    */
   public Map<Range, List<Message>> findNewestMessages(List<Range> ranges, int limitEach) {
-    RemoteTier remote = database.remote();
-    if (remote != null) {
-      return new RemoteNotificationReader(database, remote.reader(MessageFields.CLIENT))
-          .findNewestMessages(ranges, limitEach);
-    }
-    return database
-        .query(LIST_NEWEST_MESSAGES)
-        .setLongs("room_ids", ranges, r -> r.roomId().value())
-        .setLongs("after_seqs", ranges, Range::afterSeq)
-        .setLongs("to_seqs", ranges, Range::toSeq)
-        .set("limit_each", limitEach)
-        .groupBy(
-            row -> ranges.get(row.getInt(RANGE_INDEX_COLUMN) - 1),
-            row -> Rows.messageWithDetails(row));
+    return database.messages().unread().findNewest(ranges, limitEach);
   }
 
   /** Returns the given names that resolve to a member of their room. */
@@ -279,27 +263,34 @@ public record PendingNotificationStore(ChatDatabase database) {
    */
   public Map<UserId, Map<RoomId, Integer>> countUnread(
       Collection<UserId> users, Instant now, Instant notBefore) {
-    RemoteTier remote = database.remote();
-    if (remote != null) {
-      return new RemoteNotificationReader(database, remote.reader(MessageFields.METADATA))
-          .countUnread(users, now, notBefore);
-    }
-    return database.autocommit(
-        "count the unread messages of " + users.size() + " users",
-        connection -> {
-          Map<UserId, Map<RoomId, Integer>> unread = new HashMap<>();
-          COUNT_UNREAD
-              .on(connection)
-              .setLongs("user_ids", users, UserId::value)
-              .set("now", now)
-              .set("not_before", notBefore)
-              .all(
-                  row ->
-                      unread
-                          .computeIfAbsent(new UserId(row.getLong(1)), _ -> new HashMap<>())
-                          .put(new RoomId(row.getLong(2)), row.getInt(3)));
-          return unread;
+    Map<UserId, List<CountRequest>> rooms =
+        database
+            .query(LIST_UNREAD_ROOMS)
+            .setLongs("user_ids", users, UserId::value)
+            .set("now", now)
+            .set("not_before", notBefore)
+            .groupBy(row -> new UserId(row.getLong(1)), PendingNotificationStore::readCountRequest);
+    Map<CountRequest, Integer> counts =
+        database.messages().unread().count(rooms.values().stream().flatMap(List::stream).toList());
+    Map<UserId, Map<RoomId, Integer>> unread = new HashMap<>();
+    rooms.forEach(
+        (user, requests) -> {
+          for (CountRequest request : requests) {
+            int count = counts.getOrDefault(request, 0);
+            if (count > 0) {
+              unread.computeIfAbsent(user, _ -> new HashMap<>()).put(request.room(), count);
+            }
+          }
         });
+    return unread;
+  }
+
+  private static CountRequest readCountRequest(ResultSet row) throws SQLException {
+    return new CountRequest(
+        new RoomId(row.getLong(2)),
+        row.getLong(3),
+        SqlValues.instant(row, 4),
+        Set.copyOf(List.of((Long[]) row.getArray(5).getArray())));
   }
 
   /** Releases the leases that the caller still holds and records the results. */
@@ -342,9 +333,6 @@ public record PendingNotificationStore(ChatDatabase database) {
    * @param processedSeq the last message whose recipients have been determined
    */
   public record Edits(RoomId roomId, long processedSeq, long afterRev, long toRev) {}
-
-  /** The messages after one {@code seq}, up to and including another. */
-  public record Range(RoomId roomId, long afterSeq, long toSeq) {}
 
   /** A member's device. */
   public record Candidate(

@@ -17,19 +17,6 @@ SELECT * FROM (
 WHERE notify <> 'none' AND (room_id, user_id, device_id) > (:after_room, :after_user, :after_device)
 ORDER BY room_id, user_id, device_id LIMIT :limit
 
--- name: list_newest_messages
--- The newest messages of several ranges, excluding deleted and silent ones, each with the ordinal of its range.
-SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}, d.number
-FROM unnest(:room_ids::bigint[], :after_seqs::bigint[], :to_seqs::bigint[]) WITH ORDINALITY AS d (room_id, after_seq, to_seq,
-  number)
-CROSS JOIN LATERAL (
-  SELECT * FROM messages w
-  WHERE room_id = d.room_id AND seq > d.after_seq AND seq <= d.to_seq AND message_type <> 'deleted'
-    AND NOT EXISTS (SELECT FROM message_changes q WHERE q.room_id = w.room_id AND q.seq = w.seq AND q.quiet)
-  ORDER BY seq DESC LIMIT :limit_each) m
-LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = m.room_id AND seq = m.seq LIMIT 1) c ON true
-ORDER BY d.number, m.seq DESC
-
 -- name: list_thread_followers
 SELECT f.room_id, f.thread_seq, f.user_id, f.read_seq
 FROM unnest(:room_ids::bigint[], :thread_seqs::bigint[]) AS d (room_id, thread_seq)
@@ -137,10 +124,16 @@ FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :device_ids::text[], :unti
   AS d (room_id, user_id, device_id, until, told_seq, due_at, attempts)
 WHERE (n.room_id, n.user_id, n.device_id) = (d.room_id, d.user_id, d.device_id) AND n.due_at = d.until
 
--- name: count_unread
--- Unread counts in rooms where the user is notified of all messages: the 50 most recently active rooms, and the 100
--- newest messages of each. Messages before :not_before are not counted.
-SELECT u.user_id, m.room_id, n.messages
+-- name: get_backlog
+-- A row whose notification was sent stays until its pause has ended.
+SELECT count(*) FILTER (WHERE is_unsent), min(since) FILTER (WHERE is_unsent), min(due_at)
+FROM (SELECT since, due_at, newest_seq > told_seq OR named_seq IS NOT NULL AS is_unsent FROM push_notices) n
+
+-- name: list_unread_rooms
+-- For each user, the 50 most recently active unread rooms in which the user is notified of all messages, with the time
+-- from which messages count and the authors whose messages do not.
+SELECT u.user_id, m.room_id, m.read_seq, greatest(m.joined_at, :not_before::timestamptz),
+  u.user_id || ARRAY(SELECT blocked_id FROM user_blocks WHERE user_id = u.user_id)
 FROM unnest(:user_ids::bigint[]) AS u (user_id)
 CROSS JOIN LATERAL (
   SELECT m.room_id, m.read_seq, m.joined_at
@@ -151,17 +144,3 @@ CROSS JOIN LATERAL (
     AND coalesce(m.muted_until, '-infinity') <= :now::timestamptz AND r.last_message_at >= :not_before::timestamptz
     AND (coalesce(m.notify, s.notify, 'all') = 'all' OR r.room_type = 'direct' AND coalesce(m.notify, s.notify) = 'mentions')
   ORDER BY r.last_message_at DESC LIMIT 50) m
-CROSS JOIN LATERAL (
-  SELECT count(*) AS messages FROM (
-    SELECT user_id, accepted_at FROM messages w
-    WHERE room_id = m.room_id AND seq > m.read_seq AND message_type <> 'deleted'
-      AND NOT EXISTS (SELECT FROM message_changes c WHERE c.room_id = w.room_id AND c.seq = w.seq AND c.skipped IS NOT NULL)
-    ORDER BY seq DESC LIMIT 100) newest
-  WHERE newest.user_id <> u.user_id AND newest.accepted_at >= greatest(m.joined_at, :not_before::timestamptz)
-    AND NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = u.user_id AND b.blocked_id = newest.user_id)) n
-WHERE n.messages > 0
-
--- name: get_backlog
--- A row whose notification was sent stays until its pause has ended.
-SELECT count(*) FILTER (WHERE is_unsent), min(since) FILTER (WHERE is_unsent), min(due_at)
-FROM (SELECT since, due_at, newest_seq > told_seq OR named_seq IS NOT NULL AS is_unsent FROM push_notices) n

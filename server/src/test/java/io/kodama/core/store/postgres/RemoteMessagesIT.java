@@ -9,20 +9,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
+import io.kodama.core.store.Chunk;
 import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.PageRange;
+import io.kodama.core.store.Range;
 import io.kodama.core.store.RoomHead;
 import io.kodama.feature.compliance.DataExportStore;
-import io.kodama.feature.compliance.DataExportStore.Chunk;
 import io.kodama.feature.compliance.LegalHoldStore;
-import io.kodama.feature.notifications.store.PendingNotificationStore.Range;
 import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.feature.saved.SavedMessageStore.SaveResult;
 import io.kodama.feature.search.PostgresSearchStore;
-import io.kodama.feature.search.SearchStore;
 import io.kodama.feature.threads.ThreadStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.Draft;
@@ -323,8 +322,8 @@ class RemoteMessagesIT {
       List<Draft> drafts = IntStream.range(0, 300).mapToObj(i -> draft(room, bob, "m")).toList();
       store.messages.append(drafts).forEach(outcome -> messages.add(stored(outcome)));
     }
-    RemoteMessageLocator places =
-        new RemoteMessageLocator(store.database, requireNonNull(store.database.remote()).reader());
+    MessageLocator places =
+        new MessageLocator(store.database, requireNonNull(store.database.remote()).reader());
 
     for (int i = 0; i < messages.size(); i += 37) {
       Message message = messages.get(i);
@@ -361,8 +360,7 @@ class RemoteMessagesIT {
     change(store.send(room, ann, "gone"), ann, new Change.Delete());
     PostgresSearchStore search = new PostgresSearchStore(store.database);
 
-    assertThat(search.readMessages(List.of(new SearchStore.Range(room, 0, 4))))
-        .isEqualTo(history());
+    assertThat(search.readMessages(List.of(new Range(room, 0, 4)))).isEqualTo(history());
     assertThat(
             search.findVisible(
                 bob, List.of(new MessagePosition(room, 2), new MessagePosition(room, 1))))

@@ -215,8 +215,8 @@ class TierMigrationIT {
               }
             });
     assertThat(store.send(room, ann, "next").seq()).isEqualTo(1_201);
-    RemoteMessageLocator places =
-        new RemoteMessageLocator(
+    MessageLocator places =
+        new MessageLocator(
             store.database,
             new TieredMessageReader(store.database, remote, MessageFields.METADATA));
     for (Message kept : List.of(before.get(1), before.get(398), before.get(1_100))) {

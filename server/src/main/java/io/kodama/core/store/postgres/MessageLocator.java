@@ -1,6 +1,5 @@
 package io.kodama.core.store.postgres;
 
-
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.MessageRange.Request;
 import io.kodama.model.Message;
@@ -23,7 +22,7 @@ import java.util.Optional;
  * first. Where it ends close to the target's time, the surrounding messages are scanned. A message
  * that is in none of the rooms costs one read per room and step, plus those short scans.
  */
-public record RemoteMessageLocator(ChatDatabase database, TieredMessageReader reader) {
+record MessageLocator(ChatDatabase database, TieredMessageReader reader) {
 
   private static final Sql FIND_MESSAGE_POSITION = Sql.of("find_message_position");
   private static final Sql LIST_ROOMS_WITH_MESSAGES = Sql.of("list_rooms_with_messages");
@@ -38,14 +37,14 @@ public record RemoteMessageLocator(ChatDatabase database, TieredMessageReader re
   private static final int SCAN_BATCH_SIZE = 200;
 
   /** Returns the position of a message in one of the user's rooms. */
-  public Optional<MessagePosition> find(UserId user, MessageId message) {
+  Optional<MessagePosition> find(UserId user, MessageId message) {
     Optional<MessagePosition> local =
         database
             .query(FIND_MESSAGE_POSITION)
             .set("user_id", user)
             .set("message_id", message)
             .one(row -> new MessagePosition(new RoomId(row.getLong(1)), row.getLong(2)));
-    return local.or(() -> findRemote(user, message.value()));
+    return database.remote() == null ? local : local.or(() -> findRemote(user, message.value()));
   }
 
   /**
