@@ -1,6 +1,8 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.ApiKeyService;
 import io.kodama.core.auth.ApiKeyService.CreationResult;
 import io.kodama.core.store.Right;
@@ -81,6 +83,7 @@ final class ApiKeyCommand implements Runnable {
             + " Authorization: Bearer kdm_…"
       },
       sortOptions = false)
+  @Audited(Action.API_KEY_MADE)
   static final class Create extends ApiKeySubcommand {
 
     @Parameters(
@@ -122,6 +125,7 @@ final class ApiKeyCommand implements Runnable {
       name = "list",
       description = "List API keys with their permissions and their creation and revocation times.",
       sortOptions = false)
+  @NotAudited(Exemption.READ_ONLY)
   static final class ListAll extends ApiKeySubcommand {
 
     private static final DateTimeFormatter TIME =
@@ -157,6 +161,7 @@ final class ApiKeyCommand implements Runnable {
   }
 
   @Command(name = "revoke", description = "Revoke an API key.", sortOptions = false)
+  @Audited(Action.API_KEY_REVOKED)
   static final class Revoke extends ApiKeySubcommand {
 
     @Parameters(paramLabel = "NAME", description = "Name of an active key.")

@@ -3,6 +3,7 @@ package io.kodama.app.cli;
 import io.kodama.app.Installation;
 import io.kodama.app.backup.BackupSettings;
 import io.kodama.app.backup.BackupWriter;
+import io.kodama.core.audit.Action;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Parameters;
           + " securely, because it gives access to all data, or set backup.encryption.recipients."
     },
     sortOptions = false)
+@Audited(Action.BACKUP_STARTED)
 final class BackupCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "FILE", description = "Archive to write, such as /backup/kodama.tar.gz.")

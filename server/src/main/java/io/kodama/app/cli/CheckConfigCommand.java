@@ -3,6 +3,7 @@ package io.kodama.app.cli;
 import io.kodama.app.ConfigFileValidator;
 import io.kodama.app.SettingsCatalog;
 import io.kodama.app.backup.BackupSettings;
+import io.kodama.core.audit.Exemption;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "check-config",
     description = "Validate a configuration file together with the environment variables.")
+@NotAudited(Exemption.READ_ONLY)
 final class CheckConfigCommand implements Callable<Integer> {
 
   @Parameters(

@@ -4,6 +4,7 @@ import io.kodama.app.SettingsCatalog;
 import io.kodama.app.doctor.Diagnosis;
 import io.kodama.app.doctor.Doctor;
 import io.kodama.app.doctor.SupportBundle;
+import io.kodama.core.audit.Exemption;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.runtime.StartupException;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Spec;
     name = "doctor",
     description =
         "Check the installation and print the remedy for each problem. Exits with 1 if there is a problem.")
+@NotAudited(Exemption.READ_ONLY)
 final class DoctorCommand implements Callable<Integer> {
 
   private static final DateTimeFormatter BUNDLE_NAME =

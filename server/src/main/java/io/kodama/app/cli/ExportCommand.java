@@ -1,6 +1,7 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
+import io.kodama.core.audit.Action;
 import io.kodama.feature.importexport.ExportRunner;
 import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.platform.config.Config;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Parameters;
           + " backup command for a full copy."
     },
     sortOptions = false)
+@Audited(Action.ROOMS_EXPORTED)
 final class ExportCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "FILE", description = "ZIP file to create. It must not exist.")

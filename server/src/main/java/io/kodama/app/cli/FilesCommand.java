@@ -2,6 +2,7 @@ package io.kodama.app.cli;
 
 import io.kodama.app.FileMigration;
 import io.kodama.app.Installation;
+import io.kodama.core.audit.Action;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
@@ -41,6 +42,7 @@ final class FilesCommand implements Runnable {
             + " --remove."
       },
       sortOptions = false)
+  @Audited(Action.DATA_MOVE_STARTED)
   static final class Move extends InstallationCommand {
 
     @Option(

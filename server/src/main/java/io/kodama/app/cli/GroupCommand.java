@@ -2,6 +2,8 @@ package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.store.Actor;
 import io.kodama.feature.groups.Group;
 import io.kodama.feature.groups.GroupSource;
@@ -55,6 +57,7 @@ final class GroupCommand implements Runnable {
       name = "list",
       description = "Print the handle, source, member count and name of each group, tab-separated.",
       sortOptions = false)
+  @NotAudited(Exemption.READ_ONLY)
   static final class ListAll extends InstallationCommand {
     @Override
     int execute(Installation installation, Config config, PrintWriter out) {
@@ -75,6 +78,7 @@ final class GroupCommand implements Runnable {
       name = "create",
       description = "Create a group and print its ID. Exits with 3 if the group already exists.",
       sortOptions = false)
+  @Audited(Action.GROUP_CREATED)
   static final class Create extends InstallationCommand {
     @Parameters(paramLabel = "HANDLE", description = "Handle: up to 64 letters, digits and . _ -")
     private String handle = "";
@@ -165,6 +169,7 @@ final class GroupCommand implements Runnable {
       name = "delete",
       description = "Delete a group, and the room memberships that depend on it.",
       sortOptions = false)
+  @Audited(Action.GROUP_DELETED)
   static final class Delete extends ExistingGroupCommand {
     @Override
     void run(Target target, PrintWriter out) throws StartupException {
@@ -180,6 +185,7 @@ final class GroupCommand implements Runnable {
       name = "members",
       description = "Print the usernames of a group's members.",
       sortOptions = false)
+  @NotAudited(Exemption.READ_ONLY)
   static final class Members extends ExistingGroupCommand {
     @Override
     void run(Target target, PrintWriter out) {
@@ -193,6 +199,7 @@ final class GroupCommand implements Runnable {
   }
 
   @Command(name = "add", description = "Add users to a local group.", sortOptions = false)
+  @Audited(Action.GROUP_MEMBER_ADDED)
   static final class Add extends ExistingGroupCommand {
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "USER", description = "Usernames.")
     private List<String> usernames = new ArrayList<>();
@@ -205,6 +212,7 @@ final class GroupCommand implements Runnable {
   }
 
   @Command(name = "remove", description = "Remove users from a local group.", sortOptions = false)
+  @Audited(Action.GROUP_MEMBER_REMOVED)
   static final class Remove extends ExistingGroupCommand {
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "USER", description = "Usernames.")
     private List<String> usernames = new ArrayList<>();
@@ -220,6 +228,7 @@ final class GroupCommand implements Runnable {
       name = "rooms",
       description = "Link or unlink rooms, and print the IDs of the group's rooms.",
       sortOptions = false)
+  @Audited(Action.GROUP_CHANGED)
   static final class Rooms extends ExistingGroupCommand {
     @Option(
         names = "--add",

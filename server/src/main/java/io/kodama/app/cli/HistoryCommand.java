@@ -3,6 +3,7 @@ package io.kodama.app.cli;
 import io.kodama.app.HistoryCheck;
 import io.kodama.app.HistoryMigration;
 import io.kodama.app.Installation;
+import io.kodama.core.audit.Action;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
@@ -43,6 +44,7 @@ final class HistoryCommand implements Runnable {
             + " the other direction."
       },
       sortOptions = false)
+  @Audited(Action.DATA_MOVE_STARTED)
   static final class Move extends InstallationCommand {
 
     @Option(
@@ -68,6 +70,7 @@ final class HistoryCommand implements Runnable {
         "Run it after a restore or a disk failure. Servers can keep running."
       },
       sortOptions = false)
+  @Audited(Action.LOST_MESSAGES_DELETED)
   static final class Check extends InstallationCommand {
 
     @Option(

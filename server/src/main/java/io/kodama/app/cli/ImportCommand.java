@@ -1,6 +1,7 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
+import io.kodama.core.audit.Action;
 import io.kodama.feature.importexport.ImportRunner;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
 import io.kodama.feature.importexport.imports.ImportReport;
@@ -32,6 +33,29 @@ import picocli.CommandLine.Parameters;
           + " fails."
     },
     sortOptions = false)
+@Audited({
+  Action.IMPORT_STARTED,
+  Action.SETTINGS_CHANGED,
+  Action.RETENTION_CHANGED,
+  Action.USER_CHANGED,
+  Action.USER_DEACTIVATED,
+  Action.USER_REACTIVATED,
+  Action.ADMIN_NAMED,
+  Action.BOT_ADDED,
+  Action.ROOM_CREATED,
+  Action.ROOM_CHANGED,
+  Action.ROOM_ARCHIVED,
+  Action.SLOW_MODE_CHANGED,
+  Action.MEMBER_ADDED,
+  Action.MEMBER_REMOVED,
+  Action.MEMBER_ROLE_CHANGED,
+  Action.GROUP_CREATED,
+  Action.GROUP_CHANGED,
+  Action.GROUP_MEMBER_ADDED,
+  Action.USER_BLOCKED,
+  Action.USER_BANNED,
+  Action.EMOJI_SAVED
+})
 final class ImportCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "FILE", description = "Export file or user list to import.")

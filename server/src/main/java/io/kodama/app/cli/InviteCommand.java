@@ -2,6 +2,7 @@ package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.user.UserStore.Credentials;
@@ -55,6 +56,7 @@ final class InviteCommand implements Runnable {
       name = "create",
       description = "Create an invitation link with which users register and join channels.",
       sortOptions = false)
+  @Audited({Action.INVITE_MADE, Action.ROOM_CREATED})
   static final class Create extends InstallationCommand {
 
     @Parameters(paramLabel = "NAME", description = "Username of the inviting user.")

@@ -1,5 +1,6 @@
 package io.kodama.app.cli;
 
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.KeyRotation;
 import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Spec;
           + " step."
     },
     sortOptions = false)
+@NotAudited(Exemption.NO_DATABASE)
 final class KeysCommand implements Callable<Integer> {
 
   @Parameters(

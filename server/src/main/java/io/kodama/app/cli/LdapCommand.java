@@ -1,6 +1,8 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.groups.GroupStore;
@@ -56,6 +58,7 @@ final class LdapCommand implements Runnable {
         "Changes nothing and needs no database. Exits with 1 if a step fails."
       },
       sortOptions = false)
+  @NotAudited(Exemption.READ_ONLY)
   static final class Check implements Callable<Integer> {
     @Spec private @Nullable CommandSpec spec;
 
@@ -85,6 +88,20 @@ final class LdapCommand implements Runnable {
         "Exits with 1 if the sync fails or stops at the removal threshold."
       },
       sortOptions = false)
+  @Audited({
+    Action.DIRECTORY_SYNCED,
+    Action.DIRECTORY_SYNC_STOPPED,
+    Action.USER_CREATED,
+    Action.USER_CHANGED,
+    Action.USER_DEACTIVATED,
+    Action.USER_REACTIVATED,
+    Action.IDENTITY_LINKED,
+    Action.GROUP_CREATED,
+    Action.GROUP_CHANGED,
+    Action.GROUP_DELETED,
+    Action.GROUP_MEMBER_ADDED,
+    Action.GROUP_MEMBER_REMOVED
+  })
   static final class Sync extends InstallationCommand {
     @Option(
         names = "--dry-run",

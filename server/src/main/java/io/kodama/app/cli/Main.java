@@ -1,5 +1,8 @@
 package io.kodama.app.cli;
 
+import io.kodama.core.audit.AuditDeclaration;
+import io.kodama.core.audit.AuditScope;
+import io.kodama.core.store.Actor;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.LogFormat;
 import io.kodama.platform.runtime.CarrierThreads;
@@ -9,6 +12,7 @@ import io.kodama.platform.runtime.Version;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,9 +122,21 @@ public final class Main implements Runnable {
       }
     }
     line.setCaseInsensitiveEnumValuesAllowed(true);
+    line.setExecutionStrategy(Main::execute);
     line.setExecutionExceptionHandler(
         (failure, command, parsed) -> reportFailure(failure, command.getErr()));
     return line;
+  }
+
+  private static int execute(CommandLine.ParseResult parsed) {
+    CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
+    Audited audited = command.userObject().getClass().getAnnotation(Audited.class);
+    Supplier<Integer> run = () -> new CommandLine.RunLast().execute(parsed);
+    return audited == null
+        ? run.get()
+        : new AuditScope(
+                command.qualifiedName(), AuditDeclaration.of(audited.value()), () -> Actor.OPERATOR)
+            .call(run);
   }
 
   private static int reportFailure(Exception failure, PrintWriter err) {

@@ -1,6 +1,7 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.DatabaseStartup;
+import io.kodama.core.audit.Exemption;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Spec;
           + " meantime wait for it to finish."
     },
     sortOptions = false)
+@NotAudited(Exemption.MAINTENANCE)
 final class MigrateCommand implements Callable<Integer> {
 
   /** The database may be starting at the same time. */

@@ -2,6 +2,7 @@ package io.kodama.app.cli;
 
 import io.kodama.app.ClusterMigration;
 import io.kodama.app.Installation;
+import io.kodama.core.audit.Action;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Spec;
           + " override the configuration file."
     },
     sortOptions = false)
+@Audited(Action.DATA_MOVE_STARTED)
 final class MoveCommand extends InstallationCommand {
 
   @Option(

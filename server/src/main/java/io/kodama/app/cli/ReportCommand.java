@@ -1,6 +1,8 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.protocol.Timestamps;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.Actor;
@@ -55,6 +57,7 @@ final class ReportCommand implements Runnable {
         "Columns, separated by tabs: ID, time, room, seq, author, reporter, reason, content."
       },
       sortOptions = false)
+  @NotAudited(Exemption.READ_ONLY)
   static final class ListReports extends InstallationCommand {
     @Option(names = "--closed", description = "Print the closed reports instead.")
     private boolean closed;
@@ -131,6 +134,7 @@ final class ReportCommand implements Runnable {
   }
 
   @Command(name = "close", description = "Close reports.", sortOptions = false)
+  @Audited(Action.REPORT_CLOSED)
   static final class Close extends SetState {
     Close() {
       super(State.CLOSED);
@@ -138,6 +142,7 @@ final class ReportCommand implements Runnable {
   }
 
   @Command(name = "reopen", description = "Reopen closed reports.", sortOptions = false)
+  @Audited(Action.REPORT_REOPENED)
   static final class Reopen extends SetState {
     Reopen() {
       super(State.OPEN);

@@ -2,6 +2,7 @@ package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
 import io.kodama.app.backup.BackupRestorer;
+import io.kodama.core.audit.Action;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.SystemdService;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Spec;
       "Then start the server with that data directory."
     },
     sortOptions = false)
+@Audited(Action.BACKUP_RESTORED)
 final class RestoreCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;

@@ -4,6 +4,7 @@ import io.kodama.app.Server;
 import io.kodama.app.demo.DemoScript;
 import io.kodama.app.demo.DemoSeeder;
 import io.kodama.app.demo.DemoSettings;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Spec;
       "(--gateway.drain=5s) and as an environment variable (KODAMA_GATEWAY_DRAIN=5s)."
     },
     sortOptions = false)
+@NotAudited(Exemption.DISPATCHER)
 final class RunCommand implements Callable<Integer> {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);

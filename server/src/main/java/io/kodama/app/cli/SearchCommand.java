@@ -1,6 +1,7 @@
 package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
+import io.kodama.core.audit.Exemption;
 import io.kodama.feature.search.PostgresSearchStore;
 import io.kodama.feature.search.PostgresSearchStore.Confirmation;
 import io.kodama.feature.search.SearchSettings;
@@ -41,6 +42,7 @@ final class SearchCommand implements Runnable {
             + " index until the new one is complete."
       },
       sortOptions = false)
+  @NotAudited(Exemption.MAINTENANCE)
   static final class Rebuild extends InstallationCommand {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

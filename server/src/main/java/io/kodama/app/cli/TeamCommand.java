@@ -2,6 +2,8 @@ package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
 import io.kodama.app.SettingsCatalog;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rules.BlockedWords;
 import io.kodama.core.store.Actor;
@@ -103,6 +105,7 @@ final class TeamCommand implements Runnable {
       name = "show",
       description = "Print the current team settings as NAME=VALUE.",
       sortOptions = false)
+  @NotAudited(Exemption.READ_ONLY)
   static final class Show extends InstallationCommand {
 
     @Override
@@ -118,6 +121,7 @@ final class TeamCommand implements Runnable {
         "Changes take effect immediately on running servers."
       },
       sortOptions = false)
+  @Audited(Action.SETTINGS_CHANGED)
   static final class Set extends InstallationCommand {
 
     @Parameters(

@@ -2,6 +2,7 @@ package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.store.Actor;
@@ -75,6 +76,7 @@ final class UserCommand implements Runnable {
             + " exists."
       },
       sortOptions = false)
+  @Audited({Action.USER_REGISTERED, Action.ADMIN_NAMED, Action.RESET_MADE})
   static final class Create extends InstallationCommand {
 
     @Parameters(paramLabel = "NAME", description = "Username: up to 64 letters, digits and . _ -")
@@ -144,6 +146,7 @@ final class UserCommand implements Runnable {
             + " sessions."
       },
       sortOptions = false)
+  @Audited({Action.RESET_MADE, Action.SECOND_STEP_OFF})
   static final class Reset extends InstallationCommand {
 
     @Parameters(paramLabel = "NAME", description = "Username.")
@@ -174,6 +177,7 @@ final class UserCommand implements Runnable {
       name = "set",
       description = "Change whether a user is a guest, and when the account is deactivated.",
       sortOptions = false)
+  @Audited({Action.USER_CHANGED, Action.MEMBER_ROLE_CHANGED})
   static final class Change extends InstallationCommand {
     @Parameters(paramLabel = "NAME", description = "Username.")
     private String name = "";

@@ -3,6 +3,7 @@ package io.kodama.core.api;
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.live.RetainMode;
@@ -43,7 +44,9 @@ public record LiveEventRoutes(
 
   @Override
   public List<Endpoint> endpoints() {
-    return List.of(Endpoint.of("POST", "/admin/events", ADMIN_MANAGE, this::publish));
+    return List.of(
+        Endpoint.of("POST", "/admin/events", ADMIN_MANAGE, this::publish)
+            .notAudited(Exemption.CONVERSATION));
   }
 
   public record PublishEventsRequest(@Nullable List<@Nullable EventFields> events) {}

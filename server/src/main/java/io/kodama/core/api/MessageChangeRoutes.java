@@ -3,6 +3,8 @@ package io.kodama.core.api;
 import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.WRITE;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -32,8 +34,8 @@ public record MessageChangeRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("PATCH", MESSAGE_PATH, WRITE, this::edit),
-        Endpoint.of("DELETE", MESSAGE_PATH, WRITE, this::delete),
+        Endpoint.of("PATCH", MESSAGE_PATH, WRITE, this::edit).notAudited(Exemption.CONVERSATION),
+        Endpoint.of("DELETE", MESSAGE_PATH, WRITE, this::delete).audited(Action.MESSAGE_DELETED),
         Endpoint.of("GET", "/rooms/:room_id/changes", READ, this::listChanges));
   }
 

@@ -2,6 +2,7 @@ package io.kodama.core.api;
 
 import static io.kodama.core.rest.Permission.WRITE;
 
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -29,7 +30,9 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
 
   @Override
   public List<Endpoint> endpoints() {
-    return List.of(Endpoint.of("POST", "/rooms/:room_id/messages", WRITE, this::send));
+    return List.of(
+        Endpoint.of("POST", "/rooms/:room_id/messages", WRITE, this::send)
+            .notAudited(Exemption.CONVERSATION));
   }
 
   public record SendMessageRequest(

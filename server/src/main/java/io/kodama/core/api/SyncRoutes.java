@@ -3,6 +3,7 @@ package io.kodama.core.api;
 import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.WRITE;
 
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -23,7 +24,7 @@ public record SyncRoutes(DeviceCursorStore cursors) implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/sync", READ, this::read),
-        Endpoint.of("PUT", "/sync", WRITE, this::advance));
+        Endpoint.of("PUT", "/sync", WRITE, this::advance).notAudited(Exemption.PERSONAL));
   }
 
   record SyncResponse(List<Position> rooms) {}

@@ -1,19 +1,26 @@
 package io.kodama.core.audit;
 
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
 import io.kodama.core.store.postgres.CredentialRevocation;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.runtime.Json;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes audit log entries for one actor and timestamp, in the transaction that makes the change.
+ *
+ * <p>A user who is no administrator gets a limited number of entries per day. Further actions are
+ * counted in a similar entry.
  */
 public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
 
@@ -38,35 +45,73 @@ public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
           Action.SIGN_IN_CODE_CREATED,
           Action.IDENTITY_LINKED);
 
+  /** Writes entries for the caller of the current {@link AuditScope}. */
+  public AuditLogWriter(Connection connection, Instant now) {
+    this(connection, AuditScope.currentActor(), now);
+  }
+
   public void add(Action action, String target) throws SQLException {
     add(action, target, null);
   }
 
   public void add(Action action, String target, @Nullable String detail) throws SQLException {
-    write(action, List.of(target), detail);
+    add(action.on(target).withDetail(detail));
+  }
+
+  public void add(AuditEvent event) throws SQLException {
+    addAll(List.of(event));
   }
 
   /** Adds one entry for each user. */
   public void addAll(Action action, List<UserId> targets, @Nullable String detail)
       throws SQLException {
-    write(action, targets.stream().map(UserId::toString).toList(), detail);
+    addAll(targets.stream().map(user -> action.on(user).withDetail(detail)).toList());
   }
 
-  private void write(Action action, List<String> targets, @Nullable String detail)
-      throws SQLException {
-    if (GRANTS_ACCESS.contains(action)) {
+  /** Adds any number of entries with one statement. */
+  public void addAll(List<AuditEvent> events) throws SQLException {
+    for (AuditEvent event : events) {
+      // Fails tests. In production, writing the entry matters more than the declaration.
+      assert AuditScope.declares(event.action())
+          : AuditScope.currentOperation() + " does not declare " + event.action();
+    }
+    if (events.stream().anyMatch(event -> GRANTS_ACCESS.contains(event.action()))) {
       CredentialRevocation.requireValid(connection, actor.credential());
     }
+    if (!events.isEmpty()) {
+      insert(events);
+    }
+  }
+
+  private void insert(List<AuditEvent> events) throws SQLException {
     UserId user = actor.userId();
+    List<Credential.Holder> issuers = actor.credential().issuers();
     INSERT_AUDIT_ENTRIES
         .on(connection)
         .set("now", now)
         .setOrNull("user_id", user == null ? null : user.value())
         .set("application", actor.application())
-        .set("action", action)
-        .setTexts("targets", targets, target -> target)
+        .setOrNull("issuer_id", issuers.isEmpty() ? null : issuers.getLast().userId().value())
+        .set("key_id", actor.credential().apiKeyId())
         .set("address", actor.address())
-        .set("detail", detail)
+        .set("operation", AuditScope.currentOperation())
+        .setTexts("actions", events, event -> SqlValues.toColumnValue(event.action()))
+        .setTexts("targets", events, AuditEvent::target)
+        .setTexts("details", events, AuditEvent::detail)
+        .setTexts(
+            "rooms",
+            events,
+            event ->
+                event.rooms().stream()
+                    .map(RoomId::toString)
+                    .collect(Collectors.joining(",", "{", "}")))
+        .setTexts(
+            "changes",
+            events,
+            event ->
+                event.changes().isEmpty()
+                    ? null
+                    : Json.JSON.valueToTree(event.changes()).toString())
         .update();
   }
 }

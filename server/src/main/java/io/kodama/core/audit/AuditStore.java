@@ -26,13 +26,17 @@ public record AuditStore(ChatDatabase database) {
 
   private static final Instant MAX_TIME = Instant.parse("9999-01-01T00:00:00Z");
 
-  public void add(Actor actor, Action action, String target, Instant now) {
+  public void add(Actor actor, AuditEvent event, Instant now) {
     database.autocommit(
         "add to the audit log",
         connection -> {
-          new AuditLogWriter(connection, actor, now).add(action, target);
+          new AuditLogWriter(connection, actor, now).add(event);
           return true;
         });
+  }
+
+  public void add(Actor actor, Action action, String target, Instant now) {
+    add(actor, action.on(target), now);
   }
 
   /**
@@ -87,77 +91,6 @@ public record AuditStore(ChatDatabase database) {
       @Nullable String action,
       @Nullable Instant since,
       @Nullable Instant until) {}
-
-  /** The audited actions. Later releases may add more. */
-  public enum Action {
-    SETTINGS_CHANGED,
-    INVITE_MADE,
-    INVITE_ENDED,
-    USER_REGISTERED,
-    USER_CHANGED,
-    USER_DEACTIVATED,
-    USER_REACTIVATED,
-    USER_REMOVED,
-    ADMIN_NAMED,
-    ADMIN_ENDED,
-    RESET_MADE,
-    PASSWORD_RESET,
-    API_KEY_MADE,
-    API_KEY_REVOKED,
-    SIGN_IN_REFUSED,
-    IDENTITY_LINKED,
-    IDENTITY_REMOVED,
-    SECOND_STEP_ON,
-    SECOND_STEP_OFF,
-    RECOVERY_CODE_USED,
-    MAIL_REFUSED,
-    SIGN_IN_ENDED,
-    PASSKEY_ADDED,
-    PASSKEY_REMOVED,
-    SIGN_IN_CODE_CREATED,
-    SIGN_IN_CODE_USED,
-    RETENTION_CHANGED,
-    HOLD_MADE,
-    HOLD_RELEASED,
-    HOLD_EXPORTED,
-    DATA_EXPORTED,
-    ROOM_ARCHIVED,
-    ROOM_RESTORED,
-    ROOM_HANDED_OVER,
-    ROOM_DELETED,
-    WEBHOOK_MADE,
-    WEBHOOK_ENDED,
-    ASSISTANT_ADDED,
-    ASSISTANT_REMOVED,
-    LISTENER_ADDED,
-    LISTENER_CONFIRMED,
-    LISTENER_REMOVED,
-    ROOMS_EXPORTED,
-    BOT_ADDED,
-    BOT_CHANGED,
-    BOT_RENEWED,
-    BOT_REMOVED,
-    USER_CREATED,
-    IMPORT_STARTED,
-    TOKEN_ISSUED,
-    CREDENTIAL_REVOKED,
-    GROUP_CREATED,
-    GROUP_CHANGED,
-    GROUP_DELETED,
-    GROUP_MEMBER_ADDED,
-    GROUP_MEMBER_REMOVED,
-    DIRECTORY_SYNCED,
-    DIRECTORY_SYNC_STOPPED,
-    USER_BLOCKED,
-    USER_UNBLOCKED,
-    MESSAGE_REPORTED,
-    REPORT_CLOSED,
-    REPORT_REOPENED,
-    REPORTED_MESSAGE_DELETED,
-    USER_BANNED,
-    USER_UNBANNED,
-    SLOW_MODE_CHANGED
-  }
 
   /**
    * An audit log entry.

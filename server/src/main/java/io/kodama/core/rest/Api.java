@@ -1,5 +1,6 @@
 package io.kodama.core.rest;
 
+import io.kodama.core.audit.AuditDeclaration;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.EndpointTable.Match;
 import io.kodama.platform.http.ClientAddress;
@@ -13,9 +14,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -37,6 +40,7 @@ public final class Api {
   private static final List<String> READING = List.of("GET", "HEAD");
 
   private final List<Endpoint> endpoints = new ArrayList<>();
+  private final Map<String, AuditDeclaration> auditDeclarations = new TreeMap<>();
   private final List<Map.Entry<String, Handler<RoutingContext>>> filters = new ArrayList<>();
   private final Map<String, Handler<RoutingContext>> mounts = new LinkedHashMap<>();
   private final RequestDispatcher front;
@@ -69,7 +73,7 @@ public final class Api {
    * The order of calls does not matter: a literal path segment takes precedence over a parameter.
    */
   public void add(Routes routes) {
-    routes.endpoints().forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
+    declared(routes).forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
   }
 
   /**
@@ -80,7 +84,7 @@ public final class Api {
   public void mount(String base, UnaryOperator<ApiResponse> format, Routes... routes) {
     EndpointTable table =
         new EndpointTable(
-            base, Stream.of(routes).flatMap(some -> some.endpoints().stream()).toList());
+            base, Stream.of(routes).flatMap(some -> declared(some).stream()).toList());
     mountHandler(base, routing -> dispatch(routing, table, format));
   }
 
@@ -130,6 +134,16 @@ public final class Api {
     router.errorHandler(404, routing -> fail(routing, ApiException.notFound("call")));
     router.errorHandler(500, Api::failInternally);
     return router;
+  }
+
+  private List<Endpoint> declared(Routes routes) {
+    routes.auditDeclarations().forEach(auditDeclarations::putIfAbsent);
+    return routes.endpoints();
+  }
+
+  /** Returns the audit declarations of all protocols, by operation. */
+  public Map<String, AuditDeclaration> auditDeclarations() {
+    return Collections.unmodifiableMap(auditDeclarations);
   }
 
   /** Returns all endpoints. */

@@ -1,7 +1,12 @@
 package io.kodama.core.rest;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditDeclaration;
+import io.kodama.core.audit.AuditScope;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.Permission.Callers;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param path relative to {@code /api/v1}, with parameters such as {@code :room_id}
  * @param maxBody the maximum body size in bytes
  * @param deprecatedPath a former path of the operation that is still served, or null
+ * @param audit null until it is declared. {@link Api} serves no endpoint without a declaration.
  */
 public record Endpoint(
     String method,
@@ -17,7 +23,8 @@ public record Endpoint(
     Permission permission,
     int maxBody,
     Handler handler,
-    @Nullable String deprecatedPath) {
+    @Nullable String deprecatedPath,
+    @Nullable AuditDeclaration audit) {
 
   /**
    * Default maximum body size. Endpoints with a higher limit authenticate the caller before reading
@@ -31,16 +38,54 @@ public record Endpoint(
   /** Marks a body that the handler reads as a stream. */
   private static final int STREAMED = Integer.MAX_VALUE;
 
+  /** An endpoint without an alias. Only GET and HEAD have a default audit declaration. */
+  public Endpoint(String method, String path, Permission permission, int maxBody, Handler handler) {
+    this(
+        method,
+        path,
+        permission,
+        maxBody,
+        handler,
+        null,
+        method.equals("GET") || method.equals("HEAD") ? Exemption.READ_ONLY : null);
+  }
+
   /** Returns a copy that is also served at a deprecated path with the same parameter names. */
   public Endpoint alsoAt(String deprecatedPath) {
-    return new Endpoint(method, path, permission, maxBody, handler, deprecatedPath);
+    return new Endpoint(method, path, permission, maxBody, handler, deprecatedPath, audit);
+  }
+
+  /** Returns a copy that declares every action that the handler can write to the audit log. */
+  public Endpoint audited(Action... actions) {
+    return declaring(AuditDeclaration.of(actions));
+  }
+
+  /** Returns a copy that declares why the handler writes nothing to the audit log. */
+  public Endpoint notAudited(Exemption reason) {
+    return declaring(reason);
+  }
+
+  private Endpoint declaring(AuditDeclaration declaration) {
+    return new Endpoint(method, path, permission, maxBody, handler, deprecatedPath, declaration);
+  }
+
+  /** Returns the method and the path, such as {@code POST /rooms}. */
+  public String name() {
+    return method + " " + path;
+  }
+
+  /** Runs the handler in the endpoint's {@link AuditScope}. */
+  public ApiResponse handle(ApiRequest request) {
+    return new AuditScope(name(), Objects.requireNonNull(audit), request::actor)
+        .call(() -> handler.handle(request));
   }
 
   /** Returns this endpoint and its deprecated alias, if it has one. */
   List<Endpoint> withAlias() {
     return deprecatedPath == null
         ? List.of(this)
-        : List.of(this, new Endpoint(method, deprecatedPath, permission, maxBody, handler, null));
+        : List.of(
+            this, new Endpoint(method, deprecatedPath, permission, maxBody, handler, null, audit));
   }
 
   /** Returns whether the handler streams the body, with no limit on the total duration. */
@@ -73,18 +118,18 @@ public record Endpoint(
         permission.callers() == Callers.ADMINISTRATORS
             ? ADMIN_MAX_BODY_BYTES
             : DEFAULT_MAX_BODY_BYTES;
-    return new Endpoint(method, path, permission, maxBodyBytes, handler, null);
+    return new Endpoint(method, path, permission, maxBodyBytes, handler);
   }
 
   /** An endpoint that accepts a small file. The caller is authenticated before it is read. */
   public static Endpoint upload(
       String method, String path, Permission permission, int maxBodyBytes, Handler handler) {
-    return new Endpoint(method, path, permission, maxBodyBytes, handler, null);
+    return new Endpoint(method, path, permission, maxBodyBytes, handler);
   }
 
   /** An endpoint whose handler reads a body of any size from {@link ApiRequest#stream}. */
   public static Endpoint stream(
       String method, String path, Permission permission, Handler handler) {
-    return new Endpoint(method, path, permission, STREAMED, handler, null);
+    return new Endpoint(method, path, permission, STREAMED, handler);
   }
 }

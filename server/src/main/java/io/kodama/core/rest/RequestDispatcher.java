@@ -221,7 +221,6 @@ final class RequestDispatcher {
       RequestExchange exchange, Caller caller, Buffer body, @Nullable BodyStream stream) {
     return exchange
         .endpoint()
-        .handler()
         .handle(
             new ApiRequest(
                 caller,

@@ -1,7 +1,7 @@
 package io.kodama.core.rules;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.rules.SlowModeTracker.Post;
 import io.kodama.core.store.Actor;
 import io.kodama.model.MessageKey;

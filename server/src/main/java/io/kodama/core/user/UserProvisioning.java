@@ -1,7 +1,7 @@
 package io.kodama.core.user;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.user.ExternalIdStore.Kind;
 import io.kodama.core.user.ProvisioningResult.Reason;
 import io.kodama.core.user.ProvisioningResult.Request;

@@ -3,6 +3,7 @@ package io.kodama.feature.admin;
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
 import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.audit.Action;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -51,7 +52,9 @@ public record AdminRoomRoutes(
 
   @Override
   public List<Endpoint> endpoints() {
-    return List.of(Endpoint.of("POST", "/admin/rooms", ADMIN_MANAGE, this::create));
+    return List.of(
+        Endpoint.of("POST", "/admin/rooms", ADMIN_MANAGE, this::create)
+            .audited(Action.ROOM_CREATED, Action.ROOM_CHANGED));
   }
 
   public record CreateRoomsRequest(@Nullable List<@Nullable RoomSpec> rooms) {}

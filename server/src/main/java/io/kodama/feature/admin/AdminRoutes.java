@@ -2,6 +2,7 @@ package io.kodama.feature.admin;
 
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -32,8 +33,10 @@ public record AdminRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/admin/tokens", ADMIN_MANAGE, this::issueTokens),
-        Endpoint.of("POST", "/admin/admins", ADMIN_MANAGE, this::appointAdmins));
+        Endpoint.of("POST", "/admin/tokens", ADMIN_MANAGE, this::issueTokens)
+            .audited(Action.TOKEN_ISSUED),
+        Endpoint.of("POST", "/admin/admins", ADMIN_MANAGE, this::appointAdmins)
+            .audited(Action.ADMIN_NAMED));
   }
 
   public record IssueTokensRequest(

@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.MembershipPublisher;
+import io.kodama.core.audit.Action;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.Presence.Status;
 import io.kodama.core.rest.ApiException;
@@ -54,9 +55,18 @@ public record AdminUserRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/users", ADMIN_READ, this::list),
-        Endpoint.of("PATCH", "/admin/users/:user_id", ADMIN_MANAGE, this::update),
-        Endpoint.of("DELETE", "/admin/users/:user_id", ADMIN_MANAGE, this::delete),
-        Endpoint.of("POST", "/admin/users/:user_id/reset", ADMIN_MANAGE, this::resetPassword));
+        Endpoint.of("PATCH", "/admin/users/:user_id", ADMIN_MANAGE, this::update)
+            .audited(
+                Action.USER_CHANGED,
+                Action.USER_DEACTIVATED,
+                Action.USER_REACTIVATED,
+                Action.ADMIN_NAMED,
+                Action.ADMIN_ENDED,
+                Action.MEMBER_ROLE_CHANGED),
+        Endpoint.of("DELETE", "/admin/users/:user_id", ADMIN_MANAGE, this::delete)
+            .audited(Action.USER_REMOVED, Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED),
+        Endpoint.of("POST", "/admin/users/:user_id/reset", ADMIN_MANAGE, this::resetPassword)
+            .audited(Action.RESET_MADE));
   }
 
   public record UpdateUserRequest(

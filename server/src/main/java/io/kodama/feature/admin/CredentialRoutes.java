@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -38,7 +39,12 @@ record CredentialRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", COLLECTION_PATH, ADMIN_READ, this::list),
-        Endpoint.of("DELETE", COLLECTION_PATH + "/:credential_id", ADMIN_MANAGE, this::revoke));
+        Endpoint.of("DELETE", COLLECTION_PATH + "/:credential_id", ADMIN_MANAGE, this::revoke)
+            .audited(
+                Action.CREDENTIAL_REVOKED,
+                Action.WEBHOOK_ENDED,
+                Action.LISTENER_REMOVED,
+                Action.MEMBER_REMOVED));
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)

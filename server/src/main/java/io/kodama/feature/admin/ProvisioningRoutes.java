@@ -3,6 +3,7 @@ package io.kodama.feature.admin;
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
@@ -34,7 +35,9 @@ public record ProvisioningRoutes(
 
   @Override
   public List<Endpoint> endpoints() {
-    return List.of(Endpoint.of("POST", "/admin/users", ADMIN_MANAGE, this::create));
+    return List.of(
+        Endpoint.of("POST", "/admin/users", ADMIN_MANAGE, this::create)
+            .audited(Action.USER_CREATED, Action.USER_CHANGED));
   }
 
   public record CreateUsersRequest(

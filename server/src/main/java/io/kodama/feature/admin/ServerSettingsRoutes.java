@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.SettingsUpdate;
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiJson;
@@ -36,7 +37,8 @@ public record ServerSettingsRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/settings", ADMIN_READ, this::get),
-        Endpoint.of("PATCH", "/admin/settings", ADMIN_MANAGE, this::update));
+        Endpoint.of("PATCH", "/admin/settings", ADMIN_MANAGE, this::update)
+            .audited(Action.SETTINGS_CHANGED));
   }
 
   /**

@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiException;
@@ -60,10 +61,12 @@ public record FileRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.stream("POST", "/rooms/:room_id/files", WRITE, this::upload),
+        Endpoint.stream("POST", "/rooms/:room_id/files", WRITE, this::upload)
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of("GET", "/rooms/:room_id/files", READ, this::list),
-        Endpoint.of("DELETE", "/files/:file_id", WRITE, this::delete),
-        Endpoint.of("POST", "/files/links", READ, this::link));
+        Endpoint.of("DELETE", "/files/:file_id", WRITE, this::delete)
+            .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("POST", "/files/links", READ, this::link).notAudited(Exemption.READ_ONLY));
   }
 
   private ApiResponse upload(ApiRequest request) {

@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.READ;
 import static io.kodama.core.rest.Permission.WRITE;
 
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -61,12 +62,15 @@ record ResumableUploadRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.stream("POST", COLLECTION_PATH, WRITE, this::create),
+        Endpoint.stream("POST", COLLECTION_PATH, WRITE, this::create)
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of("HEAD", ITEM_PATH, WRITE, this::getOffset),
         Endpoint.of("GET", ITEM_PATH, READ, this::getFile),
-        Endpoint.stream("PATCH", ITEM_PATH, WRITE, this::append),
-        Endpoint.stream("POST", ITEM_PATH, WRITE, this::handleMethodOverride),
-        Endpoint.of("DELETE", ITEM_PATH, WRITE, this::terminate));
+        Endpoint.stream("PATCH", ITEM_PATH, WRITE, this::append).notAudited(Exemption.CONVERSATION),
+        Endpoint.stream("POST", ITEM_PATH, WRITE, this::handleMethodOverride)
+            .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("DELETE", ITEM_PATH, WRITE, this::terminate)
+            .notAudited(Exemption.CONVERSATION));
   }
 
   /**

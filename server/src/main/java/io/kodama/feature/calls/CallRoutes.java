@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.call.Call;
@@ -46,9 +47,12 @@ public record CallRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/call", READ, this::get),
-        Endpoint.of("POST", "/rooms/:room_id/call", WRITE, this::join),
-        Endpoint.of("POST", "/rooms/:room_id/call/leave", WRITE, this::leave),
-        Endpoint.of("POST", "/rooms/:room_id/call/decline", WRITE, this::decline),
+        Endpoint.of("POST", "/rooms/:room_id/call", WRITE, this::join)
+            .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("POST", "/rooms/:room_id/call/leave", WRITE, this::leave)
+            .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("POST", "/rooms/:room_id/call/decline", WRITE, this::decline)
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of("GET", "/admin/calls/relay", ADMIN_MANAGE, this::getRelay));
   }
 

@@ -3,8 +3,8 @@ package io.kodama.feature.compliance;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 import static io.kodama.core.rest.Permission.USER_READ;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditStore;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -26,8 +26,10 @@ record AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSou
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", "/users/me/archive", USER_READ, this::exportOwn),
-        Endpoint.of("GET", "/admin/users/:user_id/archive", ADMIN_READ, this::exportUser));
+        Endpoint.of("GET", "/users/me/archive", USER_READ, this::exportOwn)
+            .audited(Action.DATA_EXPORTED),
+        Endpoint.of("GET", "/admin/users/:user_id/archive", ADMIN_READ, this::exportUser)
+            .audited(Action.DATA_EXPORTED));
   }
 
   private ApiResponse exportOwn(ApiRequest request) {

@@ -5,8 +5,8 @@ import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditStore;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -56,9 +56,11 @@ public final class LegalHoldRoutes implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/holds", ADMIN_READ, this::list),
-        Endpoint.of("POST", "/admin/holds", ADMIN_MANAGE, this::create),
-        Endpoint.of("DELETE", "/admin/holds/:hold_id", ADMIN_MANAGE, this::release),
-        Endpoint.of("GET", "/admin/holds/:hold_id/archive", ADMIN_READ, this::export));
+        Endpoint.of("POST", "/admin/holds", ADMIN_MANAGE, this::create).audited(Action.HOLD_MADE),
+        Endpoint.of("DELETE", "/admin/holds/:hold_id", ADMIN_MANAGE, this::release)
+            .audited(Action.HOLD_RELEASED),
+        Endpoint.of("GET", "/admin/holds/:hold_id/archive", ADMIN_READ, this::export)
+            .audited(Action.HOLD_EXPORTED));
   }
 
   public record CreateHoldRequest(

@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -35,8 +36,10 @@ public record RetentionRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/retention", USER_READ, this::get),
-        Endpoint.of("PUT", "/rooms/:room_id/retention", USER_WRITE, this::put),
-        Endpoint.of("DELETE", "/rooms/:room_id/retention", USER_WRITE, this::resetToDefault));
+        Endpoint.of("PUT", "/rooms/:room_id/retention", USER_WRITE, this::put)
+            .audited(Action.RETENTION_CHANGED),
+        Endpoint.of("DELETE", "/rooms/:room_id/retention", USER_WRITE, this::resetToDefault)
+            .audited(Action.RETENTION_CHANGED));
   }
 
   public record RetentionRequest(@Nullable Long retentionDays) {}

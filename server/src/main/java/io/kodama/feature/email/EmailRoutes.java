@@ -2,6 +2,8 @@ package io.kodama.feature.email;
 
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
@@ -64,10 +66,13 @@ public record EmailRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.unauthenticated("POST", "/auth/forgotten", this::requestPasswordReset),
+        Endpoint.unauthenticated("POST", "/auth/forgotten", this::requestPasswordReset)
+            .notAudited(Exemption.AUTHENTICATION_STEP),
         Endpoint.unauthenticated("POST", "/auth/register/email", this::requestRegistration)
+            .notAudited(Exemption.AUTHENTICATION_STEP)
             .alsoAt("/auth/register/letter"),
         Endpoint.of("POST", "/invites/emails", USER_WRITE, this::invite)
+            .audited(Action.INVITE_MADE)
             .alsoAt("/invites/letters"));
   }
 

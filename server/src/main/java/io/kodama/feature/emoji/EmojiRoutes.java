@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiException;
@@ -64,8 +65,10 @@ final class EmojiRoutes implements Routes {
     return List.of(
         Endpoint.of("GET", "/emoji", READ, this::list),
         Endpoint.upload(
-            "PUT", "/emoji/:name", USER_WRITE, CustomEmojiService.MAX_IMAGE_BYTES, this::put),
-        Endpoint.of("DELETE", "/emoji/:name", USER_WRITE, this::delete),
+                "PUT", "/emoji/:name", USER_WRITE, CustomEmojiService.MAX_IMAGE_BYTES, this::put)
+            .audited(Action.EMOJI_SAVED),
+        Endpoint.of("DELETE", "/emoji/:name", USER_WRITE, this::delete)
+            .audited(Action.EMOJI_DELETED),
         Endpoint.unauthenticated("GET", "/emoji/pictures/:picture_id", this::getImage));
   }
 

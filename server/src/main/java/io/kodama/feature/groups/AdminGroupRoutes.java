@@ -2,6 +2,7 @@ package io.kodama.feature.groups;
 
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -27,11 +28,16 @@ public record AdminGroupRoutes(
   public List<Endpoint> endpoints() {
     String member = "/admin/groups/:group_id/members/:user_id";
     return List.of(
-        Endpoint.of("POST", "/admin/groups", ADMIN_MANAGE, this::create),
-        Endpoint.of("PATCH", "/admin/groups/:group_id", ADMIN_MANAGE, this::update),
-        Endpoint.of("DELETE", "/admin/groups/:group_id", ADMIN_MANAGE, this::delete),
-        Endpoint.of("PUT", member, ADMIN_MANAGE, request -> setMember(request, true)),
-        Endpoint.of("DELETE", member, ADMIN_MANAGE, request -> setMember(request, false)));
+        Endpoint.of("POST", "/admin/groups", ADMIN_MANAGE, this::create)
+            .audited(Action.GROUP_CREATED, Action.GROUP_CHANGED, Action.GROUP_MEMBER_ADDED),
+        Endpoint.of("PATCH", "/admin/groups/:group_id", ADMIN_MANAGE, this::update)
+            .audited(Action.GROUP_CHANGED, Action.GROUP_MEMBER_ADDED, Action.GROUP_MEMBER_REMOVED),
+        Endpoint.of("DELETE", "/admin/groups/:group_id", ADMIN_MANAGE, this::delete)
+            .audited(Action.GROUP_DELETED),
+        Endpoint.of("PUT", member, ADMIN_MANAGE, request -> setMember(request, true))
+            .audited(Action.GROUP_MEMBER_ADDED),
+        Endpoint.of("DELETE", member, ADMIN_MANAGE, request -> setMember(request, false))
+            .audited(Action.GROUP_MEMBER_REMOVED));
   }
 
   public record GroupRequest(

@@ -1,7 +1,7 @@
 package io.kodama.feature.groups;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.user.Usernames;
 import io.kodama.model.RoomId;

@@ -7,8 +7,8 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditStore;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -56,12 +56,16 @@ record ImportExportRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.stream("POST", "/admin/imports", ADMIN_MANAGE, this::startImport),
+        Endpoint.stream("POST", "/admin/imports", ADMIN_MANAGE, this::startImport)
+            .audited(Action.IMPORT_STARTED),
         Endpoint.of("GET", "/admin/imports/:import_id", ADMIN_READ, this::getImport),
-        Endpoint.of("POST", "/admin/exports", ADMIN_MANAGE, this::createExport),
+        Endpoint.of("POST", "/admin/exports", ADMIN_MANAGE, this::createExport)
+            .audited(Action.ROOMS_EXPORTED),
         Endpoint.of("GET", "/admin/exports/:export_id", ADMIN_READ, this::getExport),
-        Endpoint.unauthenticated("GET", "/exports/:export_id", this::downloadExport),
-        Endpoint.of("GET", "/rooms/:room_id/export", USER_READ, this::exportRoom));
+        Endpoint.unauthenticated("GET", "/exports/:export_id", this::downloadExport)
+            .audited(Action.EXPORT_DOWNLOADED),
+        Endpoint.of("GET", "/rooms/:room_id/export", USER_READ, this::exportRoom)
+            .audited(Action.ROOM_EXPORTED));
   }
 
   /**

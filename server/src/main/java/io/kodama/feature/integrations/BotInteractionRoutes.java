@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -60,14 +61,17 @@ public record BotInteractionRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", COMMANDS_PATH, READ, this::listCommands),
-        Endpoint.of("POST", COMMANDS_PATH, USER_WRITE, this::runCommand),
+        Endpoint.of("POST", COMMANDS_PATH, USER_WRITE, this::runCommand)
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of(
-            "POST",
-            MessageChangeRoutes.MESSAGE_PATH + "/buttons/:button_id",
-            WRITE,
-            this::pressButton),
+                "POST",
+                MessageChangeRoutes.MESSAGE_PATH + "/buttons/:button_id",
+                WRITE,
+                this::pressButton)
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of(
-            "POST", EphemeralMessageRoutes.PATH + "/buttons", WRITE, this::pressEphemeralButton));
+                "POST", EphemeralMessageRoutes.PATH + "/buttons", WRITE, this::pressEphemeralButton)
+            .notAudited(Exemption.CONVERSATION));
   }
 
   /**

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -53,11 +54,13 @@ public final class InvitationRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/invites", USER_WRITE, this::create),
+        Endpoint.of("POST", "/invites", USER_WRITE, this::create).audited(Action.INVITE_MADE),
         Endpoint.of("GET", "/invites", USER_READ, this::list),
         Endpoint.unauthenticated("GET", "/invites/:invite", this::preview),
-        Endpoint.of("DELETE", "/invites/:invite", USER_WRITE, this::revoke),
-        Endpoint.of("POST", "/invites/:invite/accept", USER_WRITE, this::accept));
+        Endpoint.of("DELETE", "/invites/:invite", USER_WRITE, this::revoke)
+            .audited(Action.INVITE_ENDED),
+        Endpoint.of("POST", "/invites/:invite/accept", USER_WRITE, this::accept)
+            .audited(Action.MEMBER_ADDED));
   }
 
   public record CreateInvitationRequest(

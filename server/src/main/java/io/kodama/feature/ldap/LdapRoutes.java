@@ -1,6 +1,8 @@
 package io.kodama.feature.ldap;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
@@ -34,8 +36,10 @@ public record LdapRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/ldap", Permission.ADMIN_READ, _ -> status()),
-        Endpoint.of("POST", "/admin/ldap/test", Permission.ADMIN_MANAGE, _ -> test()),
-        Endpoint.of("POST", "/admin/ldap/sync", Permission.ADMIN_MANAGE, this::sync));
+        Endpoint.of("POST", "/admin/ldap/test", Permission.ADMIN_MANAGE, _ -> test())
+            .notAudited(Exemption.READ_ONLY),
+        Endpoint.of("POST", "/admin/ldap/sync", Permission.ADMIN_MANAGE, this::sync)
+            .audited(Action.DIRECTORY_SYNCED, Action.DIRECTORY_SYNC_STOPPED));
   }
 
   private ApiResponse status() {

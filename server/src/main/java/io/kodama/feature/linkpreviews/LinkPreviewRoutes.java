@@ -3,6 +3,7 @@ package io.kodama.feature.linkpreviews;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.MessageChangeService;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -33,7 +34,11 @@ record LinkPreviewRoutes(LinkPreviewStore store, RoomAccess access, MessageChang
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of(
-            "DELETE", MessageChangeRoutes.MESSAGE_PATH + "/links", Permission.WRITE, this::remove),
+                "DELETE",
+                MessageChangeRoutes.MESSAGE_PATH + "/links",
+                Permission.WRITE,
+                this::remove)
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.unauthenticated("GET", IMAGES_PATH + ":token", this::getImage));
   }
 

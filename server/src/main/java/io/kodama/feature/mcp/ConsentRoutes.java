@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.OAuth2Error;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
@@ -35,7 +36,8 @@ public record ConsentRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", PATH, Permission.USER_READ, this::describe),
-        Endpoint.of("POST", PATH, Permission.USER_READ_WRITE, this::approve));
+        Endpoint.of("POST", PATH, Permission.USER_READ_WRITE, this::approve)
+            .audited(Action.ASSISTANT_ADDED));
   }
 
   /**

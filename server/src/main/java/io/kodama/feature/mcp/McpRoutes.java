@@ -5,6 +5,8 @@ import static io.kodama.core.rest.Permission.USER_READ_WRITE;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
@@ -57,9 +59,12 @@ public final class McpRoutes implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/auth/assistants", USER_READ, this::list),
-        Endpoint.of("POST", "/auth/assistants", USER_READ_WRITE, this::create),
-        Endpoint.of("DELETE", "/auth/assistants/:assistant_id", USER_WRITE, this::revoke),
-        Endpoint.unauthenticated("POST", PATH, this::handleMcpRequest));
+        Endpoint.of("POST", "/auth/assistants", USER_READ_WRITE, this::create)
+            .audited(Action.ASSISTANT_ADDED),
+        Endpoint.of("DELETE", "/auth/assistants/:assistant_id", USER_WRITE, this::revoke)
+            .audited(Action.ASSISTANT_REMOVED),
+        Endpoint.unauthenticated("POST", PATH, this::handleMcpRequest)
+            .notAudited(Exemption.DISPATCHER));
   }
 
   public record CreateMcpClientRequest(@Nullable String name) {}

@@ -174,7 +174,7 @@ final class McpTools {
     return Map.of("type", "integer", "description", description);
   }
 
-  /** Invokes an endpoint on behalf of the user. */
+  /** Invokes an endpoint on behalf of the user. The endpoint's audit declaration applies. */
   private McpTool.Result invoke(
       Object caller, String method, String path, Map<String, Object> arguments) {
     ApiRequest original = (ApiRequest) caller;
@@ -193,8 +193,7 @@ final class McpTools {
             original.headers(),
             null);
     try {
-      return new McpTool.Result(
-          toJson(findEndpoint(method, path).handler().handle(request)), false);
+      return new McpTool.Result(toJson(findEndpoint(method, path).handle(request)), false);
     } catch (ApiException problem) {
       return new McpTool.Result(toJson(problem.toResponse()), true);
     }

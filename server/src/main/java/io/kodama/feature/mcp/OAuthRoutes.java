@@ -9,6 +9,8 @@ import com.nimbusds.oauth2.sdk.TokenRequest;
 import com.nimbusds.oauth2.sdk.TokenRevocationRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.token.Tokens;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException.ProblemDetails;
 import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
@@ -38,9 +40,10 @@ record OAuthRoutes(OAuthClients clients, OAuthGrants grants, ApiRateLimits limit
     return List.of(
         Endpoint.unauthenticated("GET", "/authorize", this::openConsentPage),
         Endpoint.unauthenticated("GET", "/jwks", _ -> ApiResponse.ok(Map.of("keys", List.of()))),
-        post("/register", REGISTRATION_RATE, this::register),
-        post("/token", TOKEN_RATE, this::issueTokens),
-        post("/revoke", TOKEN_RATE, this::revoke));
+        post("/register", REGISTRATION_RATE, this::register)
+            .notAudited(Exemption.AUTHENTICATION_STEP),
+        post("/token", TOKEN_RATE, this::issueTokens).audited(Action.ASSISTANT_REMOVED),
+        post("/revoke", TOKEN_RATE, this::revoke).audited(Action.ASSISTANT_REMOVED));
   }
 
   private Endpoint post(String path, Rate rate, Endpoint.Handler handler) {
@@ -54,7 +57,7 @@ record OAuthRoutes(OAuthClients clients, OAuthGrants grants, ApiRateLimits limit
             return toResponse(e.error());
           }
         };
-    return new Endpoint("POST", path, Permission.PUBLIC, MAX_BODY_BYTES, limited, null);
+    return new Endpoint("POST", path, Permission.PUBLIC, MAX_BODY_BYTES, limited);
   }
 
   /**

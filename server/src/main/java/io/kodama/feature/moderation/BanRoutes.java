@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.audit.Action;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -36,8 +37,10 @@ public record BanRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/bans", USER_READ, this::list),
-        Endpoint.of("PUT", "/rooms/:room_id/bans/:user_id", USER_WRITE, this::ban),
-        Endpoint.of("DELETE", "/rooms/:room_id/bans/:user_id", USER_WRITE, this::lift));
+        Endpoint.of("PUT", "/rooms/:room_id/bans/:user_id", USER_WRITE, this::ban)
+            .audited(Action.USER_BANNED, Action.MEMBER_REMOVED),
+        Endpoint.of("DELETE", "/rooms/:room_id/bans/:user_id", USER_WRITE, this::lift)
+            .audited(Action.USER_UNBANNED));
   }
 
   /** Without an end, the ban is permanent. */

@@ -1,8 +1,8 @@
 package io.kodama.feature.moderation;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore.RemoveMemberResult;

@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.api.RoomViews;
+import io.kodama.core.audit.Action;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.rest.ApiException;
@@ -33,8 +34,10 @@ record BlockRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/blocks", USER_READ, this::list),
-        Endpoint.of("PUT", "/blocks/:user_id", USER_WRITE, request -> set(request, true)),
-        Endpoint.of("DELETE", "/blocks/:user_id", USER_WRITE, request -> set(request, false)));
+        Endpoint.of("PUT", "/blocks/:user_id", USER_WRITE, request -> set(request, true))
+            .audited(Action.USER_BLOCKED),
+        Endpoint.of("DELETE", "/blocks/:user_id", USER_WRITE, request -> set(request, false))
+            .audited(Action.USER_UNBLOCKED));
   }
 
   record UserList(List<RoomViews.UserView> users) {}

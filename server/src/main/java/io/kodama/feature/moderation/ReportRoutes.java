@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.MessageChangeService;
 import io.kodama.core.api.RoomAccess;
-import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
@@ -47,11 +47,14 @@ public record ReportRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/rooms/:room_id/messages/:seq/report", USER_WRITE, this::create),
+        Endpoint.of("POST", "/rooms/:room_id/messages/:seq/report", USER_WRITE, this::create)
+            .audited(Action.MESSAGE_REPORTED),
         Endpoint.of("GET", "/admin/reports", ADMIN_READ, this::list),
-        Endpoint.of("PATCH", "/admin/reports/:report_id", ADMIN_MANAGE, this::update),
+        Endpoint.of("PATCH", "/admin/reports/:report_id", ADMIN_MANAGE, this::update)
+            .audited(Action.REPORT_CLOSED, Action.REPORT_REOPENED),
         Endpoint.of(
-            "DELETE", "/admin/reports/:report_id/message", ADMIN_MANAGE, this::deleteMessage));
+                "DELETE", "/admin/reports/:report_id/message", ADMIN_MANAGE, this::deleteMessage)
+            .audited(Action.REPORTED_MESSAGE_DELETED));
   }
 
   /** The body that creates a report. */

@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_READ_WRITE;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -45,8 +46,10 @@ public record DeviceRoutes(DeviceStore devices, PushOptions pushOptions, Instant
             USER_READ,
             request -> ApiResponse.ok(PushOptionsResponse.of(pushOptions))),
         Endpoint.of("GET", "/devices", USER_READ, this::list),
-        Endpoint.of("PUT", "/devices/:device_id/push", USER_READ_WRITE, this::subscribe),
-        Endpoint.of("DELETE", "/devices/:device_id/push", USER_WRITE, this::unsubscribe));
+        Endpoint.of("PUT", "/devices/:device_id/push", USER_READ_WRITE, this::subscribe)
+            .notAudited(Exemption.PERSONAL),
+        Endpoint.of("DELETE", "/devices/:device_id/push", USER_WRITE, this::unsubscribe)
+            .notAudited(Exemption.PERSONAL));
   }
 
   /** The information that a client needs to subscribe to push notifications. */

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.api.RoomNotificationsView;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -42,9 +43,11 @@ public record NotificationSettingsRoutes(DeviceStore devices, RoomChangePublishe
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/users/me/notifications", USER_READ, this::getGlobalSettings),
-        Endpoint.of("PUT", "/users/me/notifications", USER_WRITE, this::putGlobalSettings),
+        Endpoint.of("PUT", "/users/me/notifications", USER_WRITE, this::putGlobalSettings)
+            .notAudited(Exemption.PERSONAL),
         Endpoint.of("GET", "/rooms/:room_id/notifications", USER_READ, this::getRoomSettings),
-        Endpoint.of("PUT", "/rooms/:room_id/notifications", USER_WRITE, this::putRoomSettings));
+        Endpoint.of("PUT", "/rooms/:room_id/notifications", USER_WRITE, this::putRoomSettings)
+            .notAudited(Exemption.PERSONAL));
   }
 
   public record GlobalSettings(@Nullable String level, @Nullable QuietHoursFields quietHours) {

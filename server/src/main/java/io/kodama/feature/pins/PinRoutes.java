@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.MessageChangeService;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.BatchedList;
@@ -26,8 +27,10 @@ record PinRoutes(MessageChangeStore store, MessageChangeService changes, RoomAcc
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("PUT", PATH, WRITE, request -> pin(request, true)),
-        Endpoint.of("DELETE", PATH, WRITE, request -> pin(request, false)),
+        Endpoint.of("PUT", PATH, WRITE, request -> pin(request, true))
+            .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("DELETE", PATH, WRITE, request -> pin(request, false))
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of("GET", "/rooms/:room_id/pins", READ, this::listPins));
   }
 

@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.MessageChangeService;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -23,22 +24,25 @@ public record PollRoutes(MessageChangeService changes, RoomAccess access) implem
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("PUT", PATH + "/vote", WRITE, this::vote),
+        Endpoint.of("PUT", PATH + "/vote", WRITE, this::vote).notAudited(Exemption.CONVERSATION),
         Endpoint.of(
-            "POST",
-            PATH + "/poll/close",
-            WRITE,
-            request -> submit(request, new Change.ClosePoll())),
+                "POST",
+                PATH + "/poll/close",
+                WRITE,
+                request -> submit(request, new Change.ClosePoll()))
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of(
-            "PUT",
-            PATH + "/confirmation",
-            WRITE,
-            request -> submit(request, new Change.Confirm(true))),
+                "PUT",
+                PATH + "/confirmation",
+                WRITE,
+                request -> submit(request, new Change.Confirm(true)))
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of(
-            "DELETE",
-            PATH + "/confirmation",
-            WRITE,
-            request -> submit(request, new Change.Confirm(false))));
+                "DELETE",
+                PATH + "/confirmation",
+                WRITE,
+                request -> submit(request, new Change.Confirm(false)))
+            .notAudited(Exemption.CONVERSATION));
   }
 
   public record VoteRequest(@Nullable List<Integer> options) {}

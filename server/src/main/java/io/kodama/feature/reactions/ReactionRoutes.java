@@ -8,6 +8,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.MessageChangeService;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -47,9 +48,11 @@ final class ReactionRoutes implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", REACTIONS_PATH, READ, this::list),
-        Endpoint.of("PUT", REACTIONS_PATH + "/:reaction", WRITE, request -> react(request, true)),
+        Endpoint.of("PUT", REACTIONS_PATH + "/:reaction", WRITE, request -> react(request, true))
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of(
-            "DELETE", REACTIONS_PATH + "/:reaction", WRITE, request -> react(request, false)));
+                "DELETE", REACTIONS_PATH + "/:reaction", WRITE, request -> react(request, false))
+            .notAudited(Exemption.CONVERSATION));
   }
 
   record ReactionList(

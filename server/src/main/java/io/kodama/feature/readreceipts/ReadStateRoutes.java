@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.core.rest.ApiException;
@@ -42,9 +43,12 @@ public final class ReadStateRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/rooms/:room_id/read", WRITE, this::markRead),
-        Endpoint.of("POST", "/rooms/:room_id/unread", WRITE, this::markUnread),
-        Endpoint.of("POST", "/rooms/:room_id/mentions/read", WRITE, this::markMentionsRead));
+        Endpoint.of("POST", "/rooms/:room_id/read", WRITE, this::markRead)
+            .notAudited(Exemption.PERSONAL),
+        Endpoint.of("POST", "/rooms/:room_id/unread", WRITE, this::markUnread)
+            .notAudited(Exemption.PERSONAL),
+        Endpoint.of("POST", "/rooms/:room_id/mentions/read", WRITE, this::markMentionsRead)
+            .notAudited(Exemption.PERSONAL));
   }
 
   public record ReadPositionRequest(@Nullable Long seq) {}

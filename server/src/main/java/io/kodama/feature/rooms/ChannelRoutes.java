@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
@@ -26,8 +27,10 @@ record ChannelRoutes(RoomStore rooms, MembershipService memberships) implements 
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/channels", USER_READ, this::search),
-        Endpoint.of("POST", "/rooms/:room_id/join", USER_WRITE, this::join),
-        Endpoint.of("POST", "/rooms/:room_id/leave", WRITE, this::leave));
+        Endpoint.of("POST", "/rooms/:room_id/join", USER_WRITE, this::join)
+            .audited(Action.MEMBER_ADDED),
+        Endpoint.of("POST", "/rooms/:room_id/leave", WRITE, this::leave)
+            .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED));
   }
 
   record ChannelList(List<ChannelView> channels) {}

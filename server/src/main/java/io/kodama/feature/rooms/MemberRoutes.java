@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -42,8 +43,10 @@ public record MemberRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/members", READ, this::list),
-        Endpoint.of("PUT", "/rooms/:room_id/members/:user_id", USER_WRITE, this::put),
-        Endpoint.of("DELETE", "/rooms/:room_id/members/:user_id", USER_WRITE, this::remove));
+        Endpoint.of("PUT", "/rooms/:room_id/members/:user_id", USER_WRITE, this::put)
+            .audited(Action.MEMBER_ADDED, Action.MEMBER_ROLE_CHANGED, Action.ROOM_HANDED_OVER),
+        Endpoint.of("DELETE", "/rooms/:room_id/members/:user_id", USER_WRITE, this::remove)
+            .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED));
   }
 
   public record PutMemberRequest(@Nullable String role) {}

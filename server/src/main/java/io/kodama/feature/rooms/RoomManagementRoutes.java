@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.UserView;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -39,8 +40,15 @@ public record RoomManagementRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/rooms", ADMIN_READ, this::list),
-        Endpoint.of("PATCH", "/admin/rooms/:room_id", ADMIN_MANAGE, this::update),
-        Endpoint.of("DELETE", "/admin/rooms/:room_id", ADMIN_MANAGE, this::delete),
+        Endpoint.of("PATCH", "/admin/rooms/:room_id", ADMIN_MANAGE, this::update)
+            .audited(
+                Action.ROOM_CHANGED,
+                Action.ROOM_ARCHIVED,
+                Action.ROOM_RESTORED,
+                Action.ROOM_HANDED_OVER,
+                Action.MEMBER_ADDED),
+        Endpoint.of("DELETE", "/admin/rooms/:room_id", ADMIN_MANAGE, this::delete)
+            .audited(Action.ROOM_DELETED),
         Endpoint.of("GET", "/admin/rooms/:room_id/successors", ADMIN_READ, this::listSuccessors));
   }
 

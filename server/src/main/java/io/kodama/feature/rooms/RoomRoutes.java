@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.RoomView;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -40,7 +41,7 @@ public record RoomRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/rooms", USER_WRITE, this::create),
+        Endpoint.of("POST", "/rooms", USER_WRITE, this::create).audited(Action.ROOM_CREATED),
         Endpoint.of("GET", "/rooms", READ, this::list),
         Endpoint.of("GET", "/rooms/:room_id", READ, this::get));
   }

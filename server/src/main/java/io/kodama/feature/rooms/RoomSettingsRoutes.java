@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomViews;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -31,8 +32,14 @@ public record RoomSettingsRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("PATCH", "/rooms/:room_id", USER_WRITE, this::update),
-        Endpoint.of("DELETE", "/rooms/:room_id", USER_WRITE, this::delete));
+        Endpoint.of("PATCH", "/rooms/:room_id", USER_WRITE, this::update)
+            .audited(
+                Action.ROOM_CHANGED,
+                Action.SLOW_MODE_CHANGED,
+                Action.ROOM_ARCHIVED,
+                Action.ROOM_RESTORED),
+        Endpoint.of("DELETE", "/rooms/:room_id", USER_WRITE, this::delete)
+            .audited(Action.ROOM_DELETED));
   }
 
   public record UpdateRoomRequest(

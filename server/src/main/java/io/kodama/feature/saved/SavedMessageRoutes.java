@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.MessageList;
 import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -46,8 +47,8 @@ public record SavedMessageRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/saved", READ, this::list),
-        Endpoint.of("PUT", ITEM_PATH, WRITE, this::save),
-        Endpoint.of("DELETE", ITEM_PATH, WRITE, this::remove));
+        Endpoint.of("PUT", ITEM_PATH, WRITE, this::save).notAudited(Exemption.PERSONAL),
+        Endpoint.of("DELETE", ITEM_PATH, WRITE, this::remove).notAudited(Exemption.PERSONAL));
   }
 
   private ApiResponse list(ApiRequest request) {

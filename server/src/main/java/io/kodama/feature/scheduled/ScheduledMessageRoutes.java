@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.MessageRoutes.SendMessageRequest;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -57,9 +58,12 @@ public record ScheduledMessageRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/scheduled", Permission.READ, this::list),
-        Endpoint.of("POST", "/scheduled", Permission.WRITE, this::create),
-        Endpoint.of("PATCH", ITEM_PATH, Permission.WRITE, this::edit),
-        Endpoint.of("DELETE", ITEM_PATH, Permission.WRITE, this::cancel));
+        Endpoint.of("POST", "/scheduled", Permission.WRITE, this::create)
+            .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("PATCH", ITEM_PATH, Permission.WRITE, this::edit)
+            .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("DELETE", ITEM_PATH, Permission.WRITE, this::cancel)
+            .notAudited(Exemption.CONVERSATION));
   }
 
   private ApiResponse list(ApiRequest request) {

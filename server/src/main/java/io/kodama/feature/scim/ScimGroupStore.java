@@ -3,6 +3,7 @@ package io.kodama.feature.scim;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.Usernames;
 import io.kodama.feature.groups.Group;
@@ -194,5 +195,15 @@ record ScimGroupStore(GroupStore groups, LongSupplier ids, InstantSource clock)
     if (conflicts.contains(true)) {
       throw ScimException.uniqueness("Another group already has this displayName or externalId.");
     }
+  }
+
+  @Override
+  public Set<Action> auditActions() {
+    return Set.of(
+        Action.GROUP_CREATED,
+        Action.GROUP_CHANGED,
+        Action.GROUP_DELETED,
+        Action.GROUP_MEMBER_ADDED,
+        Action.GROUP_MEMBER_REMOVED);
   }
 }

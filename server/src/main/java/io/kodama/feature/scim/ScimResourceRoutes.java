@@ -2,6 +2,7 @@ package io.kodama.feature.scim;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.BatchedList;
@@ -20,16 +21,17 @@ record ScimResourceRoutes(String path, ScimStore store, PublicUrls urls) impleme
   @Override
   public List<Endpoint> endpoints() {
     String one = path + "/:id";
+    Action[] actions = store.auditActions().toArray(Action[]::new);
     return List.of(
         ScimHttp.endpoint("GET", path, this::list),
-        ScimHttp.endpoint("POST", path, this::create),
+        ScimHttp.endpoint("POST", path, this::create).audited(actions),
         ScimHttp.endpoint(
             "GET",
             one,
             request -> respond(200, request, request.idInPath("id"), projection(request))),
-        ScimHttp.endpoint("PUT", one, this::replace),
-        ScimHttp.endpoint("PATCH", one, this::patch),
-        ScimHttp.endpoint("DELETE", one, this::delete));
+        ScimHttp.endpoint("PUT", one, this::replace).audited(actions),
+        ScimHttp.endpoint("PATCH", one, this::patch).audited(actions),
+        ScimHttp.endpoint("DELETE", one, this::delete).audited(actions));
   }
 
   private ApiResponse list(ApiRequest request) {

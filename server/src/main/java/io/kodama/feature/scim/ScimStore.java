@@ -2,8 +2,10 @@ package io.kodama.feature.scim;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Action;
 import io.kodama.core.store.Actor;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -42,4 +44,7 @@ interface ScimStore {
   static int estimateMemory(JsonNode node) {
     return 100 + node.valueStream().mapToInt(ScimStore::estimateMemory).sum();
   }
+
+  /** Returns the actions that a write can record in the audit log. */
+  Set<Action> auditActions();
 }

@@ -2,8 +2,8 @@ package io.kodama.feature.scim;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore;
@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -270,5 +271,16 @@ record ScimUserStore(
       revocations.refresh();
     }
     return saved.id();
+  }
+
+  @Override
+  public Set<Action> auditActions() {
+    return Set.of(
+        Action.USER_CREATED,
+        Action.MEMBER_ROLE_CHANGED,
+        Action.GROUP_MEMBER_REMOVED,
+        Action.USER_CHANGED,
+        Action.USER_DEACTIVATED,
+        Action.USER_REACTIVATED);
   }
 }

@@ -1,6 +1,7 @@
 package io.kodama.feature.sidebar;
 
 import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
@@ -26,7 +27,8 @@ record SidebarRoutes(SidebarStore store, ApiRateLimits limits, RoomChangePublish
             "/users/me/sidebar",
             Permission.USER_READ,
             request -> ApiResponse.ok(store.find(request.userId()))),
-        Endpoint.of("PUT", "/users/me/sidebar", Permission.USER_WRITE, this::replace));
+        Endpoint.of("PUT", "/users/me/sidebar", Permission.USER_WRITE, this::replace)
+            .notAudited(Exemption.PERSONAL));
   }
 
   private ApiResponse replace(ApiRequest request) {

@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -37,9 +38,14 @@ public record AdminExternalIdentityRoutes(
     return List.of(
         Endpoint.of("GET", "/admin/users/:user_id/identities", ADMIN_READ, this::list),
         Endpoint.of(
-            "POST", "/admin/users/:user_id/identities", ADMIN_MANAGE, this::createPendingLink),
+                "POST", "/admin/users/:user_id/identities", ADMIN_MANAGE, this::createPendingLink)
+            .audited(Action.IDENTITY_LINKED),
         Endpoint.of(
-            "DELETE", "/admin/users/:user_id/identities/:identity_id", ADMIN_MANAGE, this::unlink));
+                "DELETE",
+                "/admin/users/:user_id/identities/:identity_id",
+                ADMIN_MANAGE,
+                this::unlink)
+            .audited(Action.IDENTITY_REMOVED));
   }
 
   public record LinkIdentityRequest(

@@ -3,8 +3,8 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditStore;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -30,9 +30,11 @@ record AdminSessionRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/users/:user_id/sign-ins", ADMIN_READ, this::list),
-        Endpoint.of("DELETE", "/admin/users/:user_id/sign-ins", ADMIN_MANAGE, this::revokeAll),
+        Endpoint.of("DELETE", "/admin/users/:user_id/sign-ins", ADMIN_MANAGE, this::revokeAll)
+            .audited(Action.SIGN_IN_ENDED),
         Endpoint.of(
-            "DELETE", "/admin/users/:user_id/sign-ins/:sign_in_id", ADMIN_MANAGE, this::revoke));
+                "DELETE", "/admin/users/:user_id/sign-ins/:sign_in_id", ADMIN_MANAGE, this::revoke)
+            .audited(Action.SIGN_IN_ENDED));
   }
 
   private ApiResponse list(ApiRequest request) {

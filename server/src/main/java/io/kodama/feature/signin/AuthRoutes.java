@@ -3,8 +3,8 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import io.kodama.core.api.RoomViews.UserView;
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditStore;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.auth.SignInOrigin;
 import io.kodama.core.rest.ApiException;
@@ -41,10 +41,19 @@ public record AuthRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.unauthenticated("POST", "/auth/login", this::login),
-        Endpoint.unauthenticated("POST", "/auth/reset", this::resetPassword),
-        Endpoint.unauthenticated("POST", "/auth/refresh", this::refresh),
-        Endpoint.of("POST", "/auth/logout", USER_WRITE, this::logout));
+        Endpoint.unauthenticated("POST", "/auth/login", this::login)
+            .audited(
+                Action.SIGNED_IN,
+                Action.SIGN_IN_REFUSED,
+                Action.USER_CREATED,
+                Action.USER_CHANGED,
+                Action.USER_DEACTIVATED,
+                Action.USER_REACTIVATED,
+                Action.IDENTITY_LINKED),
+        Endpoint.unauthenticated("POST", "/auth/reset", this::resetPassword)
+            .audited(Action.PASSWORD_RESET, Action.SIGNED_IN, Action.SIGN_IN_REFUSED),
+        Endpoint.unauthenticated("POST", "/auth/refresh", this::refresh).audited(Action.SIGNED_OUT),
+        Endpoint.of("POST", "/auth/logout", USER_WRITE, this::logout).audited(Action.SIGNED_OUT));
   }
 
   public record LoginRequest(

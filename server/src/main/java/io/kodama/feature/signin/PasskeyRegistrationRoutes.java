@@ -1,6 +1,8 @@
 package io.kodama.feature.signin;
 
 import io.kodama.core.api.MembershipPublisher;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiRequest;
@@ -32,8 +34,14 @@ public record PasskeyRegistrationRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.unauthenticated("POST", "/auth/passkeys/account/new", this::registrationOptions),
-        Endpoint.unauthenticated("POST", "/auth/passkeys/account", this::register));
+        Endpoint.unauthenticated("POST", "/auth/passkeys/account/new", this::registrationOptions)
+            .notAudited(Exemption.AUTHENTICATION_STEP),
+        Endpoint.unauthenticated("POST", "/auth/passkeys/account", this::register)
+            .audited(
+                Action.USER_REGISTERED,
+                Action.SIGNED_IN,
+                Action.MEMBER_ADDED,
+                Action.PASSKEY_ADDED));
   }
 
   public record RegistrationOptionsRequest(

@@ -3,6 +3,8 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -39,12 +41,16 @@ public record PasskeyRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.unauthenticated("POST", "/auth/passkeys/options", this::authenticationOptions),
-        Endpoint.unauthenticated("POST", "/auth/passkeys/sign-in", this::signIn),
+        Endpoint.unauthenticated("POST", "/auth/passkeys/options", this::authenticationOptions)
+            .notAudited(Exemption.AUTHENTICATION_STEP),
+        Endpoint.unauthenticated("POST", "/auth/passkeys/sign-in", this::signIn)
+            .audited(Action.SIGNED_IN, Action.SIGN_IN_REFUSED),
         Endpoint.of("GET", "/auth/passkeys", USER_READ, this::list),
-        Endpoint.of("POST", "/auth/passkeys/new", USER_WRITE, this::creationOptions),
-        Endpoint.of("POST", "/auth/passkeys", USER_WRITE, this::add),
-        Endpoint.of("DELETE", "/auth/passkeys/:passkey_id", USER_WRITE, this::delete));
+        Endpoint.of("POST", "/auth/passkeys/new", USER_WRITE, this::creationOptions)
+            .notAudited(Exemption.AUTHENTICATION_STEP),
+        Endpoint.of("POST", "/auth/passkeys", USER_WRITE, this::add).audited(Action.PASSKEY_ADDED),
+        Endpoint.of("DELETE", "/auth/passkeys/:passkey_id", USER_WRITE, this::delete)
+            .audited(Action.PASSKEY_REMOVED));
   }
 
   record OptionsResponse(String options, String ticket) {

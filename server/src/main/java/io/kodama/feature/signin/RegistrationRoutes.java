@@ -3,6 +3,7 @@ package io.kodama.feature.signin;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.api.SettingsUpdate;
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
@@ -38,8 +39,10 @@ public record RegistrationRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.unauthenticated("GET", "/server", this::getServerInfo),
-        Endpoint.unauthenticated("POST", "/server", this::setUp),
-        Endpoint.unauthenticated("POST", "/auth/register", this::register));
+        Endpoint.unauthenticated("POST", "/server", this::setUp)
+            .audited(Action.USER_REGISTERED, Action.SIGNED_IN, Action.SETTINGS_CHANGED),
+        Endpoint.unauthenticated("POST", "/auth/register", this::register)
+            .audited(Action.USER_REGISTERED, Action.SIGNED_IN, Action.MEMBER_ADDED));
   }
 
   public record RegisterRequest(

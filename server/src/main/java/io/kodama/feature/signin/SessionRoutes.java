@@ -3,6 +3,7 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
@@ -32,9 +33,12 @@ public record SessionRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/auth/sign-ins", USER_READ, this::list),
-        Endpoint.of("DELETE", "/auth/sign-ins", USER_WRITE, this::revokeOthers),
-        Endpoint.of("DELETE", "/auth/sign-ins/:sign_in_id", USER_WRITE, this::revoke),
-        Endpoint.of("PUT", "/auth/password", USER_WRITE, this::changePassword));
+        Endpoint.of("DELETE", "/auth/sign-ins", USER_WRITE, this::revokeOthers)
+            .audited(Action.SIGN_IN_ENDED),
+        Endpoint.of("DELETE", "/auth/sign-ins/:sign_in_id", USER_WRITE, this::revoke)
+            .audited(Action.SIGNED_OUT),
+        Endpoint.of("PUT", "/auth/password", USER_WRITE, this::changePassword)
+            .audited(Action.PASSWORD_CHANGED));
   }
 
   public record SessionView(

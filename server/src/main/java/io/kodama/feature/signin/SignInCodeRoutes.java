@@ -2,6 +2,8 @@ package io.kodama.feature.signin;
 
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.auth.SignInOrigin;
 import io.kodama.core.rest.ApiException;
@@ -43,10 +45,14 @@ public record SignInCodeRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/auth/qr-code", USER_WRITE, this::create),
-        Endpoint.of("DELETE", "/auth/qr-code", USER_WRITE, this::revoke),
-        Endpoint.unauthenticated("POST", "/auth/qr-code/account", this::account),
-        Endpoint.unauthenticated("POST", "/auth/qr-code/sign-in", this::signIn));
+        Endpoint.of("POST", "/auth/qr-code", USER_WRITE, this::create)
+            .audited(Action.SIGN_IN_CODE_CREATED),
+        Endpoint.of("DELETE", "/auth/qr-code", USER_WRITE, this::revoke)
+            .notAudited(Exemption.AUTHENTICATION_STEP),
+        Endpoint.unauthenticated("POST", "/auth/qr-code/account", this::account)
+            .notAudited(Exemption.AUTHENTICATION_STEP),
+        Endpoint.unauthenticated("POST", "/auth/qr-code/sign-in", this::signIn)
+            .audited(Action.SIGN_IN_CODE_USED, Action.SIGNED_IN, Action.SIGN_IN_REFUSED));
   }
 
   public record CodeRequest(@Nullable String code, @Nullable String deviceId) {

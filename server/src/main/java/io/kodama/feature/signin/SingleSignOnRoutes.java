@@ -4,6 +4,8 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import io.kodama.core.api.MembershipPublisher;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
@@ -61,14 +63,45 @@ public record SingleSignOnRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.unauthenticated("GET", "/auth/providers", this::listProviders),
-        Endpoint.unauthenticated("POST", "/auth/providers/:provider_id", this::startAuthorization),
+        Endpoint.unauthenticated("POST", "/auth/providers/:provider_id", this::startAuthorization)
+            .notAudited(Exemption.AUTHENTICATION_STEP),
         Endpoint.unauthenticated(
-            "POST", "/auth/providers/:provider_id/identity", this::handleCallback),
-        Endpoint.unauthenticated("POST", "/auth/identity", this::signIn),
-        Endpoint.unauthenticated("POST", "/auth/identity/account", this::register),
+                "POST", "/auth/providers/:provider_id/identity", this::handleCallback)
+            .audited(Action.IDENTITY_LINKED),
+        Endpoint.unauthenticated("POST", "/auth/identity", this::signIn)
+            .audited(
+                Action.SIGNED_IN,
+                Action.SIGN_IN_REFUSED,
+                Action.IDENTITY_LINKED,
+                Action.MEMBER_ADDED,
+                Action.GROUP_CREATED,
+                Action.GROUP_CHANGED,
+                Action.GROUP_MEMBER_ADDED,
+                Action.GROUP_MEMBER_REMOVED,
+                Action.MEMBER_REMOVED,
+                Action.MEMBER_ROLE_CHANGED,
+                Action.ADMIN_NAMED,
+                Action.ADMIN_ENDED),
+        Endpoint.unauthenticated("POST", "/auth/identity/account", this::register)
+            .audited(
+                Action.USER_REGISTERED,
+                Action.SIGNED_IN,
+                Action.MEMBER_ADDED,
+                Action.SIGN_IN_REFUSED,
+                Action.IDENTITY_LINKED,
+                Action.GROUP_CREATED,
+                Action.GROUP_CHANGED,
+                Action.GROUP_MEMBER_ADDED,
+                Action.GROUP_MEMBER_REMOVED,
+                Action.MEMBER_REMOVED,
+                Action.MEMBER_ROLE_CHANGED,
+                Action.ADMIN_NAMED,
+                Action.ADMIN_ENDED),
         Endpoint.of("GET", "/auth/identities", USER_READ, this::list),
-        Endpoint.of("POST", "/auth/identities", USER_WRITE, this::link),
-        Endpoint.of("DELETE", "/auth/identities/:identity_id", USER_WRITE, this::unlink));
+        Endpoint.of("POST", "/auth/identities", USER_WRITE, this::link)
+            .audited(Action.IDENTITY_LINKED),
+        Endpoint.of("DELETE", "/auth/identities/:identity_id", USER_WRITE, this::unlink)
+            .audited(Action.IDENTITY_REMOVED));
   }
 
   record ProviderView(String providerId, String name) {}

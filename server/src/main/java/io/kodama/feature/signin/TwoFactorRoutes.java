@@ -4,8 +4,9 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditStore;
-import io.kodama.core.audit.AuditStore.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -45,17 +46,22 @@ public record TwoFactorRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.unauthenticated("POST", "/auth/two-factor/sign-in", this::signIn)
+            .audited(Action.SIGNED_IN, Action.SIGN_IN_REFUSED, Action.RECOVERY_CODE_USED)
             .alsoAt("/auth/second-step/sign-in"),
         Endpoint.of("GET", "/auth/two-factor", USER_READ, this::getStatus)
             .alsoAt("/auth/second-step"),
         Endpoint.of("POST", "/auth/two-factor", USER_WRITE, this::startEnrollment)
+            .notAudited(Exemption.AUTHENTICATION_STEP)
             .alsoAt("/auth/second-step"),
         Endpoint.of("PUT", "/auth/two-factor", USER_WRITE, this::enable)
+            .audited(Action.SECOND_STEP_ON)
             .alsoAt("/auth/second-step"),
         Endpoint.of("POST", "/auth/two-factor/end", USER_WRITE, this::disable)
+            .audited(Action.SECOND_STEP_OFF, Action.RECOVERY_CODE_USED)
             .alsoAt("/auth/second-step/end"),
         Endpoint.of(
                 "DELETE", "/admin/users/:user_id/two-factor", ADMIN_MANAGE, this::disableForUser)
+            .audited(Action.SECOND_STEP_OFF)
             .alsoAt("/admin/users/:user_id/second-step"));
   }
 

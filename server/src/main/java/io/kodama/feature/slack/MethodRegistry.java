@@ -1,6 +1,7 @@
 package io.kodama.feature.slack;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.AuditDeclaration;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.feature.slack.api.SlackException;
@@ -34,7 +35,7 @@ final class MethodRegistry {
 
   private static final Logger LOG = LoggerFactory.getLogger(MethodRegistry.class);
 
-  private final Map<String, SlackMethod.Handler> handlers;
+  private final Map<String, SlackMethod> handlers;
   private final UnsupportedMethodStore unsupported;
   private final Metrics metrics;
 
@@ -42,7 +43,7 @@ final class MethodRegistry {
     this.handlers =
         methods.stream()
             .flatMap(group -> group.methods().stream())
-            .collect(Collectors.toUnmodifiableMap(SlackMethod::name, SlackMethod::handler));
+            .collect(Collectors.toUnmodifiableMap(SlackMethod::name, method -> method));
     this.unsupported = unsupported;
     this.metrics = metrics;
   }
@@ -54,7 +55,7 @@ final class MethodRegistry {
    * @throws SlackException for any other rejection
    */
   ObjectNode call(String method, SlackRequest request) {
-    SlackMethod.Handler handler = handlers.get(method);
+    SlackMethod handler = handlers.get(method);
     if (handler == null) {
       metrics.increment(Outcome.UNKNOWN_METHOD);
       unsupported.countCall(request.userId(), method);
@@ -76,5 +77,13 @@ final class MethodRegistry {
     } finally {
       metrics.increment(outcome);
     }
+  }
+
+  Map<String, AuditDeclaration> auditDeclarations() {
+    return handlers.values().stream()
+        .collect(
+            Collectors.toMap(
+                SlackMethod::name,
+                method -> AuditDeclaration.require(method.audit(), method.name())));
   }
 }

@@ -2,6 +2,8 @@ package io.kodama.feature.slack;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
+import io.kodama.core.audit.AuditDeclaration;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
@@ -22,6 +24,7 @@ import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.api.SlackRequest;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -57,7 +60,13 @@ final class WebApiRoutes implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.unauthenticated("GET", "/:method", this::handle),
-        Endpoint.unauthenticated("POST", "/:method", this::handle));
+        Endpoint.unauthenticated("POST", "/:method", this::handle)
+            .notAudited(Exemption.DISPATCHER));
+  }
+
+  @Override
+  public Map<String, AuditDeclaration> auditDeclarations() {
+    return methods.auditDeclarations();
   }
 
   /** Converts the API's problem details to a Slack error. Other responses are unchanged. */

@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -26,11 +27,15 @@ public record StreamRoutes(StreamService streams, RoomAccess access) implements 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/rooms/:room_id/streams", WRITE, this::start),
+        Endpoint.of("POST", "/rooms/:room_id/streams", WRITE, this::start)
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.of("GET", "/rooms/:room_id/streams/:seq", READ, this::read),
-        Endpoint.of("POST", "/rooms/:room_id/streams/:seq/append", WRITE, this::append),
-        Endpoint.of("POST", "/rooms/:room_id/streams/:seq/finish", WRITE, this::finish),
-        Endpoint.of("PUT", "/rooms/:room_id/bot-status", WRITE, this::setStatus));
+        Endpoint.of("POST", "/rooms/:room_id/streams/:seq/append", WRITE, this::append)
+            .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("POST", "/rooms/:room_id/streams/:seq/finish", WRITE, this::finish)
+            .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("PUT", "/rooms/:room_id/bot-status", WRITE, this::setStatus)
+            .notAudited(Exemption.CONVERSATION));
   }
 
   public record StartRequest(

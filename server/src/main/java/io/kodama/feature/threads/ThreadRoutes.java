@@ -8,6 +8,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.rest.ApiException;
@@ -49,17 +50,20 @@ public final class ThreadRoutes implements Routes {
     return List.of(
         Endpoint.of("GET", "/threads", READ, this::list),
         Endpoint.of(
-            "POST", MessageChangeRoutes.MESSAGE_PATH + "/thread/read", WRITE, this::markRead),
+                "POST", MessageChangeRoutes.MESSAGE_PATH + "/thread/read", WRITE, this::markRead)
+            .notAudited(Exemption.PERSONAL),
         Endpoint.of(
-            "PUT",
-            MessageChangeRoutes.MESSAGE_PATH + "/follow",
-            WRITE,
-            request -> setFollowing(request, true)),
+                "PUT",
+                MessageChangeRoutes.MESSAGE_PATH + "/follow",
+                WRITE,
+                request -> setFollowing(request, true))
+            .notAudited(Exemption.PERSONAL),
         Endpoint.of(
-            "DELETE",
-            MessageChangeRoutes.MESSAGE_PATH + "/follow",
-            WRITE,
-            request -> setFollowing(request, false)));
+                "DELETE",
+                MessageChangeRoutes.MESSAGE_PATH + "/follow",
+                WRITE,
+                request -> setFollowing(request, false))
+            .notAudited(Exemption.PERSONAL));
   }
 
   record ThreadList(

@@ -2,6 +2,7 @@ package io.kodama.feature.users;
 
 import static io.kodama.core.rest.Permission.WRITE;
 
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
@@ -60,8 +61,10 @@ public final class AvatarRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.upload("PUT", "/users/me/picture", WRITE, MAX_BODY_BYTES, this::put),
-        Endpoint.of("DELETE", "/users/me/picture", WRITE, this::delete),
+        Endpoint.upload("PUT", "/users/me/picture", WRITE, MAX_BODY_BYTES, this::put)
+            .notAudited(Exemption.PERSONAL),
+        Endpoint.of("DELETE", "/users/me/picture", WRITE, this::delete)
+            .notAudited(Exemption.PERSONAL),
         Endpoint.unauthenticated("GET", "/pictures/:picture_id", this::get));
   }
 

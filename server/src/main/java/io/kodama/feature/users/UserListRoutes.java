@@ -3,6 +3,7 @@ package io.kodama.feature.users;
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -26,7 +27,9 @@ record UserListRoutes(UserAdminService users) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {
-    return List.of(Endpoint.of("POST", "/admin/people/preview", ADMIN_MANAGE, this::preview));
+    return List.of(
+        Endpoint.of("POST", "/admin/people/preview", ADMIN_MANAGE, this::preview)
+            .notAudited(Exemption.READ_ONLY));
   }
 
   /**

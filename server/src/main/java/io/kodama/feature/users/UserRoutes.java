@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.UserView;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.Presence.Status;
 import io.kodama.core.rest.ApiException;
@@ -64,7 +65,8 @@ public final class UserRoutes implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/users/me", READ, this::getCurrentUser),
-        Endpoint.of("PATCH", "/users/me", WRITE, this::updateCurrentUser),
+        Endpoint.of("PATCH", "/users/me", WRITE, this::updateCurrentUser)
+            .notAudited(Exemption.PERSONAL),
         Endpoint.of("GET", "/users", READ, this::list),
         Endpoint.of("GET", "/users/:user_id", READ, this::get),
         Endpoint.of("GET", "/users/:user_id/presence", READ, this::getPresence));

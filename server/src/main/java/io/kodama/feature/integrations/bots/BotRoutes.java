@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.MembershipPublisher;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
@@ -50,10 +51,16 @@ public record BotRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", COLLECTION_PATH, ADMIN_READ, this::list),
-        Endpoint.of("POST", COLLECTION_PATH, ADMIN_MANAGE, this::create),
-        Endpoint.of("PATCH", ITEM_PATH, ADMIN_MANAGE, this::update),
-        Endpoint.of("POST", ITEM_PATH + "/token", ADMIN_MANAGE, this::rotateToken),
-        Endpoint.of("DELETE", ITEM_PATH, ADMIN_MANAGE, this::delete));
+        Endpoint.of("POST", COLLECTION_PATH, ADMIN_MANAGE, this::create).audited(Action.BOT_ADDED),
+        Endpoint.of("PATCH", ITEM_PATH, ADMIN_MANAGE, this::update).audited(Action.BOT_CHANGED),
+        Endpoint.of("POST", ITEM_PATH + "/token", ADMIN_MANAGE, this::rotateToken)
+            .audited(Action.BOT_RENEWED),
+        Endpoint.of("DELETE", ITEM_PATH, ADMIN_MANAGE, this::delete)
+            .audited(
+                Action.BOT_REMOVED,
+                Action.USER_DEACTIVATED,
+                Action.MEMBER_REMOVED,
+                Action.MEMBER_ROLE_CHANGED));
   }
 
   public record CreateBotRequest(

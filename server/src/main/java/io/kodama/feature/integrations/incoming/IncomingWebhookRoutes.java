@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.MessageSubmitter;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Action;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -88,9 +89,12 @@ public final class IncomingWebhookRoutes implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/webhooks", USER_READ, this::list),
-        Endpoint.of("POST", "/rooms/:room_id/webhooks", USER_WRITE, this::create),
-        Endpoint.of("DELETE", "/rooms/:room_id/webhooks/:webhook_id", USER_WRITE, this::delete),
-        Endpoint.unauthenticated("POST", "/webhooks/:secret", this::receive));
+        Endpoint.of("POST", "/rooms/:room_id/webhooks", USER_WRITE, this::create)
+            .audited(Action.WEBHOOK_MADE),
+        Endpoint.of("DELETE", "/rooms/:room_id/webhooks/:webhook_id", USER_WRITE, this::delete)
+            .audited(Action.WEBHOOK_ENDED, Action.MEMBER_REMOVED),
+        Endpoint.unauthenticated("POST", "/webhooks/:secret", this::receive)
+            .audited(Action.MEMBER_ADDED));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.kodama.feature.integrations.interactions;
 
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -36,7 +37,8 @@ public record EphemeralMessageRoutes(
 
   @Override
   public List<Endpoint> endpoints() {
-    return List.of(Endpoint.of("POST", PATH, Permission.WRITE, this::send));
+    return List.of(
+        Endpoint.of("POST", PATH, Permission.WRITE, this::send).notAudited(Exemption.CONVERSATION));
   }
 
   private ApiResponse send(ApiRequest request) {

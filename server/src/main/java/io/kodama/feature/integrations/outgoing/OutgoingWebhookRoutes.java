@@ -6,6 +6,8 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -40,15 +42,20 @@ public record OutgoingWebhookRoutes(
     return List.of(
         Endpoint.of("GET", COLLECTION_PATH, USER_READ, this::list).alsoAt(OLD_COLLECTION_PATH),
         Endpoint.of("POST", COLLECTION_PATH, USER_READ_WRITE, this::create)
+            .audited(Action.LISTENER_ADDED)
             .alsoAt(OLD_COLLECTION_PATH),
-        Endpoint.of("DELETE", ITEM_PATH, USER_WRITE, this::delete).alsoAt(OLD_ITEM_PATH),
+        Endpoint.of("DELETE", ITEM_PATH, USER_WRITE, this::delete)
+            .audited(Action.LISTENER_REMOVED)
+            .alsoAt(OLD_ITEM_PATH),
         Endpoint.of("POST", ITEM_PATH + "/confirm", USER_READ_WRITE, this::confirm)
+            .audited(Action.LISTENER_CONFIRMED)
             .alsoAt(OLD_ITEM_PATH + "/confirm"),
         Endpoint.of("GET", "/rooms/:room_id/integrations", USER_READ, this::listIntegrations),
         Endpoint.of("GET", ITEM_PATH + "/failed-deliveries", USER_READ, this::listFailedDeliveries)
             .alsoAt(OLD_ITEM_PATH + "/untold"),
         Endpoint.of(
                 "POST", ITEM_PATH + "/failed-deliveries", USER_WRITE, this::retryFailedDeliveries)
+            .notAudited(Exemption.MAINTENANCE)
             .alsoAt(OLD_ITEM_PATH + "/untold"));
   }
 

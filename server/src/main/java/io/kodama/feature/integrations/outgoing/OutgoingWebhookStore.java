@@ -1,7 +1,7 @@
 package io.kodama.feature.integrations.outgoing;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.ChatDatabase;

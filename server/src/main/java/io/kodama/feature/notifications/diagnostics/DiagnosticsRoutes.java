@@ -1,6 +1,8 @@
 package io.kodama.feature.notifications.diagnostics;
 
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
@@ -31,14 +33,16 @@ public record DiagnosticsRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/push/test", Permission.USER_WRITE, this::sendTest),
+        Endpoint.of("POST", "/push/test", Permission.USER_WRITE, this::sendTest)
+            .notAudited(Exemption.PERSONAL),
         Endpoint.of(
             "GET",
             "/rooms/:room_id/messages/:seq/delivery",
             Permission.USER_READ,
             this::getOwnReport),
         Endpoint.of(
-            "GET", "/admin/users/:user_id/deliveries", Permission.ADMIN_READ, this::listReports));
+                "GET", "/admin/users/:user_id/deliveries", Permission.ADMIN_READ, this::listReports)
+            .audited(Action.DELIVERY_REPORTS_READ));
   }
 
   record TestResult(List<DeviceReport> devices) {}

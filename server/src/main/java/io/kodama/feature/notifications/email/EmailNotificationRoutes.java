@@ -2,6 +2,7 @@ package io.kodama.feature.notifications.email;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -39,10 +40,12 @@ public record EmailNotificationRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/users/me/notifications/email", Permission.USER_READ, this::get),
-        Endpoint.of("PATCH", "/users/me/notifications/email", Permission.USER_WRITE, this::update),
+        Endpoint.of("PATCH", "/users/me/notifications/email", Permission.USER_WRITE, this::update)
+            .notAudited(Exemption.PERSONAL),
         Endpoint.unauthenticated(
             "GET", UNSUBSCRIBE_PATH + ":token", request -> page(userOfToken(request))),
-        Endpoint.unauthenticated("POST", UNSUBSCRIBE_PATH + ":token", this::unsubscribe));
+        Endpoint.unauthenticated("POST", UNSUBSCRIBE_PATH + ":token", this::unsubscribe)
+            .notAudited(Exemption.PERSONAL));
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)

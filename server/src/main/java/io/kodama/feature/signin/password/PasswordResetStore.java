@@ -1,7 +1,7 @@
 package io.kodama.feature.signin.password;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
-import io.kodama.core.audit.AuditStore.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.TokenHash;

@@ -1,15 +1,21 @@
 package io.kodama.feature.slack.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditDeclaration;
+import io.kodama.core.audit.AuditScope;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.store.Right;
 import io.kodama.feature.integrations.bots.BotGrant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A method of the Web API.
  *
  * @param name such as {@code chat.postMessage}
  */
-public record SlackMethod(String name, Handler handler) {
+public record SlackMethod(String name, Handler handler, @Nullable AuditDeclaration audit) {
   /** Runs on a request thread and may block. */
   @FunctionalInterface
   public interface Handler {
@@ -23,16 +29,17 @@ public record SlackMethod(String name, Handler handler) {
 
   /** A method that any bot may call. */
   public static SlackMethod of(String name, Handler handler) {
-    return new SlackMethod(name, handler);
+    return new SlackMethod(name, handler, null);
   }
 
   public static SlackMethod of(String name, Right right, Handler handler) {
-    return of(
+    return new SlackMethod(
         name,
         request -> {
           request.requireRight(right);
           return handler.handle(request);
-        });
+        },
+        right == Right.READ ? Exemption.READ_ONLY : null);
   }
 
   public static SlackMethod of(String name, BotGrant grant, Handler handler) {
@@ -42,5 +49,24 @@ public record SlackMethod(String name, Handler handler) {
           request.requireGrant(grant);
           return handler.handle(request);
         });
+  }
+
+  /**
+   * Returns a copy that declares its audit actions. Only a method with the read right needs no
+   * declaration.
+   */
+  public SlackMethod audited(Action... actions) {
+    return new SlackMethod(name, handler, AuditDeclaration.of(actions));
+  }
+
+  /** Returns a copy that declares why the handler writes nothing to the audit log. */
+  public SlackMethod notAudited(Exemption reason) {
+    return new SlackMethod(name, handler, reason);
+  }
+
+  /** Runs the handler in the method's {@link AuditScope}. */
+  public ObjectNode handle(SlackRequest request) {
+    return new AuditScope(name, Objects.requireNonNull(audit), request::actor)
+        .call(() -> handler.handle(request));
   }
 }

@@ -2,6 +2,7 @@ package io.kodama.feature.slack.chat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.slack.api.SlackJson;
@@ -20,10 +21,11 @@ public record ChatMethods(ChatContext context) implements SlackMethods {
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("chat.postMessage", Right.WRITE, this::post),
-        SlackMethod.of("chat.update", Right.WRITE, this::update),
-        SlackMethod.of("chat.delete", Right.WRITE, this::delete),
-        SlackMethod.of("chat.getPermalink", this::getPermalink));
+        SlackMethod.of("chat.postMessage", Right.WRITE, this::post)
+            .notAudited(Exemption.CONVERSATION),
+        SlackMethod.of("chat.update", Right.WRITE, this::update).notAudited(Exemption.CONVERSATION),
+        SlackMethod.of("chat.delete", Right.WRITE, this::delete).notAudited(Exemption.CONVERSATION),
+        SlackMethod.of("chat.getPermalink", this::getPermalink).notAudited(Exemption.READ_ONLY));
   }
 
   private ObjectNode post(SlackRequest request) {

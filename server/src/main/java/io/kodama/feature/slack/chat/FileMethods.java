@@ -2,6 +2,7 @@ package io.kodama.feature.slack.chat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.Membership;
@@ -40,9 +41,11 @@ public record FileMethods(ChatContext context, StagedUploads uploads) implements
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("files.getUploadURLExternal", Right.WRITE, this::startUpload),
-        SlackMethod.of("files.completeUploadExternal", Right.WRITE, this::completeUpload),
-        SlackMethod.of("files.info", this::info));
+        SlackMethod.of("files.getUploadURLExternal", Right.WRITE, this::startUpload)
+            .notAudited(Exemption.CONVERSATION),
+        SlackMethod.of("files.completeUploadExternal", Right.WRITE, this::completeUpload)
+            .notAudited(Exemption.CONVERSATION),
+        SlackMethod.of("files.info", this::info).notAudited(Exemption.READ_ONLY));
   }
 
   private ObjectNode startUpload(SlackRequest request) {

@@ -1,5 +1,6 @@
 package io.kodama.feature.slack.chat;
 
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -44,7 +45,8 @@ public record FileTransferRoutes(
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.stream("POST", "/:file", Permission.PUBLIC, this::upload),
+        Endpoint.stream("POST", "/:file", Permission.PUBLIC, this::upload)
+            .notAudited(Exemption.CONVERSATION),
         Endpoint.unauthenticated("GET", "/:file", this::download));
   }
 

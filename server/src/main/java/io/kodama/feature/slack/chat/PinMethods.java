@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.chat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.BatchedList;
 import io.kodama.core.store.MessageChangeStore.Change;
@@ -31,8 +32,10 @@ public record PinMethods(ChatContext context) implements SlackMethods {
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("pins.add", Right.WRITE, request -> pin(request, true)),
-        SlackMethod.of("pins.remove", Right.WRITE, request -> pin(request, false)),
+        SlackMethod.of("pins.add", Right.WRITE, request -> pin(request, true))
+            .notAudited(Exemption.CONVERSATION),
+        SlackMethod.of("pins.remove", Right.WRITE, request -> pin(request, false))
+            .notAudited(Exemption.CONVERSATION),
         SlackMethod.of("pins.list", Right.READ, this::list));
   }
 

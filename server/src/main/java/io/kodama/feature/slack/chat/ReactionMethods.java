@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.chat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
@@ -28,8 +29,10 @@ public record ReactionMethods(ChatContext context) implements SlackMethods {
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("reactions.add", Right.WRITE, request -> react(request, true)),
-        SlackMethod.of("reactions.remove", Right.WRITE, request -> react(request, false)),
+        SlackMethod.of("reactions.add", Right.WRITE, request -> react(request, true))
+            .notAudited(Exemption.CONVERSATION),
+        SlackMethod.of("reactions.remove", Right.WRITE, request -> react(request, false))
+            .notAudited(Exemption.CONVERSATION),
         SlackMethod.of("reactions.get", Right.READ, this::get));
   }
 

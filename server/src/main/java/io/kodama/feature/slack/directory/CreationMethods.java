@@ -2,6 +2,7 @@ package io.kodama.feature.slack.directory;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.CreateResult;
@@ -29,8 +30,10 @@ record CreationMethods(SlackChannels channels, ConversationStore store, RoomPoli
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("conversations.create", BotGrant.ROOMS, this::create),
-        SlackMethod.of("conversations.open", Right.WRITE, this::open));
+        SlackMethod.of("conversations.create", BotGrant.ROOMS, this::create)
+            .audited(Action.ROOM_CREATED),
+        SlackMethod.of("conversations.open", Right.WRITE, this::open)
+            .audited(Action.ROOM_CREATED, Action.ROOM_HANDED_OVER));
   }
 
   private ObjectNode create(SlackRequest request) {

@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.directory;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Action;
 import io.kodama.core.store.Right;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.feature.integrations.bots.BotGrant;
@@ -32,9 +33,12 @@ record MembershipMethods(
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("conversations.join", BotGrant.ROOMS, this::join),
-        SlackMethod.of("conversations.leave", Right.WRITE, this::leave),
-        SlackMethod.of("conversations.invite", BotGrant.ROOMS, this::invite));
+        SlackMethod.of("conversations.join", BotGrant.ROOMS, this::join)
+            .audited(Action.MEMBER_ADDED),
+        SlackMethod.of("conversations.leave", Right.WRITE, this::leave)
+            .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED),
+        SlackMethod.of("conversations.invite", BotGrant.ROOMS, this::invite)
+            .audited(Action.MEMBER_ADDED, Action.ROOM_HANDED_OVER));
   }
 
   private ObjectNode join(SlackRequest request) {

@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.directory;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.rooms.RoomAdminService;
@@ -20,13 +21,18 @@ record SettingsMethods(ConversationStore store, RoomPolicy policy, RoomAdminServ
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("conversations.rename", BotGrant.ROOMS, this::rename),
-        SlackMethod.of("conversations.setTopic", BotGrant.ROOMS, this::setTopic),
-        SlackMethod.of("conversations.setPurpose", BotGrant.ROOMS, this::setPurpose),
+        SlackMethod.of("conversations.rename", BotGrant.ROOMS, this::rename)
+            .audited(Action.ROOM_CHANGED),
+        SlackMethod.of("conversations.setTopic", BotGrant.ROOMS, this::setTopic)
+            .audited(Action.ROOM_CHANGED),
+        SlackMethod.of("conversations.setPurpose", BotGrant.ROOMS, this::setPurpose)
+            .audited(Action.ROOM_CHANGED),
         SlackMethod.of(
-            "conversations.archive", BotGrant.ROOMS, request -> setArchived(request, true)),
+                "conversations.archive", BotGrant.ROOMS, request -> setArchived(request, true))
+            .audited(Action.ROOM_ARCHIVED),
         SlackMethod.of(
-            "conversations.unarchive", BotGrant.ROOMS, request -> setArchived(request, false)));
+                "conversations.unarchive", BotGrant.ROOMS, request -> setArchived(request, false))
+            .audited(Action.ROOM_RESTORED));
   }
 
   private ObjectNode rename(SlackRequest request) {

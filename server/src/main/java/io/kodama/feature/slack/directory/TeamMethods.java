@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.directory;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.PublicUrls;
@@ -21,9 +22,9 @@ record TeamMethods(CoreServices core, PublicUrls urls) implements SlackMethods {
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("auth.test", this::identify),
-        SlackMethod.of("team.info", this::team),
-        SlackMethod.of("bots.info", this::bot));
+        SlackMethod.of("auth.test", this::identify).notAudited(Exemption.READ_ONLY),
+        SlackMethod.of("team.info", this::team).notAudited(Exemption.READ_ONLY),
+        SlackMethod.of("bots.info", this::bot).notAudited(Exemption.READ_ONLY));
   }
 
   private ObjectNode identify(SlackRequest request) {

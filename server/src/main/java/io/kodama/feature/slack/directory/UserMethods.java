@@ -3,6 +3,7 @@ package io.kodama.feature.slack.directory;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.store.Right;
 import io.kodama.core.user.UserStore.User;
@@ -38,10 +39,13 @@ record UserMethods(
     return List.of(
         SlackMethod.of("users.info", Right.READ, this::info),
         SlackMethod.of("users.profile.get", Right.READ, this::profile),
-        SlackMethod.of("users.list", BotGrant.USERS, this::list),
-        SlackMethod.of("users.lookupByEmail", BotGrant.USERS, this::lookUpByEmail),
-        SlackMethod.of("usergroups.list", BotGrant.USERS, this::listGroups),
-        SlackMethod.of("usergroups.users.list", BotGrant.USERS, this::listGroupMembers));
+        SlackMethod.of("users.list", BotGrant.USERS, this::list).notAudited(Exemption.READ_ONLY),
+        SlackMethod.of("users.lookupByEmail", BotGrant.USERS, this::lookUpByEmail)
+            .notAudited(Exemption.READ_ONLY),
+        SlackMethod.of("usergroups.list", BotGrant.USERS, this::listGroups)
+            .notAudited(Exemption.READ_ONLY),
+        SlackMethod.of("usergroups.users.list", BotGrant.USERS, this::listGroupMembers)
+            .notAudited(Exemption.READ_ONLY));
   }
 
   private ObjectNode info(SlackRequest request) {

@@ -1,5 +1,6 @@
 package io.kodama.feature.slack.interactions;
 
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -28,7 +29,9 @@ record ResponseUrls(BotTickets<ResponseTarget> tickets, ResponseApplier response
 
   @Override
   public List<Endpoint> endpoints() {
-    return List.of(Endpoint.unauthenticated("POST", "/:ticket", this::respond));
+    return List.of(
+        Endpoint.unauthenticated("POST", "/:ticket", this::respond)
+            .notAudited(Exemption.CONVERSATION));
   }
 
   private ApiResponse respond(ApiRequest request) {

@@ -2,6 +2,7 @@ package io.kodama.feature.slack.interactions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.store.Right;
@@ -37,7 +38,9 @@ record SlackEphemeralMessages(
 
   @Override
   public List<SlackMethod> methods() {
-    return List.of(SlackMethod.of("chat.postEphemeral", Right.WRITE, this::postEphemeral));
+    return List.of(
+        SlackMethod.of("chat.postEphemeral", Right.WRITE, this::postEphemeral)
+            .notAudited(Exemption.CONVERSATION));
   }
 
   private ObjectNode postEphemeral(SlackRequest request) {

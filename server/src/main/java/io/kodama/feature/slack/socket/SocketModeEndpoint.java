@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.socket;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.rest.PublicUrls;
@@ -71,7 +72,8 @@ public final class SocketModeEndpoint implements SlackMethods {
 
   @Override
   public List<SlackMethod> methods() {
-    return List.of(SlackMethod.of("apps.connections.open", this::issueUrl));
+    return List.of(
+        SlackMethod.of("apps.connections.open", this::issueUrl).audited(Action.BOT_CHANGED));
   }
 
   private ObjectNode issueUrl(SlackRequest request) {

@@ -2,6 +2,7 @@ package io.kodama.feature.slack.streams;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.rest.ApiException;
@@ -53,19 +54,20 @@ public record StreamMethods(
 
   private static SlackMethod method(String name, Function<SlackRequest, ObjectNode> handler) {
     return SlackMethod.of(
-        name,
-        Right.WRITE,
-        request -> {
-          try {
-            return handler.apply(request);
-          } catch (ApiException problem) {
-            throw switch (problem.code()) {
-              case CLOSED -> new SlackException(NOT_STREAMING, problem.detail());
-              case TOO_LARGE -> new SlackException("msg_too_long", problem.detail());
-              default -> problem;
-            };
-          }
-        });
+            name,
+            Right.WRITE,
+            request -> {
+              try {
+                return handler.apply(request);
+              } catch (ApiException problem) {
+                throw switch (problem.code()) {
+                  case CLOSED -> new SlackException(NOT_STREAMING, problem.detail());
+                  case TOO_LARGE -> new SlackException("msg_too_long", problem.detail());
+                  default -> problem;
+                };
+              }
+            })
+        .notAudited(Exemption.CONVERSATION);
   }
 
   private ObjectNode start(SlackRequest request) {

@@ -1,0 +1,34 @@
+package io.kodama.core.audit;
+
+import io.kodama.core.store.Actor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request or command that the current thread executes. Each entry names it, and stores that
+ * many entry points share take the actor from it.
+ *
+ * @param operation for example {@code POST /rooms}, {@code conversations.invite} or {@code kodama
+ *     export}
+ */
+public record AuditScope(String operation, AuditDeclaration declaration, Supplier<Actor> actor) {
+
+  private static final ScopedValue<AuditScope> CURRENT = ScopedValue.newInstance();
+
+  public <T> T call(Supplier<T> work) {
+    return ScopedValue.where(CURRENT, this).call(work::get);
+  }
+
+  /** Returns the caller of the current operation. Background work is attributed to the operator. */
+  public static Actor currentActor() {
+    return CURRENT.isBound() ? CURRENT.get().actor().get() : Actor.OPERATOR;
+  }
+
+  static @Nullable String currentOperation() {
+    return CURRENT.isBound() ? CURRENT.get().operation() : null;
+  }
+
+  static boolean declares(Action action) {
+    return !CURRENT.isBound() || CURRENT.get().declaration().actions().contains(action);
+  }
+}
