@@ -4276,7 +4276,7 @@ paths:
         available again. The message is validated now, and again with the sender's rights at the time of sending. Its files are kept until
         then.
 
-        A user can have at most 500 waiting messages (422).
+        A user can have at most 500 waiting or failed messages (422).
       requestBody:
         required: true
         content:

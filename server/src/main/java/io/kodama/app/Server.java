@@ -10,6 +10,7 @@ import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.DataExpiry;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.gateway.Gateway;
 import io.kodama.core.presence.OnlineFilter;
@@ -161,6 +162,9 @@ public final class Server implements AutoCloseable {
       }
       for (Feature feature : features.all()) {
         feature.start();
+      }
+      if (hasRole(ServerRole.API)) {
+        jobs.inBatches(DataExpiry.JOB, new DataExpiry(core.database(), features.all())::runBatch);
       }
       lifecycle.onStop("background jobs", jobs::close);
       lifecycle.onStop("the ingest log", ports::rejectDrafts);

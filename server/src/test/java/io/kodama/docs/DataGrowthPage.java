@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads the manual's classification of tables and directories. */
+/** Reads the manual's list of directories. */
 public final class DataGrowthPage {
 
   private static final Path PAGE = Path.of("../docs/admin/data-growth.md");

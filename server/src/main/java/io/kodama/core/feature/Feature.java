@@ -31,9 +31,19 @@ public interface Feature {
 
   /**
    * Returns the statements that delete what this feature stores about a user. Each has the
-   * parameter {@code :user_id} and runs in the transaction that deletes the user.
+   * parameter {@code :user_id}. They run in the transaction that deletes the user, before the
+   * account is anonymized, and again a minute later.
    */
   default List<Sql> userErasureStatements() {
+    return List.of();
+  }
+
+  /**
+   * Returns the statements that delete this feature's expired rows. They have no parameters. {@link
+   * DataExpiry} repeats them until they change nothing, so a statement on a large table can have a
+   * limit.
+   */
+  default List<Sql> expiryStatements() {
     return List.of();
   }
 }

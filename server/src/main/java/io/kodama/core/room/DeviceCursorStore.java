@@ -11,6 +11,8 @@ import java.util.Map;
 /** The delivery position that each device has acknowledged in each room. */
 public record DeviceCursorStore(ChatDatabase database) {
 
+  public static final Sql DELETE_UNUSED = Sql.of("delete_unused");
+
   private static final Sql LIST_DEVICE_CURSORS = Sql.of("list_device_cursors");
   private static final Sql ADVANCE = Sql.of("advance_cursors");
 

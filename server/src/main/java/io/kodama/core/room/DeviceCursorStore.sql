@@ -11,5 +11,10 @@ SELECT :user_id, :device_id, r.room_id, least(d.seq, r.last_seq)
 FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq) JOIN rooms r ON r.room_id = d.room_id
 JOIN room_members m ON m.room_id = r.room_id AND m.user_id = :user_id AND m.left_at IS NULL
 ORDER BY r.room_id
-ON CONFLICT (user_id, device_id, room_id) DO UPDATE SET last_seq = excluded.last_seq
+ON CONFLICT (user_id, device_id, room_id) DO UPDATE SET last_seq = excluded.last_seq, updated_at = now()
 WHERE device_cursors.last_seq < excluded.last_seq
+
+-- name: delete_unused
+-- A device that is in use keeps its cursors in quiet rooms.
+DELETE FROM device_cursors WHERE updated_at < now() - interval '365 days' AND (user_id, device_id) IN (
+  SELECT user_id, device_id FROM device_cursors GROUP BY user_id, device_id HAVING max(updated_at) < now() - interval '365 days' LIMIT 500)

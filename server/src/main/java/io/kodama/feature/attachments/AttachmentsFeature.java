@@ -5,11 +5,13 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.attachments.AttachmentServices.Storage;
 import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.image.ThumbnailGenerator;
 import io.kodama.platform.runtime.LazyResource;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.StartupException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /** File uploads and downloads, thumbnails and storage quotas. */
@@ -88,5 +90,10 @@ public final class AttachmentsFeature implements Feature {
     uploads.start(core.jobs());
     return new AttachmentServices(
         store, usage, links, Optional.of(new Storage(blobs, receiver, uploads)));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(UploadStore.ERASE_USER, FileStore.ERASE_USER);
   }
 }

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record FileStore(ChatDatabase database) {
 
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql INSERT_FILE = Sql.of("insert_file");
   private static final Sql REGISTER_PENDING_FILE = Sql.of("register_pending_file");
   private static final Sql FIND = Sql.of("find_file");

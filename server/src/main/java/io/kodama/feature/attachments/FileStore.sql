@@ -93,3 +93,7 @@ SELECT file_id, now() + :delay_millis * interval '1 ms' FROM (
   WHERE removed_at <= now() - :millis * interval '1 ms' AND NOT EXISTS (SELECT FROM file_copies c WHERE c.blob_id = r.file_id)
 ) overdue ORDER BY file_id
 ON CONFLICT (file_id) DO UPDATE SET removed_at = excluded.removed_at
+
+-- name: erase_user
+-- Does nothing when it is repeated, because an import may then be about to attach the files of a deleted user.
+DELETE FROM files f USING users u WHERE u.user_id = :user_id AND NOT u.former AND f.user_id = u.user_id AND f.seq IS NULL

@@ -267,6 +267,7 @@ public final class ResumableUploads {
 
   /** Deletes expired uploads. */
   public void deleteExpired() {
+    dependencies.store().clearDeletedFileNames();
     List<UploadId> expired =
         dependencies.store().listExpired(dependencies.clock().instant(), BATCH_SIZE);
     while (!expired.isEmpty()) {

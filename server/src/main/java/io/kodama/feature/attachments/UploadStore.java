@@ -23,6 +23,10 @@ public record UploadStore(ChatDatabase database) {
   /** The maximum number of uploads per user. Another one evicts the least recently used. */
   public static final int MAX_UPLOADS_PER_USER = 200;
 
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
+  private static final Sql CLEAR_DELETED_FILE_NAMES = Sql.of("clear_deleted_file_names");
+
   private static final Sql INSERT_UPLOAD = Sql.of("insert_upload");
   private static final Sql EXPIRE_EXCESS_UPLOADS = Sql.of("expire_excess_uploads");
   private static final Sql FIND = Sql.of("find_upload");
@@ -146,6 +150,11 @@ public record UploadStore(ChatDatabase database) {
         .set("now", now)
         .set("limit", limit)
         .all(row -> new UploadId(row.getLong(1)));
+  }
+
+  /** Clears the metadata of completed uploads whose file was deleted. */
+  void clearDeletedFileNames() {
+    database.query(CLEAR_DELETED_FILE_NAMES).update();
   }
 
   /** Deletes an upload whose parts have been deleted. */

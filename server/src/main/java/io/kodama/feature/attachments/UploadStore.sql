@@ -35,3 +35,9 @@ SELECT upload_id FROM uploads WHERE expires_at <= :now ORDER BY expires_at LIMIT
 
 -- name: delete_upload
 DELETE FROM uploads WHERE upload_id = :upload_id
+
+-- name: erase_user
+UPDATE uploads SET metadata = '', expires_at = '-infinity' WHERE user_id = :user_id
+
+-- name: clear_deleted_file_names
+UPDATE uploads u SET metadata = '' WHERE metadata <> '' AND file_id IS NOT NULL AND NOT EXISTS (SELECT FROM files WHERE file_id = u.file_id)

@@ -9,7 +9,9 @@ import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.StartupException;
+import java.util.List;
 import java.util.Optional;
 
 /** Message retention, legal holds and the export of one user's data. */
@@ -46,5 +48,15 @@ public record ComplianceFeature(CoreServices core, AttachmentsFeature attachment
     api.add(
         new AccountArchiveRoutes(
             new AccountArchive(stores, files, api.features()), stores.audit(), core.clock()));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(DataExportStore.ERASE_USER);
+  }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(DataExportStore.DELETE_OUTDATED_ROOM_NAMES);
   }
 }

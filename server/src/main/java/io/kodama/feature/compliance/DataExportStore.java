@@ -36,6 +36,10 @@ public record DataExportStore(ChatDatabase database) {
   /** The cursor of the first chunk. */
   public static final long START = 0;
 
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
+  static final Sql DELETE_OUTDATED_ROOM_NAMES = Sql.of("delete_outdated_room_names");
+
   private static final Sql FIND_USER_EMAIL = Sql.of("find_user_email");
   private static final Sql LIST_USER_MEMBERSHIPS = Sql.of("list_user_memberships");
   private static final Sql LIST_USER_RESPONSES = Sql.of("list_user_responses");

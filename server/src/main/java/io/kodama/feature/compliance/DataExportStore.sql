@@ -36,3 +36,11 @@ WHERE number > :after AND (room_id = :room_id OR user_id = :user_id) ORDER BY nu
 -- The files of messages that were deleted under a hold.
 SELECT {file} FROM held_files f
 WHERE (f.room_id = :room_id OR f.user_id = :user_id) AND f.file_id > :after ORDER BY f.file_id LIMIT :limit
+
+-- name: erase_user
+DELETE FROM former_room_names WHERE user_id = :user_id
+
+-- name: delete_outdated_room_names
+-- Only the name at a member's latest departure is read.
+DELETE FROM former_room_names f USING room_members m
+WHERE m.room_id = f.room_id AND m.user_id = f.user_id AND m.left_at IS DISTINCT FROM f.left_at

@@ -8,11 +8,13 @@ import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.invitations.InviteValidator;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Outgoing email: invitations, password resets and address verification. */
@@ -60,5 +62,10 @@ public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsF
             signIn.limits(api),
             api.limits(),
             core.clock()));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(EmailOutbox.ERASE_USER);
   }
 }

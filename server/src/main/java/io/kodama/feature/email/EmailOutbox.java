@@ -38,6 +38,8 @@ public record EmailOutbox(ChatDatabase database) {
   /** Password reset emails that unauthenticated requests can cause for one account in any hour. */
   public static final int MAX_RESETS_PER_HOUR = 3;
 
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql ENQUEUE_EMAIL = Sql.of("enqueue_email");
   private static final Sql ENQUEUE_INVITE_EMAILS = Sql.of("enqueue_invite_emails");

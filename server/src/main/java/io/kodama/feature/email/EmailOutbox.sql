@@ -50,3 +50,8 @@ SELECT language FROM push_devices WHERE user_id = :user_id ORDER BY created_at D
 
 -- name: get_backlog
 SELECT count(*), min(created_at), min(due_at) FROM letters
+
+-- name: erase_user
+WITH deleted_usage AS (DELETE FROM email_usage WHERE user_id = :user_id)
+DELETE FROM letters l USING users u
+WHERE u.user_id = :user_id AND (l.user_id = u.user_id OR lower(l.typed) IN (u.username_key, lower(u.email)))

@@ -6,11 +6,13 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
 import io.kodama.platform.runtime.StartupException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -70,5 +72,10 @@ public final class HealthFeature implements Feature {
   @Override
   public void registerRoutes(ApiContext api) {
     api.add(new HealthRoutes(monitor));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(NoticeQueue.ERASE_USER);
   }
 }

@@ -23,6 +23,8 @@ record NoticeQueue(Database database, NoticePoster poster, Optional<HealthMailer
 
   private static final Duration MAX_AGE = Duration.ofDays(7);
 
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql ADD = Sql.of("add_notifications");
   private static final Sql CLAIM = Sql.of("claim_notifications");
   private static final Sql DELETE = Sql.of("delete_notification");

@@ -21,3 +21,6 @@ DELETE FROM health_notifications WHERE notification_id = :notification_id
 SELECT count(*), min(created_at),
   min(due_at) FILTER (WHERE notification_id IN (SELECT min(notification_id) FROM health_notifications GROUP BY user_id, is_email))
 FROM health_notifications
+
+-- name: erase_user
+DELETE FROM health_notifications WHERE user_id = :user_id

@@ -4,7 +4,6 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.importexport.ImportRunStore.State;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,10 +11,11 @@ import java.util.Optional;
 /** The state of server-wide exports, shared by all API servers and kept for a week. */
 record ExportRunStore(ChatDatabase database) {
 
+  static final Sql DELETE_OLD_RUNS = Sql.of("delete_old_runs");
+
   private static final Sql SAVE = Sql.of("save_export_run");
   private static final Sql FIND = Sql.of("find_export_run");
   private static final Sql CLAIM = Sql.of("claim_export_run");
-  private static final Duration RETENTION = Duration.ofDays(7);
 
   /** Inserts or replaces an export. */
   void save(ExportRun run) {
@@ -29,7 +29,6 @@ record ExportRunStore(ChatDatabase database) {
         .set("all_rooms", run.allRooms())
         .set("messages", run.messages())
         .set("now", run.updatedAt())
-        .set("expired", run.updatedAt().minus(RETENTION))
         .update();
   }
 

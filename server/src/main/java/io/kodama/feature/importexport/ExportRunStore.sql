@@ -1,5 +1,4 @@
 -- name: save_export_run
-WITH expired AS (DELETE FROM export_runs WHERE updated_at < :expired AND export_id <> :export_id)
 INSERT INTO export_runs (export_id, format, state, claimed, rooms, all_rooms, messages, updated_at)
 VALUES (:export_id, :format, :state, :claimed, :rooms, :all_rooms, :messages, :now)
 ON CONFLICT (export_id) DO UPDATE SET state = excluded.state, claimed = excluded.claimed, rooms = excluded.rooms,
@@ -10,3 +9,6 @@ SELECT format, state, claimed, rooms, all_rooms, messages, updated_at FROM expor
 
 -- name: claim_export_run
 UPDATE export_runs SET claimed = true, updated_at = :now WHERE export_id = :export_id AND NOT claimed
+
+-- name: delete_old_runs
+DELETE FROM export_runs WHERE updated_at < now() - interval '7 days'

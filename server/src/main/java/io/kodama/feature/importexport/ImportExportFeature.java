@@ -8,11 +8,14 @@ import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.compliance.ComplianceFeature;
 import io.kodama.feature.emoji.EmojiFeature;
+import io.kodama.feature.importexport.imports.ImportStore;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.sidebar.SidebarFeature;
 import io.kodama.feature.users.UsersFeature;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.LazyResource;
 import io.kodama.platform.runtime.StartupException;
+import java.util.List;
 
 /** Imports from Slack, Mattermost, LINE and Kodama, and exports. */
 @DependsOn({
@@ -62,5 +65,15 @@ public final class ImportExportFeature implements Feature {
             api.authentication(),
             core.stores().audit(),
             core.clock()));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(ImportStore.ERASE_USER, ImportRunStore.ERASE_USER);
+  }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(ImportRunStore.DELETE_OLD_RUNS, ExportRunStore.DELETE_OLD_RUNS);
   }
 }

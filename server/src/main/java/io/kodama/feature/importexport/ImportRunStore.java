@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,13 +11,14 @@ import java.util.Optional;
 /** The status of imports that were started in the web app. Thread-safe; calls block. */
 public record ImportRunStore(ChatDatabase database) {
 
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql UPSERT_RUN = Sql.of("upsert_run");
   private static final Sql FIND_RUN = Sql.of("find_run");
-  private static final Sql DELETE_OLD_RUNS = Sql.of("delete_old_runs");
-  private static final Duration RUN_RETENTION = Duration.ofDays(7);
+  static final Sql DELETE_OLD_RUNS = Sql.of("delete_old_runs");
 
   public void saveRun(ImportRun run) {
-    database.write(DELETE_OLD_RUNS).set("before", run.updatedAt().minus(RUN_RETENTION)).update();
+
     database
         .write(UPSERT_RUN)
         .set("run_id", run.id())

@@ -19,9 +19,11 @@ import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
 import io.kodama.feature.integrations.outgoing.WebhookOutcome;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.OutboundSettings;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -119,5 +121,15 @@ public final class IntegrationsFeature implements Feature {
             new EgressPolicy(core.config().get(OutboundSettings.ALLOWED_NETWORKS)), core.clock());
     core.lifecycle().onStop("the bot client", client::close);
     return client;
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(BotStore.DELETE, IncomingWebhookStore.ERASE_USER);
+  }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(BotStore.DELETE_REVOKED_TOKENS, OutgoingWebhookStore.DELETE_OLD_FAILURES);
   }
 }

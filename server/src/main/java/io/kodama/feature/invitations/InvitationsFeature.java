@@ -3,6 +3,8 @@ package io.kodama.feature.invitations;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
+import io.kodama.platform.db.Sql;
+import java.util.List;
 
 /** Invitation links. */
 public record InvitationsFeature(CoreServices core) implements Feature {
@@ -16,5 +18,10 @@ public record InvitationsFeature(CoreServices core) implements Feature {
     api.add(
         new InvitationRoutes(
             service(), core.teamSettings(), api.access(), api.membershipPublisher(), api.urls()));
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(InviteStore.ERASE_USER);
   }
 }

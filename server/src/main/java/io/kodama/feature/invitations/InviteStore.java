@@ -25,6 +25,8 @@ public record InviteStore(ChatDatabase database) {
   /** The maximum number of active invitations per user. */
   public static final int MAX_ACTIVE_PER_USER = 1_000;
 
+  static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql INSERT = Sql.of("insert_invite");
   private static final Sql LIST = Sql.of("list_invites");
   private static final Sql REPLACE_INVITE_CODE = Sql.of("replace_invite_code");

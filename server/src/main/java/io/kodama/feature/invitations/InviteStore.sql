@@ -24,3 +24,9 @@ UPDATE codes c SET expires_at = least(o.expires_at, :now)
 FROM (SELECT code_id, expires_at FROM codes WHERE code_id = :code_id AND kind = 'invite' AND :of_user::bigint IN (0, user_id)
   FOR UPDATE) o
 WHERE c.code_id = o.code_id RETURNING o.expires_at > :now
+
+-- name: erase_user
+-- The email invitations that the user accepted or received. Those that the user created are revoked as credentials.
+WITH used AS (DELETE FROM code_uses WHERE user_id = :user_id RETURNING code_id)
+DELETE FROM codes WHERE email IS NOT NULL
+  AND (code_id IN (SELECT code_id FROM used) OR lower(email) = (SELECT lower(email) FROM users WHERE user_id = :user_id))

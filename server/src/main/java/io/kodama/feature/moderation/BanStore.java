@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Bans from rooms, which {@link MembershipChange} enforces. Each write is one transaction. */
 public record BanStore(Database database) {
+
+  static final Sql DELETE_EXPIRED = Sql.of("delete_expired");
   static final Sql ERASE_USER = Sql.of("erase_user");
   private static final Sql UPSERT = Sql.of("upsert_ban");
   private static final Sql DELETE = Sql.of("delete_ban");

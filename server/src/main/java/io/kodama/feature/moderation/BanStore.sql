@@ -17,3 +17,6 @@ SELECT room_id, banned_at, until FROM room_bans WHERE user_id = :user_id ORDER B
 
 -- name: erase_user
 DELETE FROM room_bans WHERE user_id = :user_id
+
+-- name: delete_expired
+DELETE FROM room_bans WHERE until < now()

@@ -93,4 +93,9 @@ public record ModerationFeature(CoreServices core) implements Feature {
         ReportStore.ERASE_USER,
         SendingRuleStore.ERASE_USER);
   }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(BanStore.DELETE_EXPIRED, ReportStore.DELETE_CLOSED);
+  }
 }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reported messages. Each report has a copy of the text, wherever the message is stored. */
 public record ReportStore(Database database) {
+
+  static final Sql DELETE_CLOSED = Sql.of("delete_closed");
   static final Sql ERASE_USER = Sql.of("erase_user");
   private static final Sql INSERT_REPORT = Sql.of("insert_report");
   private static final Sql FIND_REPORT_ID = Sql.of("find_report_id");

@@ -24,7 +24,7 @@ WHERE p.state = :state AND p.report_id < :before ORDER BY p.report_id DESC LIMIT
 SELECT room_id, seq, coalesce(reason, '—'), created_at FROM reports WHERE reporter_id = :user_id ORDER BY report_id
 
 -- name: set_report_state
-UPDATE reports SET state = :state WHERE report_id = :report_id AND state <> :state
+UPDATE reports SET state = :state, state_changed_at = now() WHERE report_id = :report_id AND state <> :state
 
 -- name: count_open_reports
 SELECT count(*) FROM reports WHERE state = 'open'
@@ -35,3 +35,8 @@ UPDATE reports SET content = NULL WHERE room_deleted AND content IS NOT NULL
 
 -- name: erase_user
 UPDATE reports SET reason = NULL WHERE reporter_id = :user_id
+
+-- name: delete_closed
+DELETE FROM reports WHERE report_id IN (
+  SELECT report_id FROM reports WHERE state = 'closed' AND state_changed_at < now() - interval '365 days'
+    AND NOT is_held(room_id, author_id) AND NOT is_held(room_id, reporter_id) LIMIT 1000 FOR UPDATE)

@@ -4,10 +4,13 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.room.DeviceCursorStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Sql;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /** Rooms and channels: creating, joining, members, archiving and administration. */
@@ -69,5 +72,10 @@ public final class RoomsFeature implements Feature {
         new MemberRoutes(
             rooms, core.stores().profiles(), api.access(), memberships(api), administration));
     api.add(new RoomEventRoutes(rooms, api.access()));
+  }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(DeviceCursorStore.DELETE_UNUSED);
   }
 }

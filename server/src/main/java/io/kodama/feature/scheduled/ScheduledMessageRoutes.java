@@ -181,6 +181,6 @@ public record ScheduledMessageRoutes(
   private static ApiException tooMany() {
     return ApiException.invalid(
         "You can have at most %d scheduled messages. Cancel one and try again."
-            .formatted(ScheduledMessageStore.MAX_WAITING));
+            .formatted(ScheduledMessageStore.MAX_UNSENT));
   }
 }

@@ -19,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** Each user's scheduled messages. {@link DueMessageStore} has the statements for sending them. */
 record ScheduledMessageStore(Database database) {
 
-  static final int MAX_WAITING = 500;
+  static final int MAX_UNSENT = 500;
+
+  static final Sql DELETE_FINISHED = Sql.of("delete_finished");
   static final Sql ERASE_USER = Sql.of("erase_user");
 
   private static final Sql LOCK_USER = Sql.of("lock_user_schedule");
-  private static final Sql COUNT_OTHER_WAITING = Sql.of("count_other_waiting");
+  private static final Sql COUNT_OTHER_UNSENT = Sql.of("count_other_unsent");
   private static final Sql INSERT = Sql.of("insert_scheduled");
   private static final Sql FIND = Sql.of("find_scheduled");
   private static final Sql FIND_BY_KEY = Sql.of("find_scheduled_by_key");
@@ -37,7 +39,7 @@ record ScheduledMessageStore(Database database) {
   sealed interface WriteResult {
     record Written(ScheduledMessage message) implements WriteResult {}
 
-    /** The user already has {@link #MAX_WAITING} waiting messages. */
+    /** The user already has {@link #MAX_UNSENT} waiting or failed messages. */
     record TooMany() implements WriteResult {}
 
     /** The message was concurrently created, sent or cancelled, or its room was deleted. */
@@ -47,6 +49,7 @@ record ScheduledMessageStore(Database database) {
   WriteResult add(MessageKey key, Instant sendAt, String body, List<FileId> files) {
     return writeWithinLimit(
         key,
+        true,
         connection ->
             bind(INSERT.on(connection), key)
                 .set("send_at", sendAt)
@@ -59,6 +62,7 @@ record ScheduledMessageStore(Database database) {
   WriteResult edit(ScheduledMessage message, @Nullable String content, @Nullable Instant sendAt) {
     return writeWithinLimit(
         message.key(),
+        false,
         connection ->
             EDIT.on(connection)
                 .set("scheduled_id", message.id())
@@ -68,14 +72,16 @@ record ScheduledMessageStore(Database database) {
   }
 
   private WriteResult writeWithinLimit(
-      MessageKey key, Database.Work<Optional<ScheduledMessage>> write) {
+      MessageKey key, boolean isNew, Database.Work<Optional<ScheduledMessage>> write) {
     return database.transact(
         "schedule a message",
         connection -> {
           LOCK_USER.on(connection).set("user_id", key.userId()).run();
-          long waiting =
-              bind(COUNT_OTHER_WAITING.on(connection), key).single(row -> row.getLong(1));
-          if (waiting >= MAX_WAITING) {
+          long unsent =
+              bind(COUNT_OTHER_UNSENT.on(connection), key)
+                  .set("is_new", isNew)
+                  .single(row -> row.getLong(1));
+          if (unsent >= MAX_UNSENT) {
             return new WriteResult.TooMany();
           }
           return write

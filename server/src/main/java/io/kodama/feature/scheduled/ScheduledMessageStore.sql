@@ -1,9 +1,11 @@
 -- name: lock_user_schedule
 SELECT pg_advisory_xact_lock(hashtext('scheduled_messages'), hashint8(:user_id))
 
--- name: count_other_waiting
+-- name: count_other_unsent
+-- Failed messages do not count against an edit, because an earlier release or an import can have left more than the limit.
 SELECT count(*) FROM scheduled_messages
-WHERE user_id = :user_id AND body IS NOT NULL AND state = 'waiting' AND (room_id, client_id) <> (:room_id, :client_id::uuid)
+WHERE user_id = :user_id AND body IS NOT NULL AND (state = 'waiting' OR state = 'failed' AND :is_new)
+  AND (room_id, client_id) <> (:room_id, :client_id::uuid)
 
 -- name: insert_scheduled
 INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, due_at, body, file_ids)
@@ -38,3 +40,8 @@ WHERE scheduled_id = :scheduled_id AND state IN ('waiting', 'failed', 'cancelled
 
 -- name: erase_user
 DELETE FROM scheduled_messages WHERE user_id = :user_id
+
+-- name: delete_finished
+-- By then, a repeated request is rejected because its time has passed.
+DELETE FROM scheduled_messages WHERE scheduled_id IN (
+  SELECT scheduled_id FROM scheduled_messages WHERE state IN ('sent', 'cancelled') AND send_at < now() - interval '30 days' LIMIT 10000)

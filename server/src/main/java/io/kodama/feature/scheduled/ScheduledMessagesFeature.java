@@ -72,4 +72,9 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
         new RoomChangePublisher(core.adapters().delivery(), core.stores().sendingRules());
     return user -> publisher.publishStateChange(user, StateChange.Topic.SCHEDULED, null);
   }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(ScheduledMessageStore.DELETE_FINISHED);
+  }
 }

@@ -23,6 +23,7 @@ import io.kodama.core.deliveryreceipts.memory.MemoryDeliveryReceipts;
 import io.kodama.core.feature.Adapters;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.Feature;
 import io.kodama.core.ingest.IngestConfig;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
@@ -544,6 +545,11 @@ public final class ApiFixture {
   /** Returns the number of files that a user has uploaded. */
   public long countFilesOf(ApiUser person) {
     return new StorageUsageStore(database).userUsage(person.userId()).files();
+  }
+
+  public List<Feature> features() {
+    Options defaults = new Options();
+    return features(core(defaults), defaults).all();
   }
 
   /** Returns all endpoints of the API. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.docs.DataGrowthPage;
 import io.kodama.platform.runtime.FileTree;
 import io.kodama.releases.DatabaseDump;
+import io.kodama.schema.TableLifecycle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +19,22 @@ import java.util.stream.Stream;
 /** Measures everything that the manual does not list as growing. */
 final class Footprint {
 
-  /** The current rows of these tables depend on network timing, so only overdue ones count. */
+  /**
+   * The current rows of these tables depend on network timing or expire slowly, so only overdue
+   * ones count.
+   */
   private static final Map<String, String> OVERDUE_ROWS =
       Map.of(
+          "reports",
+          "reports WHERE state = 'closed' AND state_changed_at < now() - interval '400 days'",
+          "device_cursors",
+          "device_cursors GROUP BY user_id, device_id HAVING max(updated_at) < now() - interval '400 days'",
+          "scheduled_messages",
+          "scheduled_messages WHERE body IS NULL AND send_at < now() - interval '60 days'",
           "untold",
-              "untold WHERE given_up_at < (SELECT max(given_up_at) - interval '31 days' FROM untold)",
-          "link_images", "link_images JOIN rooms USING (room_id) WHERE seq <= expired_seq");
+          "untold WHERE given_up_at < now() - interval '31 days'",
+          "link_images",
+          "link_images JOIN rooms USING (room_id) WHERE seq <= expired_seq");
 
   private Footprint() {}
 
@@ -34,7 +45,7 @@ final class Footprint {
       throws IOException, SQLException {
     Map<String, Long> sizes = new TreeMap<>();
     try (Connection database = server.connect()) {
-      List<String> growing = DataGrowthPage.names("Tables that grow");
+      List<String> growing = TableLifecycle.tables(table -> table.expiry().is("grows"));
       for (String table : DatabaseDump.baseTables(database).keySet()) {
         if (!growing.contains(table)) {
           sizes.put(table, countRows(database, OVERDUE_ROWS.getOrDefault(table, table)));

@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.FeatureCredentials;
 import io.kodama.core.store.RevokedCredentialException;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -23,7 +24,7 @@ public final class CredentialRevocation {
       Sql.combine(
           Sql.of("increment_epoch"),
           Sql.of("revoke_stored_credentials"),
-          Sql.of("unsubscribe_devices"));
+          Sql.combine(FeatureCredentials.revocationStatements().toArray(Sql[]::new)));
   private static final Sql LOCK_ACCOUNT_STATUSES = Sql.of("lock_account_statuses");
   private static final Sql FIND_ACCOUNT_STATUSES = Sql.of("find_account_statuses");
   private static final Sql IS_REVOKED = Sql.of("is_revoked");

@@ -6,15 +6,8 @@ WHERE user_id = ANY (:user_ids)
 
 -- name: revoke_stored_credentials
 WITH codes_gone AS (DELETE FROM codes WHERE user_id = ANY (:user_ids)),
-  mcp_tokens_gone AS (DELETE FROM assistant_tokens WHERE user_id = ANY (:user_ids)),
-  access_tokens_gone AS (DELETE FROM issued_tokens WHERE user_id = ANY (:user_ids) AND token_id <> :kept),
-  bot_tokens_ended AS (UPDATE bot_tokens SET ended_at = :now WHERE user_id = ANY (:user_ids) AND ended_at IS NULL)
+  access_tokens_gone AS (DELETE FROM issued_tokens WHERE user_id = ANY (:user_ids) AND token_id <> :kept)
 UPDATE refresh_families SET revoked_at = :now WHERE user_id = ANY (:user_ids) AND family_id <> :kept AND revoked_at IS NULL
-
--- name: unsubscribe_devices
--- Push notifications contain message text, so only the device of the remaining session stays subscribed.
-DELETE FROM push_devices d WHERE d.user_id = ANY (:user_ids) AND NOT EXISTS (
-  SELECT FROM refresh_families f WHERE f.user_id = d.user_id AND f.revoked_at IS NULL AND f.device_id IN (d.device_id, d.sign_in))
 
 -- name: lock_account_statuses
 SELECT u.user_id, u.deactivated, u.is_admin, b.rights, coalesce(u.standing_at, u.created_at), u.is_bot, u.credential_epoch,

@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class ReactionBatch {
 
   static final Sql READ = Sql.of("find_active_reactions");
-  static final Sql WRITE = Sql.combine(Sql.of("upsert_reactions"), Sql.of("delete_reactions"));
+  static final Sql WRITE =
+      Sql.combine(
+          Sql.of("upsert_reactions"), Sql.of("trim_removed_reactions"), Sql.of("delete_reactions"));
   private static final Sql LIST_NEWEST_REACTORS = Sql.of("list_newest_reactors");
 
   private record Key(MessageRowKey position, UserId user, String reaction) {}

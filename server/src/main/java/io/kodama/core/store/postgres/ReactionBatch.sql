@@ -23,3 +23,14 @@ ON CONFLICT (room_id, seq, user_id, reaction) DO UPDATE SET rev = excluded.rev, 
 -- Deletes the reactions to deleted messages.
 DELETE FROM reactions r USING unnest(:deleted_rooms::bigint[], :deleted_seqs::bigint[]) AS d (room_id, seq)
 WHERE r.room_id = d.room_id AND r.seq = d.seq
+
+-- name: trim_removed_reactions
+-- Any word is a reaction, so a user could otherwise add and remove an unlimited number. Adding zero keeps the planner
+-- from scanning the room by rev.
+DELETE FROM reactions WHERE ctid = ANY (ARRAY(
+  SELECT r.ctid FROM unnest(:reacted_rooms::bigint[], :reacted_seqs::bigint[], :reacting_users::bigint[], :are_on::boolean[])
+    AS d (room_id, seq, user_id, is_on)
+  CROSS JOIN LATERAL (
+    SELECT ctid FROM reactions WHERE room_id = d.room_id AND seq = d.seq AND user_id = d.user_id AND NOT is_on
+    ORDER BY rev + 0 DESC OFFSET 100) r
+  WHERE NOT d.is_on))

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ImportStore(ChatDatabase database) {
 
+  public static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql FIND_MAPPINGS = Sql.of("find_mappings");
   private static final Sql UPSERT_MAPPINGS = Sql.of("upsert_mappings");
   private static final Sql FIND_MESSAGES = Sql.of("find_imported_messages");

@@ -1,9 +1,12 @@
 -- name: find_mappings
-SELECT external_id, id FROM imported WHERE kind = :kind AND external_id = ANY (:external_ids::text[])
+SELECT d.external_id, i.id FROM unnest(:external_ids::text[]) AS d (external_id)
+CROSS JOIN LATERAL (
+  SELECT id FROM imported WHERE kind = :kind AND external_id IN (d.external_id, hashed_source_id(d.external_id)) LIMIT 1) i
 
 -- name: upsert_mappings
 INSERT INTO imported (kind, external_id, id)
 SELECT :kind, d.external_id, d.id FROM unnest(:external_ids::text[], :ids::bigint[]) AS d (external_id, id)
+WHERE NOT EXISTS (SELECT FROM imported WHERE kind = :kind AND external_id = hashed_source_id(d.external_id))
 ON CONFLICT (kind, external_id) DO UPDATE SET id = excluded.id
 
 -- name: find_imported_messages
@@ -139,3 +142,10 @@ WHERE i.source_id = ANY (:source_ids::uuid[]) AND f.seq IS NOT NULL
 
 -- name: insert_imported_file
 INSERT INTO imported_files (file_id, source_id) VALUES (:file_id, :source_id::uuid) ON CONFLICT DO NOTHING
+
+-- name: erase_user
+-- The source IDs of users and conversations can contain names. The hash keeps another import from restoring the user.
+UPDATE imported i SET external_id = hashed_source_id(external_id)
+WHERE (kind = 'user' AND id = :user_id OR kind = 'room' AND id IN (SELECT room_id FROM room_members WHERE user_id = :user_id))
+  AND external_id NOT LIKE 'erased:%'
+  AND NOT EXISTS (SELECT FROM imported WHERE kind = i.kind AND external_id = hashed_source_id(i.external_id))

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record BotStore(ChatDatabase database) {
 
+  public static final Sql DELETE_REVOKED_TOKENS = Sql.of("delete_revoked_tokens");
+
   private static final Sql INSERT = Sql.of("insert_bot");
   private static final Sql LIST = Sql.of("list_bots");
   private static final Sql FIND = Sql.of("find_bot");
@@ -44,7 +46,7 @@ public record BotStore(ChatDatabase database) {
   private static final Sql INSERT_TOKEN = Sql.of("insert_bot_token");
   private static final Sql FIND_BOT_BY_TOKEN = Sql.of("find_bot_by_token");
   private static final Sql FIND_TOKEN_ID = Sql.of("find_bot_token_id");
-  private static final Sql DELETE = Sql.of("delete_bot");
+  public static final Sql DELETE = Sql.of("delete_bot");
   private static final Sql RELEASE_BOT_USERNAME = Sql.of("release_bot_username");
 
   /** Creates a bot with the names of the given account. Returns false if the username is taken. */

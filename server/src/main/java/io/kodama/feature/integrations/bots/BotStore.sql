@@ -36,8 +36,6 @@ UPDATE bots SET protocol = 'slack' WHERE user_id = :user_id AND url IS NULL AND 
 UPDATE bots SET used_at = :now WHERE user_id = :user_id
 
 -- name: revoke_bot_tokens
--- Also deletes tokens that were revoked so long ago that all servers know.
-WITH known AS (DELETE FROM bot_tokens WHERE ended_at < :now::timestamptz - interval '1 day')
 UPDATE bot_tokens SET ended_at = :now WHERE user_id = :user_id AND ended_at IS NULL
 
 -- name: insert_bot_token
@@ -60,3 +58,7 @@ DELETE FROM bots WHERE user_id = :user_id
 UPDATE users SET username = left(username, 40) || '-' || user_id, username_key = left(username_key, 40) || '-' || user_id,
   deactivated = true
 WHERE user_id = :user_id
+
+-- name: delete_revoked_tokens
+-- By then, all servers know of the revocation.
+DELETE FROM bot_tokens WHERE ended_at < now() - interval '1 day'

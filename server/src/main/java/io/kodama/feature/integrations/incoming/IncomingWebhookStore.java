@@ -31,6 +31,8 @@ public record IncomingWebhookStore(ChatDatabase database) {
   /** The maximum number of webhooks per room. */
   public static final int MAX_WEBHOOKS_PER_ROOM = 50;
 
+  public static final Sql ERASE_USER = Sql.of("erase_user");
+
   private static final Sql INSERT = Sql.of("insert_webhook");
   private static final Sql LIST = Sql.of("list_webhooks");
   private static final Sql LOCK = Sql.of("lock_webhook");

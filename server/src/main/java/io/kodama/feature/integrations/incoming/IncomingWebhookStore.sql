@@ -33,3 +33,6 @@ WITH account AS (
   VALUES (:user_id, :username, :username_key, :name, :display_key, :search_key, :now, true))
 INSERT INTO webhook_writers (webhook_id, name, user_id) VALUES (:webhook_id, :name, :user_id)
 ON CONFLICT (webhook_id, name) DO UPDATE SET user_id = excluded.user_id
+
+-- name: erase_user
+DELETE FROM webhook_writers WHERE user_id = :user_id

@@ -68,5 +68,6 @@ WITH deleted_pushes AS (DELETE FROM direct_pushes WHERE user_id = :user_id),
   deleted_recipient AS (DELETE FROM email_recipients WHERE user_id = :user_id),
   deleted_missed AS (DELETE FROM missed_messages WHERE user_id = :user_id),
   deleted_log AS (DELETE FROM push_log WHERE user_id = :user_id),
-  deleted_history AS (DELETE FROM notification_rule_history WHERE user_id = :user_id)
+  deleted_notices AS (DELETE FROM push_notices WHERE user_id = :user_id),
+  deleted_history AS (DELETE FROM notification_rule_history WHERE user_id = :user_id OR rule = 'user_blocks' AND subject_id = :user_id)
 DELETE FROM notification_settings WHERE user_id = :user_id

@@ -1,0 +1,36 @@
+# docs/reference/schema.md explains the values.
+
+rooms:
+  erasure: kept. Names and topics belong to the room.
+  retention: none
+  hold: none
+  export: exported
+  expiry: limited. Creating rooms is rate limited, and owners can delete them.
+
+room_members:
+  erasure: kept. The user leaves all rooms except direct conversations.
+  retention: none
+  hold: none
+  export: partial. No former members, read markers or notification levels.
+  expiry: limited. One per room and user.
+
+room_events:
+  erasure: kept. Only the user ID.
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. 500 per room.
+
+device_cursors:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: job data-expiry. When no cursor of the device has moved for 365 days.
+
+deleted_rooms:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job database-cleanup

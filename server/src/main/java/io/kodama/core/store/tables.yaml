@@ -1,0 +1,71 @@
+# docs/reference/schema.md explains the values.
+
+messages:
+  erasure: optional
+  retention: cleared. A tombstone of about 500 bytes remains until the room is deleted.
+  hold: preserved
+  export: exported
+  expiry: grows. Set a retention period.
+
+message_changes:
+  erasure: optional. The user is always removed from the voters of polls.
+  retention: cleared
+  hold: preserved
+  export: exported
+  expiry: grows. At most one per message.
+
+reactions:
+  erasure: optional
+  retention: deleted
+  hold: preserved
+  export: exported
+  expiry: limited. Per message and user, 20 current and 100 removed ones.
+
+message_responses:
+  erasure: deleted. The totals remain.
+  retention: deleted
+  hold: preserved. Except anonymous voters.
+  export: partial. No anonymous voters.
+  expiry: limited. Two per message and user.
+
+mentions:
+  erasure: kept. Only the user ID.
+  retention: deleted
+  hold: none
+  export: partial. No recipients of group mentions.
+  expiry: limited. One per message and user.
+
+thread_followers:
+  erasure: deleted
+  retention: kept. It has no content.
+  hold: none
+  export: omitted
+  expiry: grows. One per thread and user, until the room is deleted.
+
+queued_forwards:
+  erasure: expires
+  retention: none
+  hold: none
+  export: internal
+  expiry: job database-cleanup. When stored, or after 2 days.
+
+remote_authors:
+  erasure: kept. Only the user ID.
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. One per room and user.
+
+remote_departures:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job database-cleanup
+
+remote_erasures:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job database-cleanup

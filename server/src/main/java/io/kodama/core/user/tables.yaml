@@ -1,0 +1,78 @@
+# docs/reference/schema.md explains the values.
+
+users:
+  erasure: cleared. An anonymous row remains as the author of messages.
+  retention: none
+  hold: preserved. In `held_people`.
+  export: partial. No passwords.
+  expiry: grows. One row for each account, including deleted ones.
+
+profiles:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: exported
+  expiry: limited. One per user.
+
+pictures:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: exported
+  expiry: limited. One per user.
+
+refresh_families:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: job database-cleanup. After `auth.refresh-ttl` without use.
+
+refresh_tokens:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: follows refresh_families. A refresh also deletes the expired ones.
+
+issued_tokens:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: job database-cleanup. 90 days after they expire.
+
+api_keys:
+  erasure: none
+  retention: none
+  hold: none
+  export: omitted
+  expiry: grows. Only the operator adds keys.
+
+codes:
+  erasure: deleted. Also invitations to the user's address.
+  retention: none
+  hold: none
+  export: omitted
+  expiry: job database-cleanup. 90 days after they expire.
+
+spent_tickets:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job database-cleanup. When the ticket expires.
+
+external_ids:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. One per user and room.
+
+team_settings:
+  erasure: none
+  retention: none
+  hold: none
+  export: exported
+  expiry: limited. One row.

@@ -1,0 +1,64 @@
+# docs/reference/schema.md explains the values.
+
+files:
+  erasure: optional. Unsent files are always deleted.
+  retention: deleted
+  hold: preserved. In `held_files`.
+  export: partial. No unsent files.
+  expiry: grows. Set quotas or a retention period. Unsent files expire after 2 days.
+
+file_copies:
+  erasure: none
+  retention: deleted
+  hold: preserved
+  export: exported
+  expiry: grows. One per forwarded file.
+
+removed_files:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job file-cleanup. After `files.removed-ttl`.
+
+uploads:
+  erasure: cleared. The upload expires at once.
+  retention: cleared
+  hold: none
+  export: internal
+  expiry: job upload-expiry. After 1 day.
+
+upload_parts:
+  erasure: expires
+  retention: none
+  hold: none
+  export: internal
+  expiry: follows uploads
+
+arriving_files:
+  erasure: expires
+  retention: none
+  hold: none
+  export: internal
+  expiry: job storage-usage
+
+file_figures:
+  erasure: kept. Only the user ID.
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. One per user and room.
+
+file_moves:
+  erasure: expires
+  retention: none
+  hold: none
+  export: internal
+  expiry: job storage-usage
+
+thumbnail_jobs:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job thumbnail-generation

@@ -1,0 +1,15 @@
+# docs/reference/schema.md explains the values.
+
+calls:
+  erasure: expires
+  retention: none
+  hold: none
+  export: internal
+  expiry: job call-messages
+
+call_participants:
+  erasure: expires
+  retention: none
+  hold: none
+  export: internal
+  expiry: job call-expiry

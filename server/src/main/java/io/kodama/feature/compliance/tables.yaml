@@ -1,0 +1,43 @@
+# docs/reference/schema.md explains the values.
+
+room_retention:
+  erasure: none
+  retention: none
+  hold: none
+  export: exported
+  expiry: follows rooms
+
+legal_holds:
+  erasure: kept. Until the hold is released.
+  retention: none
+  hold: preserved
+  export: omitted
+  expiry: job database-cleanup. After the release.
+
+held_messages:
+  erasure: kept. Until the hold is released.
+  retention: kept. Until the hold is released.
+  hold: preserved
+  export: omitted
+  expiry: grows. Release the hold.
+
+held_files:
+  erasure: kept. Until the hold is released.
+  retention: kept. Until the hold is released.
+  hold: preserved
+  export: omitted
+  expiry: grows. Release the hold.
+
+held_people:
+  erasure: kept. Until the hold is released.
+  retention: none
+  hold: preserved
+  export: omitted
+  expiry: grows. Release the hold.
+
+former_room_names:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: job data-expiry. When the user has joined again.

@@ -1,0 +1,15 @@
+# docs/reference/schema.md explains the values.
+
+letters:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: job email-delivery
+
+email_usage:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. Each check of the rate limit deletes the user's expired rows.

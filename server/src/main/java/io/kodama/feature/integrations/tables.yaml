@@ -1,0 +1,43 @@
+# docs/reference/schema.md explains the values.
+
+bots:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: partial. No URLs or secrets.
+  expiry: limited. Only administrators add bots.
+
+bot_tokens:
+  erasure: expires. The tokens are revoked at once.
+  retention: none
+  hold: none
+  export: omitted
+  expiry: job data-expiry. 1 day after the revocation.
+
+webhooks:
+  erasure: kept. Webhooks belong to the room.
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. 50 per room.
+
+webhook_writers:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: follows webhooks
+
+listeners:
+  erasure: kept. Paused until a room admin confirms or deletes it.
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. 20 per room.
+
+untold:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job data-expiry. After 30 days.

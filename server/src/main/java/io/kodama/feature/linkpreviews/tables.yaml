@@ -1,0 +1,15 @@
+# docs/reference/schema.md explains the values.
+
+link_images:
+  erasure: optional
+  retention: deleted
+  hold: none
+  export: omitted
+  expiry: limited. Three per message.
+
+link_preview_jobs:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job link-previews

@@ -1,0 +1,2 @@
+-- name: revoke_all
+DELETE FROM assistant_tokens WHERE user_id = ANY (:user_ids)

@@ -1,0 +1,29 @@
+# docs/reference/schema.md explains the values.
+
+assistant_tokens:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. 20 per user.
+
+oauth_clients:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. 10,000 unused ones. Each registration deletes the expired ones.
+
+oauth_grants:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: follows assistant_tokens
+
+oauth_tokens:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: follows oauth_grants

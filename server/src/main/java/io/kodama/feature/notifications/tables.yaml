@@ -1,0 +1,71 @@
+# docs/reference/schema.md explains the values.
+
+notification_settings:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. One per user.
+
+push_devices:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. 20 per user.
+
+followers:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: follows rooms
+
+push_notices:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: job push-dispatch
+
+direct_pushes:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: job notification-cleanup
+
+push_log:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: job notification-cleanup. After 3 days.
+
+notification_rule_history:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: job notification-cleanup. After 3 days.
+
+email_recipients:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: partial. Only the preference.
+  expiry: limited. One per user.
+
+missed_messages:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: job missed-message-email
+
+missed_message_checkpoints:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. One per room.

@@ -1,0 +1,8 @@
+# docs/reference/schema.md explains the values.
+
+scheduled_messages:
+  erasure: deleted
+  retention: none. It applies once the message is sent.
+  hold: none
+  export: partial. No files, forwards or buttons.
+  expiry: job data-expiry. Sent and cancelled ones 30 days after `send_at`. A user can have 500 others.

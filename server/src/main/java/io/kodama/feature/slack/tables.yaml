@@ -1,0 +1,43 @@
+# docs/reference/schema.md explains the values.
+
+slack_channels:
+  erasure: kept. Only the user ID.
+  retention: none
+  hold: none
+  export: omitted
+  expiry: follows rooms
+
+slack_unsupported_methods:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. 100 per bot.
+
+bot_subscriptions:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: follows bots
+
+bot_events:
+  erasure: expires
+  retention: none
+  hold: none
+  export: internal
+  expiry: job slack-cleanup. After 1 day.
+
+bot_socket_tickets:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. 50 per bot token.
+
+bot_socket_calls:
+  erasure: expires
+  retention: none
+  hold: none
+  export: internal
+  expiry: job slack-cleanup

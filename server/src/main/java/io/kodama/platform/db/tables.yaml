@@ -1,0 +1,15 @@
+# docs/reference/schema.md explains the values.
+
+installation:
+  erasure: kept. Only the user ID.
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. A nightly backup that you move or delete yourself leaves one row.
+
+flyway_schema_history:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. One per migration.

@@ -1,0 +1,216 @@
+package io.kodama.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.app.api.ApiFixture;
+import io.kodama.core.feature.DataExpiry;
+import io.kodama.core.store.FeatureCredentials;
+import io.kodama.docs.GeneratedPage;
+import io.kodama.docs.ServerConstants;
+import io.kodama.platform.jobs.Job;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Compares the declarations with the migrated schema and the code, and generates the reference.
+ * {@code ErasureIT} compares them with the server's behavior.
+ */
+class SchemaReferenceIT {
+
+  private static final List<TableLifecycle> DECLARED = TableLifecycle.all();
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final Catalog catalog = new Catalog(api.database);
+
+  @Test
+  void shouldDeclareEveryTableInItsOwningPackage() {
+    assertThat(DECLARED.stream().map(table -> table.table() + ". Owner: " + table.owner() + "."))
+        .as(
+            "Each table needs COMMENT ON TABLE notes IS 'Meaning. Owner: feature.notes.', and an entry in that package's tables.yaml")
+        .containsExactlyInAnyOrderElementsOf(
+            catalog.tables().stream()
+                .map(table -> table.name() + table.comment().replaceFirst(".+(?=\\. Owner: )", ""))
+                .toList());
+  }
+
+  @Test
+  void shouldDescribeEveryTriggerAndView() {
+    assertThat(Stream.concat(catalog.triggers().stream(), catalog.views().stream()))
+        .filteredOn(item -> item.comment().isEmpty())
+        .as("triggers and views without COMMENT ON")
+        .isEmpty();
+  }
+
+  @Test
+  void shouldDecideTheErasureOfEveryTableThatRefersToUsers() {
+    assertThat(TableLifecycle.tables(table -> table.erasure().is("none")))
+        .as("tables with `erasure: none`")
+        .noneMatch(table -> catalog.parents(table).contains("users"))
+        .doesNotContainAnyElementsOf(
+            catalog.columns().stream()
+                .filter(
+                    column ->
+                        column
+                            .name()
+                            .matches(".*(user_ids?|author_id|(made|sent|created)_by|email)"))
+                .map(Catalog.Item::table)
+                .toList());
+  }
+
+  /** A foreign key to {@code users} erases nothing, because that row stays. */
+  @Test
+  void shouldHaveAStatementOrCascadeForEveryErasure() {
+    List<String> statements =
+        new ArrayList<>(
+            catalog.values(
+                """
+        SELECT prosrc FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid WHERE pg_get_triggerdef(t.oid) LIKE '%UPDATE OF former%'"""));
+    api.features()
+        .forEach(
+            feature -> feature.userErasureStatements().forEach(sql -> statements.add(sql.text())));
+    FeatureCredentials.revocationStatements().forEach(sql -> statements.add(sql.text()));
+    for (String file : List.of("UserErasure.sql", "CredentialRevocation.sql")) {
+      statements.add(TableLifecycle.read(TableLifecycle.sources(file).getFirst()));
+    }
+    List<String> written = statements.stream().flatMap(Catalog::writtenTables).toList();
+
+    assertThat(TableLifecycle.tables(table -> table.erasure().is("deleted", "cleared")))
+        .filteredOn(table -> !isErased(table, written))
+        .as("tables that are missing from Feature.userErasureStatements")
+        .isEmpty();
+  }
+
+  private boolean isErased(String table, List<String> written) {
+    return written.contains(table)
+        || catalog.parents(table).stream()
+            .anyMatch(
+                parent ->
+                    !parent.equals("users") && !parent.equals(table) && isErased(parent, written));
+  }
+
+  @Test
+  void shouldRegisterTheCredentialsOfEveryFeature() {
+    assertThat(
+            TableLifecycle.sources(".java").stream()
+                .filter(
+                    file -> TableLifecycle.read(file).contains("implements FeatureCredentials")))
+        .as("implementations of FeatureCredentials, compared with META-INF/services")
+        .hasSameSizeAs(FeatureCredentials.revocationStatements());
+  }
+
+  @Test
+  void shouldHaveAJobOrCascadeForEveryExpiry() {
+    List<String> jobs = ServerConstants.ofType(Job.class).stream().map(Job::name).toList();
+    for (TableLifecycle table : DECLARED) {
+      if (table.expiry().is("job")) {
+        assertThat(table.expiry().argument()).as("job of " + table.table()).isIn(jobs);
+      } else if (table.expiry().is("follows")) {
+        assertThat(table.expiry().argument())
+            .as("parent of " + table.table())
+            .isNotEqualTo("users")
+            .isIn(catalog.parents(table.table()));
+      } else {
+        assertThat(table.erasure().is("expires"))
+            .as("%s relies on an expiry that it does not have", table.table())
+            .isFalse();
+      }
+    }
+    assertThat(
+            api.features().stream()
+                .flatMap(feature -> feature.expiryStatements().stream())
+                .flatMap(sql -> Catalog.writtenTables(sql.text())))
+        .as("tables in Feature.expiryStatements")
+        .containsAll(
+            TableLifecycle.tables(
+                table -> table.expiry().text().startsWith("job " + DataExpiry.JOB.name())));
+  }
+
+  @Test
+  void shouldGenerateTheReference() throws IOException {
+    Map<String, String> comments =
+        catalog.tables().stream()
+            .collect(Collectors.toMap(Catalog.Item::name, Catalog.Item::comment));
+    List<Catalog.Item> columns = catalog.columns();
+    List<Catalog.Item> triggers = catalog.triggers();
+    StringBuilder page = new StringBuilder("\n## Tables that grow with use\n\n");
+    DECLARED.stream()
+        .filter(table -> table.expiry().is("grows"))
+        .forEach(
+            table ->
+                page.append(
+                    "- [%1$s](#%1$s)%2$s\n"
+                        .formatted(table.table(), table.expiry().text().replace("grows.", ":"))));
+    page.append("\n## Views\n\n");
+    catalog
+        .views()
+        .forEach(view -> page.append("- `%s`: %s\n".formatted(view.name(), view.comment())));
+    page.append("\n## Tables\n");
+    for (TableLifecycle table : DECLARED) {
+      page.append(
+          section(
+              table,
+              comments.get(table.table()),
+              itemsOf(table, columns),
+              itemsOf(table, triggers)));
+    }
+    GeneratedPage.assertCurrent("schema.md", page.toString());
+  }
+
+  private static List<Catalog.Item> itemsOf(TableLifecycle table, List<Catalog.Item> items) {
+    return items.stream().filter(item -> item.table().equals(table.table())).toList();
+  }
+
+  private static String section(
+      TableLifecycle table,
+      String comment,
+      List<Catalog.Item> columns,
+      List<Catalog.Item> triggers) {
+    String notes =
+        Stream.concat(
+                columns.stream()
+                    .filter(column -> !column.comment().isEmpty())
+                    .map(column -> "- `%s`: %s\n".formatted(column.name(), column.comment())),
+                triggers.stream()
+                    .map(
+                        trigger ->
+                            "- Trigger `%s` (%s): %s\n"
+                                .formatted(trigger.name(), trigger.type(), trigger.comment())))
+            .collect(Collectors.joining());
+    return """
+
+        ### %s
+
+        %s
+
+        | Erasure | Retention | Hold | Export | Expiry |
+        |---|---|---|---|---|
+        | %s |
+
+        Columns: %s
+        %s"""
+        .formatted(
+            table.table(),
+            comment,
+            Stream.of(
+                    table.erasure(),
+                    table.retention(),
+                    table.hold(),
+                    table.export(),
+                    table.expiry())
+                .map(rule -> GeneratedPage.cell(rule.text()))
+                .collect(Collectors.joining(" | ")),
+            columns.stream()
+                .map(
+                    column ->
+                        "`%s` %s"
+                            .formatted(
+                                column.name(), column.type().replace(" with time zone", "tz")))
+                .collect(Collectors.joining(", ")),
+            notes.isEmpty() ? "" : "\n" + notes);
+  }
+}

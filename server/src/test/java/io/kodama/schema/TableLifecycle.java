@@ -1,0 +1,103 @@
+package io.kodama.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.Yaml;
+
+/**
+ * A table's entry in a {@code tables.yaml}. {@code docs/reference/schema.md} explains the values.
+ *
+ * @param owner the package of that file, such as {@code feature.saved}
+ */
+public record TableLifecycle(
+    String table, String owner, Rule erasure, Rule retention, Rule hold, Rule export, Rule expiry) {
+
+  static final Path SOURCES = Path.of("src/main/java/io/kodama");
+
+  /**
+   * A value such as {@code job data-expiry. After 7 days.}, whose kind is {@code job} and whose
+   * argument is {@code data-expiry}.
+   */
+  public record Rule(String text) {
+
+    public boolean is(String... kinds) {
+      return List.of(kinds).contains(word(0));
+    }
+
+    String argument() {
+      return word(1);
+    }
+
+    private String word(int index) {
+      return text.split("[. ]", -1)[index];
+    }
+  }
+
+  /** Returns the declarations of all packages, by table name. */
+  public static List<TableLifecycle> all() {
+    return sources("tables.yaml").stream()
+        .flatMap(TableLifecycle::parse)
+        .sorted(Comparator.comparing(TableLifecycle::table))
+        .toList();
+  }
+
+  /** Returns the names of the tables that match. */
+  public static List<String> tables(Predicate<TableLifecycle> filter) {
+    return all().stream().filter(filter).map(TableLifecycle::table).toList();
+  }
+
+  private static Stream<TableLifecycle> parse(Path file) {
+    Map<String, Map<String, String>> tables = new Yaml().load(read(file));
+    return tables.entrySet().stream()
+        .map(
+            table ->
+                new TableLifecycle(
+                    table.getKey(),
+                    packageOf(file),
+                    rule(table, "erasure", "none|deleted|cleared|optional|expires|kept\\. .+"),
+                    rule(table, "retention", "none|deleted|cleared|kept\\. .+"),
+                    rule(table, "hold", "none|preserved"),
+                    rule(table, "export", "exported|omitted|internal|partial\\. .+"),
+                    rule(table, "expiry", "job [\\w-]+|follows \\w+|(limited|grows)\\. .+")));
+  }
+
+  private static Rule rule(
+      Map.Entry<String, Map<String, String>> table, String key, String values) {
+    String text = table.getValue().get(key);
+    assertThat(text)
+        .as("%s of %s in tables.yaml", key, table.getKey())
+        .matches("(" + values + ")(\\. .+)?");
+    return new Rule(text);
+  }
+
+  /** Returns the layer of a source file and the package directly below it. */
+  static String packageOf(Path file) {
+    Path relative = SOURCES.relativize(file);
+    return relative.getName(0) + "." + relative.getName(1);
+  }
+
+  static List<Path> sources(String suffix) {
+    try (Stream<Path> files = Files.walk(SOURCES)) {
+      return files.filter(file -> file.toString().endsWith(suffix)).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
