@@ -1,5 +1,7 @@
 package io.kodama.feature.health;
 
+import io.kodama.platform.runtime.RemoteText;
+
 /**
  * The result of a failed health check.
  *
@@ -13,14 +15,7 @@ public record Symptom(HealthProblem problem, String detail, String cause) {
 
   /** Makes the cause one short line that is safe in a terminal and in a Markdown code span. */
   public Symptom {
-    int[] kept =
-        cause
-            .replaceAll("[\\p{Cc}\\p{Cs}`]+", " ")
-            .strip()
-            .codePoints()
-            .limit(MAX_CAUSE_CODE_POINTS)
-            .toArray();
-    cause = new String(kept, 0, kept.length);
+    cause = RemoteText.sanitize(cause.replace('`', ' '), MAX_CAUSE_CODE_POINTS);
   }
 
   public Symptom(HealthProblem problem, String detail) {

@@ -4,6 +4,7 @@ import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.store.Range;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.notifications.push.DisplayNames;
+import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.store.BadgeCounts;
@@ -18,6 +19,7 @@ import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.ReadBudget;
+import io.kodama.platform.jobs.AttemptCounter;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -103,6 +105,15 @@ final class NotificationSender {
   }
 
   void send(List<Lease> batch) throws InterruptedException {
+    new AttemptCounter(store.database(), NotificationQueue.SENDER)
+        .run(
+            batch,
+            lease -> lease.kind() + "/" + lease.roomId(),
+            this::sendTogether,
+            leases -> store.release(withdrawn(leases, List.of(), now()), now()));
+  }
+
+  private void sendTogether(List<Lease> batch) throws InterruptedException {
     Instant now = now();
     List<NotificationDetails> cases = store.loadDetails(batch, now);
     List<LeaseResult> settled = new ArrayList<>(withdrawn(batch, cases, now));

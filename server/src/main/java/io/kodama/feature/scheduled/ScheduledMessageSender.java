@@ -13,6 +13,8 @@ import io.kodama.model.DraftRejection;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.jobs.AttemptCounter;
+import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,8 @@ record ScheduledMessageSender(
     ScheduledMessageMetrics metrics,
     Consumer<UserId> onChange) {
 
+  static final Job JOB = Job.delayed("scheduled-messages", Duration.ofSeconds(1));
+
   private static final int BATCH_SIZE = 250;
 
   /** The time for a worker to store a confirmed draft. It doubles with each append. */
@@ -63,23 +68,32 @@ record ScheduledMessageSender(
 
   /** Sends everything that is due. While the ingest log is down, messages stay editable. */
   void runOnce() {
-    boolean progressed = true;
-    while (progressed && log.isReady()) {
-      List<DueMessage> due = store.list(BATCH_SIZE);
-      Set<MessageKey> stored =
-          stores.messages().findStoredKeys(due.stream().map(DueMessage::key).toList());
-      List<DueMessage> missing = due.stream().filter(each -> !stored.contains(each.key())).toList();
-      int changed =
-          apply(
-                  due.stream()
-                      .filter(each -> stored.contains(each.key()))
-                      .map(DueMessage::sent)
-                      .toList())
-              .size();
-      changed += append(missing);
-      changed += accept(missing);
-      progressed = changed > 0;
+    AtomicInteger changed = new AtomicInteger(1);
+    while (changed.getAndSet(0) > 0 && log.isReady()) {
+      new AttemptCounter(store.database(), JOB)
+          .run(
+              store.list(BATCH_SIZE),
+              due -> due.key().roomId() + "/" + due.key().userId(),
+              batch -> changed.addAndGet(send(batch)),
+              batch -> apply(batch.stream().map(ScheduledMessageSender::setAside).toList()));
     }
+  }
+
+  /** Returns the number of changed rows. */
+  private int send(List<DueMessage> due) {
+    Set<MessageKey> stored =
+        stores.messages().findStoredKeys(due.stream().map(DueMessage::key).toList());
+    List<DueMessage> missing = due.stream().filter(each -> !stored.contains(each.key())).toList();
+    List<Transition> sent =
+        due.stream().filter(each -> stored.contains(each.key())).map(DueMessage::sent).toList();
+    return apply(sent).size() + append(missing) + accept(missing);
+  }
+
+  /** A worker may still store a saved draft, so that message is postponed and does not fail. */
+  private static Transition setAside(DueMessage due) {
+    return due.draft() == null
+        ? due.failed(Code.INVALID.wireName())
+        : due.appended(Duration.ofDays(1));
   }
 
   /** Checks the waiting messages and saves their drafts. Returns the number of changed rows. */

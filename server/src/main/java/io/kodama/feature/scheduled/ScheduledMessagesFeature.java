@@ -9,9 +9,7 @@ import io.kodama.core.feature.UserDataExport;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.StartupException;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -20,7 +18,6 @@ import java.util.function.Consumer;
  */
 public record ScheduledMessagesFeature(CoreServices core) implements Feature {
 
-  private static final Job JOB = Job.delayed("scheduled-messages", Duration.ofSeconds(1));
   private static final int EXPORT_PAGE_SIZE = 200;
 
   @Override
@@ -34,7 +31,12 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
               core.adapters().ingest(),
               new ScheduledMessageMetrics(core.metrics(), core.clock()),
               changeNotifier());
-      core.jobs().drain(JOB, core.database(), sender.store()::backlog, sender::runOnce);
+      core.jobs()
+          .drain(
+              ScheduledMessageSender.JOB,
+              core.database(),
+              sender.store()::backlog,
+              sender::runOnce);
     }
   }
 

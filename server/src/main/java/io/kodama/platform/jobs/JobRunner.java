@@ -103,12 +103,15 @@ public final class JobRunner implements AutoCloseable {
   /** Processes the items of a queue as they become due. */
   public ScheduledJob process(Job job, Database database, WorkQueue<?> queue) {
     measureBacklog(job);
-    return start(job, database.commits(), new QueueWorker<>(queue, database, clock));
+    return start(
+        job,
+        database.commits(),
+        new QueueWorker<>(queue, new AttemptCounter(database, job), clock));
   }
 
   /**
-   * Runs a task once per interval while a queue has due items. For a queue that is processed in
-   * SQL, as a set.
+   * Runs a task once per interval while a queue has due items. A task that loads user content uses
+   * an {@link AttemptCounter}.
    */
   public ScheduledJob drain(
       Job job, Database database, Function<Instant, Backlog> backlog, Task task) {

@@ -1,9 +1,5 @@
 package io.kodama.platform.jobs;
 
-import io.kodama.platform.db.Database;
-import io.kodama.platform.db.PooledQuery;
-import io.kodama.platform.db.Sql;
-import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.jobs.ScheduledJob.Next;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,37 +7,26 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * Claims the items of a {@link WorkQueue} and processes each on a virtual thread. An attempt is
- * counted in the database before it starts, so that an item that crashes the process is set aside
- * instead of crashing it after every restart.
- */
+/** Claims the items of a {@link WorkQueue} and processes each on a virtual thread. */
 final class QueueWorker<T> implements ScheduledJob.Work {
 
-  static final int MAX_ATTEMPTS = 3;
-
-  private static final Logger LOG = LoggerFactory.getLogger(QueueWorker.class);
-  private static final Sql BEGIN_ATTEMPT = Sql.of("begin_attempt");
-  private static final Sql END_ATTEMPT = Sql.of("end_attempt");
-
   private final WorkQueue<T> queue;
-  private final Database database;
+  private final AttemptCounter counter;
   private final InstantSource clock;
 
   private final Map<Thread, Attempt<T>> attempts = new ConcurrentHashMap<>();
 
   private record Attempt<T>(T item, Instant startedAt, AtomicBoolean finished) {}
 
-  QueueWorker(WorkQueue<T> queue, Database database, InstantSource clock) {
+  QueueWorker(WorkQueue<T> queue, AttemptCounter counter, InstantSource clock) {
     this.queue = queue;
-    this.database = database;
+    this.counter = counter;
     this.clock = clock;
   }
 
@@ -81,25 +66,12 @@ final class QueueWorker<T> implements ScheduledJob.Work {
   private void process(ScheduledJob job, Attempt<T> attempt, CountDownLatch proceed) {
     T item = attempt.item();
     try {
-      int number = statement(BEGIN_ATTEMPT, job, item).single(row -> row.getInt(1));
-      if (number < MAX_ATTEMPTS) {
+      int attemptsLeft = AttemptCounter.MAX_ATTEMPTS - counter.begin(queue.key(item), 0);
+      if (attemptsLeft > 0) {
         proceed.countDown();
       }
-      try {
-        if (number <= MAX_ATTEMPTS) {
-          queue.process(item);
-        } else {
-          queue.setAside(item);
-          LOG.error(
-              "Background job {} set item {} aside after {} unfinished attempts",
-              job.job.name(),
-              queue.key(item),
-              MAX_ATTEMPTS);
-        }
-      } catch (StoreUnavailableException | InterruptedException e) {
-        job.failed(e); // not caused by the item
-      }
-      statement(END_ATTEMPT, job, item).exists();
+      counter.finish(
+          Set.of(queue.key(item)), item, attemptsLeft >= 0 ? queue::process : queue::setAside);
     } catch (Exception | Error e) {
       job.failed(e);
     } finally {
@@ -107,10 +79,6 @@ final class QueueWorker<T> implements ScheduledJob.Work {
       proceed.countDown();
       job.wake();
     }
-  }
-
-  private PooledQuery statement(Sql sql, ScheduledJob job, T item) {
-    return database.query(sql).set("job", job.job.name()).set("item", queue.key(item));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.kodama.platform.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -126,7 +127,7 @@ class QueueWorkerIT {
 
     IntStream.range(0, 5).forEach(_ -> TestJobs.run(restart()));
 
-    assertThat(started).hasSize(QueueWorker.MAX_ATTEMPTS);
+    assertThat(started).hasSize(AttemptCounter.MAX_ATTEMPTS);
     assertThat(setAside).containsExactly("deep");
   }
 
@@ -159,5 +160,55 @@ class QueueWorkerIT {
       finish.countDown();
       await().until(dueTimes::isEmpty);
     }
+  }
+
+  private void runBatch(String... items) throws Exception {
+    new AttemptCounter(DATABASE, job)
+        .run(
+            List.of(items),
+            item -> item,
+            batch -> {
+              if (batch.contains("bad")) {
+                throw new StackOverflowError();
+              }
+              started.add(String.join("+", batch));
+            },
+            setAside::addAll);
+  }
+
+  @Test
+  void shouldSetAsideOnlyTheItemThatFailsItsBatch() throws Exception {
+    for (int i = 0; i < AttemptCounter.MAX_ATTEMPTS; i++) {
+      assertThatThrownBy(() -> runBatch("bad", "a", "b")).isInstanceOf(StackOverflowError.class);
+      DATABASE.autocommit(
+          "let time pass",
+          connection ->
+              connection
+                  .createStatement()
+                  .execute(
+                      "UPDATE job_attempts SET started_at = started_at - interval '1 minute'"));
+    }
+    runBatch("bad", "a", "b");
+    runBatch("a", "b");
+
+    assertThat(setAside).containsExactly("bad");
+    assertThat(started).containsExactly("a", "b", "a+b");
+  }
+
+  @Test
+  void shouldNotSetAsideABatchThatManyProcessesRunAtOnce() throws Exception {
+    runNested(2 * AttemptCounter.MAX_ATTEMPTS);
+
+    assertThat(started).containsExactly("a");
+    assertThat(setAside).isEmpty();
+  }
+
+  private void runNested(int processes) throws Exception {
+    new AttemptCounter(DATABASE, job)
+        .run(
+            List.of("a"),
+            item -> item,
+            processes == 1 ? started::addAll : _ -> runNested(processes - 1),
+            setAside::addAll);
   }
 }

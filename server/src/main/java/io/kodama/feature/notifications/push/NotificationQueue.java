@@ -2,6 +2,8 @@ package io.kodama.feature.notifications.push;
 
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.model.PushKind;
+import io.kodama.platform.jobs.Job;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -11,6 +13,8 @@ import java.util.List;
  * sent but could not be recorded. Thread-safe; blocks.
  */
 public interface NotificationQueue extends AutoCloseable {
+
+  Job SENDER = Job.of("push-sender", Duration.ZERO);
 
   /** The maximum number of notifications that are queued and sent together. */
   int BATCH_SIZE = 100;

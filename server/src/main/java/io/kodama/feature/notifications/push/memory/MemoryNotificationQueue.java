@@ -3,10 +3,8 @@ package io.kodama.feature.notifications.push.memory;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.model.PushKind;
-import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.runtime.ChangeSignal;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -15,8 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** A bounded in-memory queue per kind, consumed by a few instances of one job. Thread-safe. */
 public final class MemoryNotificationQueue implements NotificationQueue {
-
-  private static final Job SENDER = Job.of("push-sender", Duration.ZERO);
 
   /** The queue capacity in batches. More would only go stale. */
   private static final int CAPACITY = 2 * MAX_CONCURRENT_BATCHES;
