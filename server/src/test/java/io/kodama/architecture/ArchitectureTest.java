@@ -61,7 +61,8 @@ class ArchitectureTest {
               Set.of("platform.http", "core.gateway", "core.rest", "feature..", "app")),
           entry("io.lettuce..", Set.of("platform.redis", "*.*.redis")),
           entry(
-              "com.rabbitmq..", Set.of("core.ingest.rabbit", "feature.notifications.push.rabbit")),
+              "com.rabbitmq..",
+              Set.of("platform.rabbit", "core.ingest.rabbit", "feature.notifications.push.rabbit")),
           entry("jakarta.mail..", Set.of("platform.mail.smtp")),
           entry("org.eclipse.angus..", Set.of("platform.mail.smtp")),
           entry("javax.sql..", Set.of("platform.db")),

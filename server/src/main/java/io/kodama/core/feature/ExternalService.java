@@ -1,7 +1,7 @@
 package io.kodama.core.feature;
 
-import io.kodama.core.ingest.UnusableBrokerException;
 import io.kodama.platform.config.ConfigException;
+import io.kodama.platform.rabbit.UnusableBrokerException;
 import io.kodama.platform.runtime.StartupException;
 import java.net.URI;
 import java.util.function.Supplier;

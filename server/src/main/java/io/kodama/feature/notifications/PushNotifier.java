@@ -120,7 +120,7 @@ final class PushNotifier implements AutoCloseable {
         jobs.process(DIRECT, database, directSender));
   }
 
-  /** Finishes the notifications in flight; the rest stay in the store. Blocks, with a timeout. */
+  /** Unsent notifications stay in the store. Blocks, with a timeout. */
   @Override
   public void close() {
 

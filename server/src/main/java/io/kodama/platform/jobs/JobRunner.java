@@ -11,11 +11,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +101,31 @@ public final class JobRunner implements AutoCloseable {
   /** Repeats a batch while it returns true, and otherwise once per interval. */
   public ScheduledJob inBatches(Job job, Callable<Boolean> batch) {
     return start(job, new ChangeSignal(), _ -> batch.call() ? Next.BATCH : Next.INTERVAL);
+  }
+
+  /**
+   * Runs tasks on several threads. The result queues a task, or returns false if the queue is full.
+   */
+  public Predicate<Task> pool(Job job, int threads, int capacity) {
+    Queue<Task> tasks = new LinkedBlockingQueue<>(capacity);
+    ChangeSignal offers = new ChangeSignal();
+    for (int i = 0; i < threads; i++) {
+      poll(
+          job,
+          offers,
+          () -> {
+            Task task = tasks.poll();
+            if (task != null) {
+              task.run();
+            }
+            return task != null;
+          });
+    }
+    return task -> {
+      boolean accepted = tasks.offer(task);
+      offers.signal();
+      return accepted;
+    };
   }
 
   /** Processes the items of a queue as they become due. */

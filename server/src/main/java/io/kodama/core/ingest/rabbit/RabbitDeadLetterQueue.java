@@ -5,6 +5,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.kodama.core.ingest.IngestBatch.RejectedDraft;
 import io.kodama.model.Draft;
+import io.kodama.platform.rabbit.RabbitConnection;
 import io.kodama.platform.telemetry.MessageTracer;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;

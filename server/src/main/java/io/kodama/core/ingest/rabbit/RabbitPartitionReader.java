@@ -10,6 +10,7 @@ import io.kodama.core.ingest.PartitionReader;
 import io.kodama.core.ingest.ReaderClosedException;
 import io.kodama.model.Draft;
 import io.kodama.model.DraftRejection;
+import io.kodama.platform.rabbit.RabbitConnection;
 import io.kodama.platform.telemetry.MessageTracer;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.kodama.core.ingest.rabbit;
 
-import io.kodama.core.ingest.UnusableBrokerException;
+import io.kodama.platform.rabbit.RabbitConnector;
+import io.kodama.platform.rabbit.UnusableBrokerException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

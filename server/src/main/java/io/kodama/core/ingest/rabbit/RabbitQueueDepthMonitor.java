@@ -2,6 +2,7 @@ package io.kodama.core.ingest.rabbit;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.platform.rabbit.RabbitConnection;
 import io.kodama.platform.runtime.BackgroundJob;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.kodama.core.ingest.rabbit;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.kodama.core.ingest.IngestBatch.RejectedDraft;
 import io.kodama.core.ingest.ReaderClosedException;
+import io.kodama.platform.rabbit.RabbitConnection;
 import io.kodama.platform.runtime.Backoff;
 import io.kodama.platform.runtime.LogThrottle;
 import java.io.IOException;

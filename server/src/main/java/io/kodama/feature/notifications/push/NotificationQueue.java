@@ -33,7 +33,7 @@ public interface NotificationQueue extends AutoCloseable {
     void send(List<Lease> notifications) throws InterruptedException;
   }
 
-  /** Stops consuming and waits a few seconds for batches in flight. */
+  /** Close the job runner first, which waits for the batches in flight. */
   @Override
   void close();
 }

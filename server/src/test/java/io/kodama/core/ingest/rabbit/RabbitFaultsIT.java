@@ -14,6 +14,7 @@ import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.TestDrafts;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
+import io.kodama.platform.rabbit.RabbitConnector;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;

@@ -1,28 +1,28 @@
 package io.kodama.feature.notifications.push.rabbit;
 
-import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import com.rabbitmq.client.DefaultConsumer;
-import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.model.PushKind;
+import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
-import io.kodama.platform.runtime.BackgroundJob;
+import io.kodama.platform.rabbit.RabbitConnection;
+import io.kodama.platform.rabbit.RabbitConnector;
 import io.kodama.platform.runtime.LogThrottle;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +47,7 @@ public final class RabbitNotificationQueue implements NotificationQueue {
   private static final String QUEUE_PREFIX = "kodama.push.";
   private static final int MAX_BATCHES = 1_000;
   private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(12);
+  private static final Job CONNECTION = Job.of("push-connection", Duration.ofMillis(500));
 
   private static final Map<String, Object> QUEUE_ARGUMENTS =
       Map.of(
@@ -57,17 +57,16 @@ public final class RabbitNotificationQueue implements NotificationQueue {
           "x-overflow", "reject-publish",
           "x-queue-leader-locator", "balanced");
 
-  private final BackgroundJob job = new BackgroundJob("push-sender");
-  private final Map<PushKind, Handler> handlers = new EnumMap<>(PushKind.class);
-  private final ExecutorService sendExecutor =
-      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("push-", 0).factory());
+  private final Map<PushKind, BiConsumer<Channel, Delivery>> handlers = new ConcurrentHashMap<>();
+  private final Map<PushKind, Channel> consumers = new ConcurrentHashMap<>();
   private final Duration confirmTimeout;
-  private final RabbitReconnectingConnection publisher;
-  private final RabbitReconnectingConnection consumer;
+  private final RabbitConnector connector;
+  private final JobRunner jobs;
   private final LogThrottle logThrottle = new LogThrottle();
   private volatile boolean blocked;
   private @Nullable Channel publishChannel;
-  private @Nullable Connection consumerConnection;
+  private volatile @Nullable RabbitConnection publishing;
+  private volatile @Nullable RabbitConnection reading;
 
   /**
    * @param urls the broker's nodes, tried in turn
@@ -79,11 +78,25 @@ public final class RabbitNotificationQueue implements NotificationQueue {
 
   RabbitNotificationQueue(List<String> urls, String name, JobRunner jobs, Duration confirmTimeout) {
     this.confirmTimeout = confirmTimeout;
-    this.publisher =
-        new RabbitReconnectingConnection(
-            urls, name + " push publishing", jobs, this::listenForBlocking);
-    this.consumer =
-        new RabbitReconnectingConnection(urls, name + " push reading", jobs, this::consumeAll);
+    this.connector = new RabbitConnector(urls, name);
+    this.jobs = jobs;
+    jobs.schedule(CONNECTION, this::keepConnected);
+  }
+
+  private void keepConnected() throws IOException {
+    if (publishing == null || !publishing.isOpen()) {
+      publishing = connector.connect("push publishing");
+      listenForBlocking(publishing.connection());
+    }
+    if (reading == null || !reading.isOpen()) {
+      reading = connector.connect("push reading");
+    }
+    consumers.values().removeIf(channel -> !channel.isOpen());
+    for (var handler : handlers.entrySet()) {
+      if (!consumers.containsKey(handler.getKey())) {
+        consume(reading.openChannel(), handler.getKey(), handler.getValue());
+      }
+    }
   }
 
   private static String queue(PushKind kind) {
@@ -109,11 +122,12 @@ public final class RabbitNotificationQueue implements NotificationQueue {
   @Override
   public synchronized boolean offer(PushKind kind, List<Lease> notifications)
       throws InterruptedException {
-    if (blocked) {
+    RabbitConnection connection = publishing;
+    if (blocked || connection == null) {
       return false;
     }
     try {
-      Channel channel = publishChannel();
+      Channel channel = publishChannel(connection);
       channel.basicPublish(
           "", queue(kind), true, null, NotificationBatchCodec.encode(notifications));
       boolean confirmed = channel.waitForConfirms(confirmTimeout.toMillis());
@@ -127,10 +141,10 @@ public final class RabbitNotificationQueue implements NotificationQueue {
     }
   }
 
-  private Channel publishChannel() throws IOException {
+  private Channel publishChannel(RabbitConnection connection) throws IOException {
     Channel channel = publishChannel;
     if (channel == null || !channel.isOpen()) {
-      channel = publisher.openChannel();
+      channel = connection.openChannel();
       for (PushKind kind : PushKind.values()) {
         channel.queueDeclare(queue(kind), true, false, false, QUEUE_ARGUMENTS);
       }
@@ -142,88 +156,47 @@ public final class RabbitNotificationQueue implements NotificationQueue {
 
   @Override
   public void open(PushKind kind, Handler handler) {
-    synchronized (handlers) {
-      handlers.put(kind, handler);
-      Connection connection = consumerConnection;
-      if (connection != null) {
-        try {
-          consume(connection, kind, handler);
-        } catch (IOException | ShutdownSignalException e) {
-          LOG.debug("Failed to start the consumer; will retry after reconnecting", e);
-        }
-      }
-    }
+    // The prefetch limit bounds the pool's queue.
+    Predicate<JobRunner.Task> senders =
+        jobs.pool(SENDER, MAX_CONCURRENT_BATCHES, Integer.MAX_VALUE);
+    handlers.put(
+        kind,
+        (channel, batch) -> {
+          var _ = senders.test(() -> send(channel, batch, kind, handler));
+        });
   }
 
-  private void consumeAll(Connection opened) throws IOException {
-    synchronized (handlers) {
-      for (Map.Entry<PushKind, Handler> entry : handlers.entrySet()) {
-        consume(opened, entry.getKey(), entry.getValue());
-      }
-      consumerConnection = opened;
-    }
-  }
-
-  private void consume(Connection connection, PushKind kind, Handler handler) throws IOException {
-    Channel channel = connection.createChannel();
-    if (channel == null) {
-      throw new IOException("RabbitMQ channel limit reached");
-    }
+  private void consume(Channel channel, PushKind kind, BiConsumer<Channel, Delivery> handler)
+      throws IOException {
     channel.queueDeclare(queue(kind), true, false, false, QUEUE_ARGUMENTS);
     channel.basicQos(MAX_CONCURRENT_BATCHES);
     channel.basicConsume(
-        queue(kind),
-        false,
-        new DefaultConsumer(channel) {
-          @Override
-          public void handleDelivery(
-              String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
-            try {
-              sendExecutor.execute(
-                  () -> send(channel, envelope.getDeliveryTag(), kind, body, handler));
-            } catch (RejectedExecutionException e) {
-              LOG.debug("Shutting down; the batch will be redelivered to another consumer", e);
-            }
-          }
-        });
+        queue(kind), (_, batch) -> handler.accept(channel, batch), _ -> consumers.remove(kind));
+    consumers.put(kind, channel);
   }
 
   /**
    * Acknowledges the batch whatever the outcome. Unsent notifications become due again in the
    * store.
    */
-  private void send(Channel channel, long delivery, PushKind kind, byte[] body, Handler handler) {
+  private static void send(Channel channel, Delivery batch, PushKind kind, Handler handler)
+      throws IOException, InterruptedException {
     try {
-      try {
-        handler.send(NotificationBatchCodec.decode(kind, body));
-      } catch (IOException | RuntimeException | Error e) {
-        job.failed(e); // the notifications become due again
+      handler.send(NotificationBatchCodec.decode(kind, batch.getBody()));
+    } finally {
+      if (channel.isOpen()) {
+        channel.basicAck(batch.getEnvelope().getDeliveryTag(), false);
       }
-      channel.basicAck(delivery, false);
-    } catch (IOException | ShutdownSignalException e) {
-      LOG.debug("Lost the connection while sending notifications", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
   /** Returns true if both connections are open. Used for readiness. */
   public boolean isReady() {
-    return publisher.isOpen() && consumer.isOpen();
+    return Stream.of(publishing, reading).allMatch(each -> each != null && each.isOpen());
   }
 
   @Override
   public void close() {
-    sendExecutor.shutdown();
-    publisher.close();
-    try {
-      if (!sendExecutor.awaitTermination(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        sendExecutor.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      sendExecutor.shutdownNow();
-      Thread.currentThread().interrupt();
-    }
-    consumer.close();
+    Stream.of(publishing, reading).filter(Objects::nonNull).forEach(RabbitConnection::close);
   }
 }

@@ -1,4 +1,4 @@
-package io.kodama.core.ingest.rabbit;
+package io.kodama.platform.rabbit;
 
 import com.rabbitmq.client.Address;
 import com.rabbitmq.client.AuthenticationFailureException;
@@ -8,7 +8,6 @@ import com.rabbitmq.client.ResolvedInetAddress;
 import com.rabbitmq.client.ShutdownSignalException;
 import com.rabbitmq.client.SocketConfigurators;
 import com.rabbitmq.client.impl.DefaultExceptionHandler;
-import io.kodama.core.ingest.UnusableBrokerException;
 import io.kodama.platform.runtime.HostResolver;
 import java.io.IOException;
 import java.net.Socket;
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * heartbeats. The reading thread passes frames to consumers. Automatic recovery is disabled because
  * it loses track of unconfirmed publishes.
  */
-final class RabbitConnector {
+public final class RabbitConnector {
 
   private static final Logger LOG = LoggerFactory.getLogger(RabbitConnector.class);
   private static final int CONNECT_TIMEOUT_MILLIS = 3000;
@@ -59,11 +58,11 @@ final class RabbitConnector {
    * @param name the client name that RabbitMQ shows for this process
    * @throws UnusableBrokerException if a URL is invalid
    */
-  RabbitConnector(List<String> urls, String name) {
+  public RabbitConnector(List<String> urls, String name) {
     this(urls, name, new HostResolver());
   }
 
-  RabbitConnector(List<String> urls, String name, HostResolver lookup) {
+  public RabbitConnector(List<String> urls, String name, HostResolver lookup) {
     this.name = name;
     this.lookup = lookup;
     ThreadFactory threads = Thread.ofPlatform().name("rabbit-", 0).daemon().factory();
@@ -77,7 +76,7 @@ final class RabbitConnector {
    * @throws IOException if no node is reachable; earlier failures are attached to the last as
    *     suppressed exceptions
    */
-  RabbitConnection connect(String purpose) throws IOException {
+  public RabbitConnection connect(String purpose) throws IOException {
     IOException failure = new IOException("rabbit.urls is empty");
     lookup.prefetch(nodes.stream().map(ConnectionFactory::getHost).toList());
     for (int i = 0; i < nodes.size(); i++) {

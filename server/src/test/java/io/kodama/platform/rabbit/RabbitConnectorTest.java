@@ -1,4 +1,4 @@
-package io.kodama.core.ingest.rabbit;
+package io.kodama.platform.rabbit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.kodama.core.ingest;
+package io.kodama.platform.rabbit;
 
 import org.jspecify.annotations.Nullable;
 

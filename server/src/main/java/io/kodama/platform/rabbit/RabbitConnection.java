@@ -1,8 +1,7 @@
-package io.kodama.core.ingest.rabbit;
+package io.kodama.platform.rabbit;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
-import io.kodama.core.ingest.UnusableBrokerException;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -13,23 +12,23 @@ import org.jspecify.annotations.Nullable;
  * the client library's close methods wait for a writer that an unresponsive broker can block.
  * Thread-safe.
  */
-record RabbitConnection(Connection connection, Socket socket) {
+public record RabbitConnection(Connection connection, Socket socket) {
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-  boolean isOpen() {
+  public boolean isOpen() {
     return connection.isOpen();
   }
 
   /** Returns the broker's address, without credentials. */
-  String address() {
+  public String address() {
     return socket.getInetAddress().getHostAddress() + ":" + socket.getPort();
   }
 
   /**
    * Returns the message of the root cause. The client library wraps it, often without a message.
    */
-  static String rootMessage(Throwable failure) {
+  public static String rootMessage(Throwable failure) {
     Throwable cause = failure.getCause();
     return cause == null || failure instanceof UnusableBrokerException
         ? String.valueOf(failure.getMessage() == null ? failure : failure.getMessage())
@@ -37,7 +36,7 @@ record RabbitConnection(Connection connection, Socket socket) {
   }
 
   /** Opens a new channel. */
-  Channel openChannel() throws IOException {
+  public Channel openChannel() throws IOException {
     @Nullable Channel channel = connection.createChannel();
     if (channel == null) {
       throw new IOException(
@@ -47,7 +46,7 @@ record RabbitConnection(Connection connection, Socket socket) {
   }
 
   /** Closes the socket asynchronously. Pending reads and writes fail. */
-  void forceClose() {
+  public void forceClose() {
     Thread.ofVirtual()
         .name("rabbit-cut")
         .start(
@@ -64,7 +63,7 @@ record RabbitConnection(Connection connection, Socket socket) {
    * Closes the connection gracefully, or forcibly if the broker does not respond within two
    * seconds.
    */
-  void close() {
+  public void close() {
     Thread closing =
         Thread.ofVirtual()
             .name("rabbit-close")
