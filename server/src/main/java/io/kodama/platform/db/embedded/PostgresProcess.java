@@ -75,12 +75,15 @@ final class PostgresProcess {
       command.addAll(List.of("-c", setting));
     }
     overrides.forEach(setting -> command.addAll(List.of("-c", setting)));
-    PostgresProcess started =
-        new PostgresProcess(
-            new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile()))
-                .start());
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile()));
+    // By default, glibc returns a statement's memory to the kernel, and the next one faults it in
+    // again.
+    builder.environment().putIfAbsent("MALLOC_TRIM_THRESHOLD_", "2097152");
+    builder.environment().putIfAbsent("MALLOC_MMAP_THRESHOLD_", "2097152");
+    PostgresProcess started = new PostgresProcess(builder.start());
     started.awaitReady(data.resolve("postmaster.pid"), port, log);
     return started;
   }
