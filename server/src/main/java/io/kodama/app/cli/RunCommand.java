@@ -11,7 +11,7 @@ import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.CarrierThreads;
 import io.kodama.platform.runtime.DiskSpace;
-import io.kodama.platform.runtime.SerialHeapSizer;
+import io.kodama.platform.runtime.HeapSizer;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.SystemdService;
 import io.kodama.platform.runtime.Version;
@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
 final class RunCommand implements Callable<Integer> {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
-  private static final Job HEAP_SIZING = Job.delayed("heap-sizing", SerialHeapSizer.PERIOD);
+  private static final Job HEAP_SIZING = Job.delayed("heap-sizing", HeapSizer.PERIOD);
 
   @Option(
       names = "--demo",
@@ -79,7 +79,7 @@ final class RunCommand implements Callable<Integer> {
     sighup.onReload(server::reload);
     logStartupInfo(config);
     announce(config, server, demoUsers);
-    SerialHeapSizer.create().ifPresent(sizer -> server.jobs().schedule(HEAP_SIZING, sizer::adjust));
+    HeapSizer.create().ifPresent(sizer -> server.jobs().schedule(HEAP_SIZING, sizer::adjust));
     CarrierThreads.reduceAfterStartup();
     new CountDownLatch(1).await();
     return 0;

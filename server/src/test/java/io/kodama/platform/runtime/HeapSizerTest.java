@@ -1,20 +1,20 @@
 package io.kodama.platform.runtime;
 
-import static io.kodama.platform.runtime.SerialHeapSizer.IDLE_PERIODS;
+import static io.kodama.platform.runtime.HeapSizer.IDLE_PERIODS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SerialHeapSizerTest {
+class HeapSizerTest {
 
   private static final int IDLE = 1;
   private static final int LIGHT = 10;
   private static final int BUSY = 100;
 
   private final FakeHeap heap = new FakeHeap();
-  private final SerialHeapSizer sizer = new SerialHeapSizer(heap);
+  private final HeapSizer sizer = new HeapSizer(heap);
 
   @Test
   void shouldExpandOnceWhenTheServerBecomesBusy() {
@@ -90,6 +90,18 @@ class SerialHeapSizerTest {
     assertThat(heap.collections).containsExactly("shrink");
   }
 
+  @Test
+  void shouldPauseG1OnlyWhileIdle() {
+    heap.growsByItself = true;
+    run(IDLE_PERIODS, IDLE);
+    heap.oldMib = 500;
+    run(1, BUSY);
+    run(1, LIGHT);
+    run(IDLE_PERIODS, IDLE);
+
+    assertThat(heap.collections).containsExactly("shrink", "defaults", "defaults", "shrink");
+  }
+
   private void run(int periods, int mibPerPeriod) {
     for (int i = 0; i < periods; i++) {
       heap.allocatedMib += mibPerPeriod;
@@ -98,12 +110,19 @@ class SerialHeapSizerTest {
   }
 
   /** Its young generation never grows, as with a small maximum heap size. */
-  private static final class FakeHeap implements SerialHeapSizer.Heap {
+  private static final class FakeHeap implements HeapSizer.Heap {
+    boolean growsByItself;
+
     final List<String> collections = new ArrayList<>();
     long allocatedMib;
     long youngMib = 10;
     long oldMib = 20;
     long liveMib = 20;
+
+    @Override
+    public boolean growsByItself() {
+      return growsByItself;
+    }
 
     @Override
     public long allocatedBytes() {
@@ -123,6 +142,11 @@ class SerialHeapSizerTest {
     @Override
     public long committedBytes() {
       return (youngMib + oldMib) << 20;
+    }
+
+    @Override
+    public void restoreDefaults() {
+      collections.add("defaults");
     }
 
     @Override

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Sizes the heap of the serial collector for the current load, by requesting full collections.
+ * Sizes the heap for the current load, by requesting full collections.
  *
- * <p>That collector resizes its generations only in a full collection, and starts none until the
- * heap has reached its maximum size. Without this class, a server would keep the young generation
- * that it started with, and promoted garbage would fill most of the machine's memory. Not
- * thread-safe.
+ * <p>The serial collector resizes its generations only in a full collection, and starts none until
+ * the heap has reached its maximum size. Without this class, a server would keep the young
+ * generation that it started with, and promoted garbage would fill most of the machine's memory. G1
+ * needs this class only to return an idle server's memory. Not thread-safe.
  */
-public final class SerialHeapSizer {
+public final class HeapSizer {
 
   public static final Duration PERIOD = Duration.ofSeconds(2);
 
@@ -35,8 +35,9 @@ public final class SerialHeapSizer {
   /** An idle heap shrinks again when it has grown by this much, as it does for a password hash. */
   private static final long GROWTH_BYTES = 2 * MIB;
 
-  /** The heap of the serial collector. */
   interface Heap {
+    boolean growsByItself();
+
     /** Returns the bytes allocated since the JVM started. */
     long allocatedBytes();
 
@@ -51,6 +52,9 @@ public final class SerialHeapSizer {
 
     /** Runs a full collection and returns free memory to the operating system. */
     void collectAndShrink();
+
+    /** Ends the tight sizing after shrinking, which would cost a busy G1 a third more CPU time. */
+    void restoreDefaults();
   }
 
   private enum Size {
@@ -66,15 +70,15 @@ public final class SerialHeapSizer {
   private long committedBytes;
   private int idlePeriods;
 
-  SerialHeapSizer(Heap heap) {
+  HeapSizer(Heap heap) {
     this.heap = heap;
     allocatedBytes = heap.allocatedBytes();
     liveBytes = heap.oldUsedBytes();
   }
 
   /** Returns empty if the JVM uses another collector. */
-  public static Optional<SerialHeapSizer> create() {
-    return SerialHeap.find().map(SerialHeapSizer::new);
+  public static Optional<HeapSizer> create() {
+    return JvmHeap.find().map(HeapSizer::new);
   }
 
   /** Call once per {@link #PERIOD}. */
@@ -82,16 +86,20 @@ public final class SerialHeapSizer {
     long allocated = heap.allocatedBytes() - allocatedBytes;
     allocatedBytes += allocated;
     idlePeriods = allocated < IDLE_BYTES ? Math.min(IDLE_PERIODS, idlePeriods + 1) : 0;
+    if (idlePeriods == 0 && heap.growsByItself()) {
+      heap.restoreDefaults();
+    }
     if (allocated >= BUSY_BYTES && size != Size.EXPANDED) {
       size = Size.EXPANDED;
-      if (heap.youngCapacityBytes() < SUFFICIENT_YOUNG_BYTES) {
+      if (!heap.growsByItself() && heap.youngCapacityBytes() < SUFFICIENT_YOUNG_BYTES) {
         collect();
       }
     } else if (idlePeriods == IDLE_PERIODS
         && (size != Size.SHRUNK || heap.committedBytes() > committedBytes + GROWTH_BYTES)) {
       size = Size.SHRUNK;
+      idlePeriods = 0;
       collect();
-    } else if (heap.oldUsedBytes() > 2 * liveBytes + GARBAGE_BYTES) {
+    } else if (!heap.growsByItself() && heap.oldUsedBytes() > 2 * liveBytes + GARBAGE_BYTES) {
       collect();
     }
   }

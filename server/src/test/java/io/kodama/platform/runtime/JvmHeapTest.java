@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Checks in a real JVM, with the launchers' options, that full collections resize the heap. */
-class SerialHeapTest {
+class JvmHeapTest {
 
   /** Prints the capacity of eden in MiB after each collection. */
   static final class Probe {
@@ -19,14 +19,14 @@ class SerialHeapTest {
     static void main() {
       byte[] liveData = new byte[20 << 20];
       try {
-        SerialHeap.find().ifPresent(Probe::resize);
+        JvmHeap.find().ifPresent(Probe::resize);
       } finally {
         Reference.reachabilityFence(liveData);
       }
     }
 
     @SuppressWarnings("SystemOut")
-    private static void resize(SerialHeap heap) {
+    private static void resize(JvmHeap heap) {
       heap.collectAndExpand();
       System.out.println(heap.youngCapacityBytes() >> 20);
       heap.collectAndShrink();
@@ -45,7 +45,13 @@ class SerialHeapTest {
 
   @Test
   void shouldLeaveOtherCollectorsAlone() throws Exception {
-    assertThat(probe("-XX:+UseG1GC")).isEmpty();
+    assertThat(probe("-XX:+UseParallelGC")).isEmpty();
+  }
+
+  @Test
+  void shouldShrinkTheHeapOfG1() throws Exception {
+    assertThat(Integer.valueOf(probe("-XX:+UseG1GC").lines().toList().getLast()))
+        .isLessThanOrEqualTo(16);
   }
 
   private static String probe(String collector) throws Exception {
