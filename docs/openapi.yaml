@@ -65,6 +65,8 @@ info:
     | 409 | `changed` | The message or sidebar was changed concurrently. For a message, `message` contains its current state. |
     | 409 | `deleted` | The message has been deleted. |
     | 409 | `closed` | The poll is closed and accepts no more votes, or the stream has ended. |
+    | 409 | `has_responses` | The message has votes or confirmations and cannot be edited. Send a new message. |
+    | 409 | `already_voted` | This credential cannot change the user's anonymous vote. Use the one that voted. |
     | 409 | `sent` | The scheduled message has already been sent. Edit or delete it in its room. |
     | 409 | `managed` | A directory or identity provider manages the password or the group's members. Make the change there. |
     | 409 | `not_configured` | LDAP is not configured. Add the `ldap.*` settings and restart the server. |
@@ -109,6 +111,9 @@ info:
     | `admin_read`, `admin_manage` | Server administrators and API keys | `read` or `manage`, respectively |
 
     `manage` includes issuing tokens and exporting all rooms, so it gives access to everything. MCP tokens work only at `POST /mcp`.
+
+    Without `read`, forwarding returns 403, and responses contain no stored content. An edited or scheduled message has only its metadata
+    and the text of the request, or `…` if the request has none. A room has no last message and no stored topic.
 
     ## Room roles
 
@@ -2646,7 +2651,7 @@ paths:
       summary: Edit a message
       description: |
         Only the author can edit a message. Sending the same content again has no effect. Returns 409 `deleted` if the message has been
-        deleted.
+        deleted, and 409 `has_responses` while it has a vote or a confirmation.
 
         To detect conflicts, set `rev` to the revision that you edited, or to 0 if the message has never changed. If it has changed
         since, the response is 409 `changed`, with the current state in `message`.
@@ -2985,6 +2990,13 @@ paths:
       description: |
         Adds the caller's confirmation, which gives the message a new `rev`. Returns 422 if the message was sent without `confirm`, or if
         the caller is its author.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ConfirmationRequest"}
+            examples:
+              unconditional:
+                value: {}
       responses:
         "204": {description: The message is confirmed.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -3022,6 +3034,10 @@ paths:
       description: |
         Replaces the caller's vote, which gives the message a new `rev`. An empty list withdraws the vote. Returns 422 for a message
         without a poll, an unknown index, or several options in a poll without `multiple`.
+
+        An anonymous vote is visible only to the credential that cast it and to the user's own sessions. These can replace it. So can
+        the API key through which it was cast, and that key's other tokens. For any other credential, a vote returns 409 `already_voted`
+        and a withdrawal has no effect.
       requestBody:
         required: true
         content:
@@ -7902,15 +7918,15 @@ components:
               code: {const: last_admin}
     Changed:
       description: |
-        `changed`: the message was changed concurrently, and `message` contains its current state (omitted without the `read` right).
-        `deleted`: the message has been deleted.
+        `changed`: the message was changed concurrently, and for an edit, `message` contains its current state (omitted without the `read` right).
+        `deleted`: the message has been deleted. `has_responses`: the message has votes or confirmations.
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
             properties:
               status: {const: 409}
-              code: {enum: [changed, deleted]}
+              code: {enum: [changed, deleted, has_responses]}
     StreamConflict:
       description: The offset does not fit the text so far, the stream has ended, or its message was deleted.
       content:
@@ -7921,14 +7937,14 @@ components:
               status: {const: 409}
               code: {enum: [offset_mismatch, closed, deleted]}
     PollClosed:
-      description: The poll is closed or its message has been deleted.
+      description: The poll is closed, its message was deleted or edited, or this credential cannot change the user's anonymous vote.
       content:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
             properties:
               status: {const: 409}
-              code: {enum: [closed, deleted]}
+              code: {enum: [closed, deleted, changed, already_voted]}
     AlreadySent:
       description: The scheduled message has already been sent.
       content:
@@ -8080,6 +8096,8 @@ components:
             - changed
             - deleted
             - closed
+            - has_responses
+            - already_voted
             - sent
             - managed
             - not_configured
@@ -9026,7 +9044,7 @@ components:
                 maxItems: 3
                 description: The last three voters, most recent first. Absent in an anonymous poll.
                 items: {$ref: "#/components/schemas/Id"}
-              mine: {type: boolean, description: "Whether the caller chose this option."}
+              mine: {type: boolean, description: "Whether the caller chose this option. False for an anonymous vote that this credential may not see."}
         multiple: {const: true, description: Present if a user can choose several options.}
         anonymous: {const: true, description: Present if the voters are hidden.}
         closed: {const: true, description: Present if voting has ended.}
@@ -9196,6 +9214,14 @@ components:
       required: [options]
       properties:
         options: {type: array, description: "The indexes of the chosen options, from 0.", items: {type: integer, minimum: 0, maximum: 19}}
+        content: {$ref: "#/components/schemas/SeenContent"}
+    ConfirmationRequest:
+      type: object
+      properties:
+        content: {$ref: "#/components/schemas/SeenContent"}
+    SeenContent:
+      type: [string, "null"]
+      description: The message's `content` that the user saw. If the message now has another text, the response is 409 `changed`.
     ReaderPage:
       type: object
       required: [users, count]

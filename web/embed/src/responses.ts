@@ -14,16 +14,20 @@ export function responseHandlers(
     );
   };
   return {
-    onVote: ({ roomId, seq }, option) =>
+    onVote: ({ roomId, seq, content }, option) =>
       enqueue(async () => {
         // A vote replaces all choices, and the displayed poll may not include the last click yet.
         const { poll } = await api.message(roomId, seq);
         const chosen = (poll?.options ?? []).flatMap(({ mine }, index) =>
           (index === option ? !mine : mine && poll?.multiple) ? [index] : [],
         );
-        await api.vote(roomId, seq, chosen);
+        await api.vote(roomId, seq, chosen, { seenContent: content });
       }),
-    onConfirm: ({ roomId, seq }, isConfirmed) =>
-      enqueue(() => api[isConfirmed ? "confirm" : "unconfirm"](roomId, seq)),
+    onConfirm: ({ roomId, seq, content }, isConfirmed) =>
+      enqueue(() =>
+        isConfirmed
+          ? api.confirm(roomId, seq, { seenContent: content })
+          : api.unconfirm(roomId, seq),
+      ),
   };
 }

@@ -34,6 +34,7 @@ export function describeError(error: unknown, t: Translate): string {
       case "last_admin":
       case "bot_failed":
       case "deleted":
+      case "has_responses":
       case "banned":
       case "blocked_word":
       case "managed":

@@ -240,7 +240,9 @@ const CALLS: Record<string, (api: KodamaApi, body: never) => Promise<unknown>> =
   getLdapStatus: (api) => api.admin.ldap.status(),
   testLdapConnection: (api) => api.admin.ldap.test(),
   startLdapSync: (api, body) => api.admin.ldap.sync(body),
-  vote: (api, { options }: { options: number[] }) => api.changes.vote("5", 12, options),
+  vote: (api, { options }: { options: number[] }) =>
+    api.changes.vote("5", 12, options, { seenContent: "Lunch?" }),
+  confirmMessage: (api) => api.changes.confirm("5", 12, { seenContent: "Read this" }),
   listReaders: (api) => api.changes.readers("5", 12),
   getSidebar: (api) => api.sidebar(),
   replaceSidebar: (api, body) => api.setSidebar(body),

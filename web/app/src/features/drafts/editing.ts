@@ -15,6 +15,11 @@ export function useEditing(messageId: string): Editing | null {
   return useStore(open, (editing) => (editing?.messageId === messageId ? editing : null));
 }
 
+/** Votes and confirmations lock the text of their message. */
+export function hasResponses({ poll, confirmations }: Message): boolean {
+  return Boolean(confirmations?.count || poll?.options.some(({ count }) => count > 0));
+}
+
 /** Opens the editor of a message and closes any other. */
 export function startEdit({ messageId }: Message): void {
   open.setState({ messageId, wantsFocus: true }, true);

@@ -58,6 +58,8 @@ export const texts = {
   "connection.replaced": "This tab is disconnected because Kodama was opened again on this device.",
   "app.saveCsv": "Export CSV",
   "error.blocked_word": "The message contains a blocked word. Edit it and try again.",
+  "error.has_responses":
+    "A message with votes or confirmations cannot be edited. Send a new message.",
   "error.bot_failed": "The bot did not respond. Try again later.",
   "error.banned":
     "This account is banned from the conversation. Its owner or an admin can lift the ban.",

@@ -67,6 +67,8 @@ export const texts: Translated<typeof english> = {
   "connection.replaced": "この端末でKodamaがもう一度開かれたため、このタブは接続されていません。",
   "app.saveCsv": "CSVでエクスポート",
   "error.blocked_word": "禁止ワードが含まれています。編集してからもう一度お試しください。",
+  "error.has_responses":
+    "投票や確認があるメッセージは編集できません。新しいメッセージを送信してください。",
   "error.bot_failed": "ボットから応答がありませんでした。しばらくしてからもう一度お試しください。",
   "error.banned":
     "このアカウントは会話への参加を禁止されています。会話のオーナーか管理者が解除できます。",

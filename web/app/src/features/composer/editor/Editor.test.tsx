@@ -63,7 +63,13 @@ function load(
     </ChatProvider>
   );
   const view = render(page(messages));
-  return { client, store, drafts, show: (shown: readonly Message[]) => view.rerender(page(shown)) };
+  return {
+    chat,
+    client,
+    store,
+    drafts,
+    show: (shown: readonly Message[]) => view.rerender(page(shown)),
+  };
 }
 
 const editor = () => screen.findByLabelText("Edit the message");
@@ -100,6 +106,15 @@ beforeEach(() => useLanguage.getState().choose("en"));
 afterEach(() => act(endEdit));
 
 describe("the editor", () => {
+  test("closes with an explanation at the first confirmation, and keeps the text", async () => {
+    const { chat, show } = load([own(1)]);
+    await open(own(1), "new text");
+    show([own(1, { confirmations: { count: 1 } })]);
+    await screen.findByText("new text");
+    expect(screen.queryByLabelText("Edit the message")).toBeNull();
+    expect(chat.notify).toHaveBeenCalledWith(expect.stringContaining("cannot be edited"));
+  });
+
   test("starts empty for a message that has only files", async () => {
     const file = own(1, { messageType: "file", content: "image.png" });
     load([file, own(2)]);

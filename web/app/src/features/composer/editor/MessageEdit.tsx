@@ -4,7 +4,7 @@ import { useChat, useChatState } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { describeRejection } from "../../../requests/errors";
 import { Button } from "../../../ui/Button";
-import { type Editing, endEdit, startEdit } from "../../drafts/editing";
+import { type Editing, endEdit, hasResponses, startEdit } from "../../drafts/editing";
 import { Editor } from "./Editor";
 import { useEditDraft } from "./editDraft";
 import { UnsentText } from "./UnsentText";
@@ -22,16 +22,21 @@ export function MessageEdit({
   readonly children: ReactNode;
 }) {
   const t = useT();
-  const { changes } = useChat().client;
+  const chat = useChat();
+  const { changes } = chat.client;
   const room = useChatState((state) => state.rooms.get(message.roomId));
   const { draft, discard } = useEditDraft(message);
   const rejectedText = refused?.deed.kind === "edit" ? refused.deed.content : undefined;
-  const isEditable = !room?.archived && message.messageType !== "deleted";
+  const isLocked = hasResponses(message);
+  const isEditable = !isLocked && !room?.archived && message.messageType !== "deleted";
   useEffect(() => {
     if (editing && !isEditable) {
       endEdit();
+      if (isLocked) {
+        chat.notify(t("error.has_responses"));
+      }
     }
-  }, [editing, isEditable]);
+  }, [editing, isEditable, isLocked, chat, t]);
 
   if (editing && room && isEditable) {
     return <Editor room={room} message={message} editing={editing} rejectedText={rejectedText} />;

@@ -10,6 +10,9 @@ export const texts = {
   "poll.closed": "Closed",
   "poll.failed": "Could not change your vote. {reason}",
   "poll.tooLate": "Your vote was not changed, because the poll is closed.",
+  "poll.alreadyVoted":
+    "You have already voted in another session. To keep that vote anonymous, it cannot be shown or changed here.",
+  "poll.textChanged": "The message was just edited. Read it, then respond again.",
   "poll.close.hint": "The results stay visible. A closed poll cannot be reopened.",
   "confirmations.title": "Confirmations",
   "confirmations.request": "Please confirm",

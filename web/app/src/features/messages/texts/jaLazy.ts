@@ -13,6 +13,9 @@ export const texts: Translated<typeof english> = {
   "poll.closed": "締め切り済み",
   "poll.failed": "投票を反映できませんでした。{reason}",
   "poll.tooLate": "締め切り済みのため、投票は反映されませんでした。",
+  "poll.alreadyVoted":
+    "別のセッションで投票済みです。匿名性を守るため、ここでは表示も変更もできません。",
+  "poll.textChanged": "メッセージが編集されました。内容を読んでから、もう一度回答してください。",
   "poll.close.hint": "結果は引き続き表示されます。締め切った投票は再開できません。",
   "confirmations.title": "確認状況",
   "confirmations.request": "確認依頼",

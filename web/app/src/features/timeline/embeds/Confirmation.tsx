@@ -18,10 +18,14 @@ export function Confirmation({
 }) {
   const t = useT();
   const chat = useChat();
+  const { changes } = chat.client.api;
   const stored = confirmations.mine ?? false;
   const [mine, choose] = useOptimisticChoice(
     stored,
-    (next) => chat.client.api.changes[next ? "confirm" : "unconfirm"](message.roomId, message.seq),
+    (next) =>
+      next
+        ? changes.confirm(message.roomId, message.seq, { seenContent: message.content })
+        : changes.unconfirm(message.roomId, message.seq),
     "confirmations.failed",
   );
   const count = confirmations.count + Number(mine) - Number(stored);

@@ -75,7 +75,7 @@ test("quick votes in a multiple choice poll add up and are sent in order", async
   await press("Soba, 0 votes");
   expect(vote).toHaveBeenCalledOnce();
   await act(async () => respond(undefined));
-  expect(vote).toHaveBeenLastCalledWith("r1", 1, [0, 1]);
+  expect(vote).toHaveBeenLastCalledWith("r1", 1, [0, 1], { seenContent: expect.any(String) });
 });
 
 test("a stored vote counts once, and a later vote from another device replaces it", async () => {
@@ -97,14 +97,16 @@ test("the server's state wins if another device overtakes a vote", async () => {
   expect(pressed()).toEqual(["Curry, 1 vote"]);
 });
 
-test("a rejected vote is reverted and explained", async () => {
-  const vote = () => Promise.reject(new ProblemError(409, "closed", "", undefined));
+test.each([
+  ["closed", "Your vote was not changed, because the poll is closed."],
+  ["changed", "The message was just edited. Read it, then respond again."],
+  ["already_voted", expect.stringContaining("already voted in another session")],
+])("a vote that is rejected with %s is reverted and explained", async (code, notice) => {
+  const vote = () => Promise.reject(new ProblemError(409, code, "", undefined));
   const { chat } = show(poll([]), { vote });
   await press("Soba, 0 votes");
   expect(pressed()).toEqual([]);
-  expect(chat.notify).toHaveBeenCalledWith(
-    "Your vote was not changed, because the poll is closed.",
-  );
+  expect(chat.notify).toHaveBeenCalledWith(notice);
 });
 
 test.each([

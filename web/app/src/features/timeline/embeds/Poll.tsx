@@ -25,7 +25,7 @@ export function Poll({
   const indexes = [...poll.options.keys()];
   const [chosen, choose] = useOptimisticChoice(
     indexes.filter((i) => poll.options[i]?.mine),
-    (next) => changes.vote(message.roomId, message.seq, next),
+    (next) => changes.vote(message.roomId, message.seq, next, { seenContent: message.content }),
     "poll.failed",
   );
   const options = poll.options.map((option, i) => {

@@ -7,6 +7,14 @@ import { describeError } from "../../../requests/errors";
 /** How long an accepted choice stays applied without its change, which another device may have replaced. */
 const CHANGE_TIMEOUT_MS = 10_000;
 
+const CONFLICT_TEXTS = new Map(
+  Object.entries({
+    closed: "poll.tooLate",
+    already_voted: "poll.alreadyVoted",
+    changed: "poll.textChanged",
+  } as const),
+);
+
 /**
  * Returns the user's vote or confirmation, and a function that changes it. A choice shows at once and
  * is reverted if its request fails. Requests are sent one at a time, so the last choice is stored last.
@@ -41,10 +49,8 @@ export function useOptimisticChoice<T extends boolean | readonly number[]>(
         settle({ value, isAccepted: true });
       } catch (error) {
         settle(null);
-        const isClosed = error instanceof ProblemError && error.code === "closed";
-        chat.notify(
-          isClosed ? t("poll.tooLate") : t(failureKey, { reason: describeError(error, t) }),
-        );
+        const conflict = error instanceof ProblemError && CONFLICT_TEXTS.get(error.code);
+        chat.notify(conflict ? t(conflict) : t(failureKey, { reason: describeError(error, t) }));
       }
     });
   };

@@ -2,6 +2,7 @@ import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { messagePath, roomPath } from "../paths.js";
+import type { ResponseOptions } from "../polls/types.js";
 import type {
   ChangePage,
   ChangeRange,
@@ -23,7 +24,8 @@ export class MessageChangesApi extends ApiBase {
 
   /**
    * Edits one of the caller's messages. If `rev` is given and the message has changed since that
-   * revision, rejects with the code `changed`.
+   * revision, rejects with the code `changed`. While the message has a vote or a confirmation,
+   * rejects with `has_responses`.
    *
    * @param content the new text, or an empty string to keep only the attachments
    */
@@ -91,14 +93,18 @@ export class MessageChangesApi extends ApiBase {
     return this.http.get(path, options);
   }
 
-  /** Replaces the caller's vote with these option indexes. An empty list withdraws it. */
+  /**
+   * Replaces the caller's vote with these option indexes. An empty list withdraws it. Rejects with
+   * `already_voted` if this credential may not replace the user's anonymous vote.
+   */
   vote(
     roomId: string,
     seq: number,
     indexes: readonly number[],
-    options?: CallOptions,
+    options?: ResponseOptions,
   ): Promise<void> {
-    return this.http.put(`${messagePath(roomId, seq)}/vote`, { options: indexes }, options);
+    const body = { options: indexes, content: options?.seenContent };
+    return this.http.put(`${messagePath(roomId, seq)}/vote`, body, options);
   }
 
   /** Ends voting permanently. For the author and room admins. */
@@ -107,8 +113,9 @@ export class MessageChangesApi extends ApiBase {
   }
 
   /** Confirms another user's message that was sent with `confirm`. */
-  confirm(roomId: string, seq: number, options?: CallOptions): Promise<void> {
-    return this.http.put(`${messagePath(roomId, seq)}/confirmation`, undefined, options);
+  confirm(roomId: string, seq: number, options?: ResponseOptions): Promise<void> {
+    const body = { content: options?.seenContent };
+    return this.http.put(`${messagePath(roomId, seq)}/confirmation`, body, options);
   }
 
   unconfirm(roomId: string, seq: number, options?: CallOptions): Promise<void> {

@@ -1,3 +1,5 @@
+import type { CallOptions } from "../../http/types.js";
+
 export interface NewPoll {
   /** 2 to 20 options of 1 to 100 characters. They cannot be changed later. */
   readonly options: readonly string[];
@@ -25,4 +27,10 @@ export interface Confirmations {
   readonly count: number;
   /** Whether the caller has confirmed; absent if the server did not specify it. */
   readonly mine?: boolean;
+}
+
+/** The options of a vote or a confirmation. */
+export interface ResponseOptions extends CallOptions {
+  /** The text that the user saw. If the message now has another, the call rejects with `changed`. */
+  readonly seenContent?: string | undefined;
 }

@@ -135,6 +135,13 @@ public record Message(
         .with(extras.withForwarded(null));
   }
 
+  /** Returns the message's identity, position and state, with this text as its only content. */
+  public Message withOnlyText(String text) {
+    Revision state = new Revision(revision.rev(), revision.editedAt(), null, List.of(), null);
+    return with(messageType, text, placement, List.of(), List.of(), List.of(), state)
+        .with(MessageExtras.NONE.withStream(extras.stream()));
+  }
+
   public Message withButtons(List<Button> newButtons) {
     return with(messageType, content, placement, mentions, files, newButtons, revision);
   }

@@ -46,6 +46,10 @@ public record MessageExtras(
     return poll != null || confirmations != null;
   }
 
+  public boolean hasAnonymousPoll() {
+    return poll != null && poll.anonymous();
+  }
+
   /** Returns true if there is a vote or a confirmation. */
   public boolean hasResponses() {
     return (confirmations != null && confirmations.count() > 0)

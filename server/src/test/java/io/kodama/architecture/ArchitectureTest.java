@@ -20,7 +20,9 @@ import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.store.Viewer;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
@@ -221,6 +223,20 @@ class ArchitectureTest {
 
       assertThat(runsSql && handlesHttp).as(type.getName()).isFalse();
     }
+  }
+
+  /** Otherwise a handler could turn a user id into a caller with all rights. */
+  @Test
+  void shouldCreateCallersOnlyWhereTheyAreAuthenticated() {
+    assertThat(creatorsOf(Viewer.class))
+        .containsOnly("Caller", "ConnectionState", "BotStore", "SlackEvents");
+    assertThat(creatorsOf(Caller.Person.class))
+        .containsOnly("RequestAuthenticator", "WebApiRoutes", "McpRoutes");
+  }
+
+  private static Stream<String> creatorsOf(Class<?> type) {
+    return CLASSES.get(type).getConstructorCallsToSelf().stream()
+        .map(call -> outermost(call.getOriginOwner()).getSimpleName());
   }
 
   @Test

@@ -219,7 +219,8 @@ final class ExampleCalls {
                 AdminLdapApi ldap = api.admin().ldap();
                 return withoutResult(b.has("force") ? ldap::forceSync : ldap::dryRun);
               }),
-          entry("vote", (api, b) -> withoutResult(() -> api.posts().vote("5", 12, List.of(0, 1)))),
+          entry("vote", (api, b) -> withoutResult(() -> api.posts().vote("5", 12, List.of(0, 1), "Lunch?"))),
+entry("confirmMessage", (api, b) -> withoutResult(() -> api.posts().confirm("5", 12, "Read this"))),
           entry("listReaders", (api, b) -> api.posts().readers("5", 12, ReaderState.READ, null)),
           entry("getSidebar", (api, b) -> api.account().sidebar()),
           entry(

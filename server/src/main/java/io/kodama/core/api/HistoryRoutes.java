@@ -85,7 +85,7 @@ public final class HistoryRoutes implements Routes {
     PageSource source = new PageSource(room, selection, head);
     HistoryResponse history =
         around == null ? page(source, range, limit) : pageAround(source, around, limit);
-    List<Message> visible = changes.withOwnReactions(request.userId(), history.messages());
+    List<Message> visible = changes.withOwnReactions(request.viewer(), history.messages());
     status.recordHistoryRead(Duration.ofNanos(System.nanoTime() - startNanos));
     return ApiResponse.ok(history.withMessages(visible));
   }
@@ -164,6 +164,6 @@ public final class HistoryRoutes implements Routes {
     if (found.isEmpty()) {
       throw ApiException.notFound("message");
     }
-    return ApiResponse.ok(changes.withOwnReactions(request.userId(), found).getFirst());
+    return ApiResponse.ok(changes.withOwnReactions(request.viewer(), found).getFirst());
   }
 }

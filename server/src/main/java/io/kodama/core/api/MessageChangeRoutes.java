@@ -11,12 +11,14 @@ import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.MessageReceipt;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
 import io.kodama.model.RoomId;
@@ -47,17 +49,23 @@ public record MessageChangeRoutes(
     EditMessageRequest body = request.body(EditMessageRequest.class);
     String content = validateContent(Objects.requireNonNullElse(body.content(), ""));
     Long rev = body.rev() == null ? null : RequestFields.seq(body.rev(), "rev");
+    Viewer viewer = request.viewer();
     try {
       Message message =
           changes.submit(
               requireMembership(request), request.seqInPath(), new Change.Edit(content, rev));
-      return ApiResponse.ok(store.withOwnReactions(request.userId(), List.of(message)).getFirst());
+      return ApiResponse.ok(
+          viewer.mayRead() ? personalize(viewer, message) : MessageReceipt.of(message, content));
     } catch (ApiException problem) {
-      // A conflict includes the current message, which requires the read right.
-      throw problem.code() == Code.CHANGED && !request.requireUser().mayRead()
-          ? ApiException.of(Code.CHANGED, problem.detail())
-          : problem;
+      Message current = problem.conflictingMessage();
+      throw current == null
+          ? problem
+          : ApiException.editConflict(viewer.mayRead() ? personalize(viewer, current) : null);
     }
+  }
+
+  private Message personalize(Viewer viewer, Message message) {
+    return store.withOwnReactions(viewer, List.of(message)).getFirst();
   }
 
   /**
@@ -95,7 +103,7 @@ public record MessageChangeRoutes(
     boolean isTruncated = fitting.size() < page.messages().size();
     return ApiResponse.ok(
         new ChangesResponse(
-            store.withOwnReactions(request.userId(), fitting),
+            store.withOwnReactions(request.viewer(), fitting),
             isTruncated ? fitting.getLast().revision().rev() : page.rev(),
             isTruncated || page.hasMore()));
   }

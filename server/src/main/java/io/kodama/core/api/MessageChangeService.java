@@ -162,9 +162,7 @@ public final class MessageChangeService {
     }
     return switch (outcome) {
       case Outcome.Done(Message message) -> message;
-      case Outcome.Conflict(Message message) ->
-          throw ApiException.editConflict(
-              store.withOwnReactions(requested.userId(), List.of(message)).getFirst());
+      case Outcome.Conflict(Message message) -> throw ApiException.editConflict(message);
       case Outcome.Rejected(RejectionReason refusal) -> throw toProblem(refusal);
     };
   }
@@ -195,6 +193,17 @@ public final class MessageChangeService {
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, Reason.TOO_LONG.text());
       case BLANK -> ApiException.invalid("content must contain visible characters");
       case DELETED -> ApiException.of(Code.DELETED, "The message was deleted.");
+      case HAS_RESPONSES ->
+          ApiException.of(
+              Code.HAS_RESPONSES,
+              "A message with votes or confirmations cannot be edited. Send a new message.");
+      case TEXT_CHANGED ->
+          ApiException.of(
+              Code.CHANGED, "The message was edited. Read it again before you respond.");
+      case ALREADY_VOTED ->
+          ApiException.of(
+              Code.ALREADY_VOTED,
+              "This credential cannot change the user's anonymous vote. Use the one that voted.");
       case NO_POLL -> ApiException.invalid("The message has no poll.");
       case POLL_CLOSED -> ApiException.of(Code.CLOSED, "The poll is closed.");
       case BAD_VOTE ->

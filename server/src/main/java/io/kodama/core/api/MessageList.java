@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.store.ListedMessage;
 import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
-import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ public record MessageList(
 
   /** Returns as much of the slice as fits into a response. */
   public static MessageList of(
-      Slice<ListedMessage> slice, UserId reader, MessageChangeStore changes) {
+      Slice<ListedMessage> slice, Viewer reader, MessageChangeStore changes) {
     List<ListedMessage> items = slice.items();
     List<Message> fitting =
         MessagePageLimit.first(

@@ -49,6 +49,15 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
       @Nullable Boolean confirm,
       @Nullable ForwardFields forward) {
 
+    /** Parses a request's body. A forward copies stored content, so it needs the read right. */
+    public static SendMessageRequest read(ApiRequest request) {
+      SendMessageRequest body = request.body(SendMessageRequest.class);
+      if (body.forward != null && !request.caller().mayRead()) {
+        throw ApiException.notAllowed("Forwarding a message requires the read right.");
+      }
+      return body;
+    }
+
     /** Converts the body, or throws 422 for a missing or malformed field. */
     public MessageSubmission toSubmission(RoomId room, UserId sender, ProfileStore profiles) {
       List<FileId> files = RequestFields.files(fileIds);
@@ -114,7 +123,7 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
 
   private ApiResponse send(ApiRequest request) {
     RoomId room = request.roomInPath();
-    SendMessageRequest body = request.body(SendMessageRequest.class);
+    SendMessageRequest body = SendMessageRequest.read(request);
     String clientText = RequestFields.required(body.clientId(), "client_id");
     MessageSubmission submission = body.toSubmission(room, request.userId(), profiles);
     return ApiResponse.accepted(

@@ -3,7 +3,6 @@ package io.kodama.core.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.rest.ApiJson;
-import io.kodama.core.rest.Caller;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.room.MemberStateStore.MemberState;
 import io.kodama.core.store.MessageSelection;
@@ -16,6 +15,7 @@ import io.kodama.core.store.RoomStore.Member;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.store.RoomStore.UnreadCount;
+import io.kodama.core.store.Viewer;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
@@ -78,7 +78,7 @@ public final class RoomViews {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer,
       @JsonUnwrapped @Nullable MemberStateView state) {
 
-    private RoomView withoutMessages() {
+    private RoomView withoutContent(String sentTopic) {
       return new RoomView(
           roomId,
           roomType,
@@ -93,7 +93,7 @@ public final class RoomViews {
           createdAt,
           archived,
           slowModeS,
-          topic,
+          sentTopic,
           postsFrom,
           eventsFrom,
           peer,
@@ -141,7 +141,7 @@ public final class RoomViews {
    * Returns views for a page of the caller's rooms. The peers of all direct rooms are loaded in one
    * batch.
    */
-  public List<RoomView> page(UserId caller, List<RoomSummary> summaries) {
+  public List<RoomView> page(Viewer viewer, List<RoomSummary> summaries) {
     List<UserId> peerIds =
         summaries.stream()
             .map(RoomSummary::directPeer)
@@ -156,7 +156,7 @@ public final class RoomViews {
     }
     List<RoomId> roomIds = summaries.stream().map(summary -> summary.room().roomId()).toList();
     Map<RoomId, EventPublishers> publishers = rooms.findPublishers(roomIds);
-    Map<RoomId, MemberState> state = states.findStates(caller, roomIds);
+    Map<RoomId, MemberState> state = states.findStates(viewer.userId(), roomIds);
     return summaries.stream()
         .map(
             room ->
@@ -174,16 +174,17 @@ public final class RoomViews {
   }
 
   /**
-   * One room, in the response to a change. Without the read right it has no last message and no
-   * unread state.
+   * Returns a room as seen by a member. Without the read right, it has no last message, unread
+   * state or stored topic.
+   *
+   * @param sentTopic the topic that the request has set, if any
    */
-  public RoomView afterChange(Membership membership, Caller.Person caller) {
-    RoomView view = of(membership);
-    return caller.mayRead() ? view : view.withoutMessages();
+  public RoomView of(Viewer viewer, Membership membership, @Nullable String sentTopic) {
+    RoomView view = load(membership);
+    return viewer.mayRead() ? view : view.withoutContent(Objects.requireNonNullElse(sentTopic, ""));
   }
 
-  /** Returns a room as seen by a member. */
-  public RoomView of(Membership known) {
+  private RoomView load(Membership known) {
     UnreadCount count = rooms.countUnread(known);
     Membership membership = count.membership();
     Room room = membership.room();

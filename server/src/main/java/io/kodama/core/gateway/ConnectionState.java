@@ -4,6 +4,7 @@ import io.kodama.core.auth.AccessTokens.Verified;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import java.time.Duration;
@@ -90,6 +91,11 @@ sealed interface ConnectionState {
 
     UserId userId() {
       return session.userId();
+    }
+
+    /** A connection needs the read right, and is closed when it loses it. */
+    Viewer viewer() {
+      return new Viewer(userId(), credential, true);
     }
 
     DeviceId deviceId() {

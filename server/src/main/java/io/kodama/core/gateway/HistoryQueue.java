@@ -57,7 +57,7 @@ final class HistoryQueue {
         reading = true;
         history.read(
             room,
-            identity.userId(),
+            identity.viewer(),
             request,
             connection.subscriptions().currentHead(room),
             result -> connection.shard().execute(() -> onResult(room, request, result)));

@@ -10,9 +10,9 @@ import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
-import io.kodama.model.UserId;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -78,7 +78,7 @@ final class HistoryReader {
    */
   void read(
       RoomId room,
-      UserId reader,
+      Viewer reader,
       ClientFrame.Question request,
       RoomHead known,
       Consumer<Result> callback) {
@@ -86,7 +86,7 @@ final class HistoryReader {
   }
 
   private Result readBlocking(
-      RoomId room, UserId reader, ClientFrame.Question request, RoomHead known) {
+      RoomId room, Viewer reader, ClientFrame.Question request, RoomHead known) {
     try {
       permits.acquire();
       try {
@@ -97,8 +97,8 @@ final class HistoryReader {
             };
         // Checked after reading the page, so that a removal that completed before the request is
         // seen.
-        if (rooms.filterMembers(room, List.of(reader)).isEmpty()) {
-          changes.removed(room, List.of(reader));
+        if (rooms.filterMembers(room, List.of(reader.userId())).isEmpty()) {
+          changes.removed(room, List.of(reader.userId()));
           return new Result.NotMember();
         }
         return result;
@@ -117,7 +117,7 @@ final class HistoryReader {
     }
   }
 
-  private Result readMessages(RoomId room, UserId reader, ClientFrame.Sync sync, RoomHead known) {
+  private Result readMessages(RoomId room, Viewer reader, ClientFrame.Sync sync, RoomHead known) {
     MessagePage page =
         messages.readPage(room, new PageRange.After(sync.afterSeq()), sync.limit(), known);
     List<Message> fitting = MessagePageLimit.first(page.messages(), MAX_PAGE_BYTES);
@@ -127,7 +127,7 @@ final class HistoryReader {
             room, changeStore.withOwnReactions(reader, fitting), hasMore, page.rev()));
   }
 
-  private Result readChanges(RoomId room, UserId reader, ClientFrame.SyncChanges sync) {
+  private Result readChanges(RoomId room, Viewer reader, ClientFrame.SyncChanges sync) {
     ChangePage page =
         changeStore.listChangesAfter(room, sync.afterRev(), sync.minSeq(), sync.limit());
     if (sync.afterRev() > page.lastRev()) {

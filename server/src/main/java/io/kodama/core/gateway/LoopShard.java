@@ -217,7 +217,7 @@ public final class LoopShard implements CallConnection.Shard {
     ConnectionState.Identity identity = roomFrame.own().isEmpty() ? null : connection.identity();
     return identity == null
         ? roomFrame.bytes()
-        : roomFrame.own().forUser(identity.userId(), roomFrame.bytes());
+        : roomFrame.own().forViewer(identity.viewer(), roomFrame.bytes());
   }
 
   /**
@@ -232,7 +232,7 @@ public final class LoopShard implements CallConnection.Shard {
       GatewayConnection connection = subscription.connection();
       ConnectionState.Identity identity = connection.identity();
       if (connection.wantsChanges() && identity != null) {
-        byte[] bytes = frame.bytesFor(identity.userId());
+        byte[] bytes = frame.bytesFor(identity.viewer());
         if (!isPaced || subscription.isObserving() || !connection.canWaitForFlush()) {
           connection.send(bytes);
         } else if (connection.enqueue(bytes)) {

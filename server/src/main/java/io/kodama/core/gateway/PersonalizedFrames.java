@@ -1,12 +1,13 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
 import io.kodama.model.Reaction;
 import io.kodama.model.UserId;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,9 +24,10 @@ final class PersonalizedFrames {
       new PersonalizedFrames(List.of(), List.of(), _ -> new byte[0]);
 
   private final List<Message> messages;
+  private final Map<Long, Message> messagesBySeq;
   private final Map<UserId, List<OwnReaction>> own;
   private final Function<List<Message>, byte[]> encoder;
-  private final Map<UserId, byte[]> encoded = new ConcurrentHashMap<>(0);
+  private final Map<List<OwnReaction>, byte[]> encoded = new ConcurrentHashMap<>(0);
 
   /**
    * @param own may include reactions to other messages
@@ -34,10 +36,10 @@ final class PersonalizedFrames {
       List<Message> messages, List<OwnReaction> own, Function<List<Message>, byte[]> encoder) {
     this.messages = messages;
     this.encoder = encoder;
-    Set<Long> seqs = messages.stream().map(Message::seq).collect(Collectors.toSet());
+    this.messagesBySeq = messages.stream().collect(Collectors.toMap(Message::seq, m -> m));
     this.own =
         own.stream()
-            .filter(reaction -> seqs.contains(reaction.seq()))
+            .filter(reaction -> messagesBySeq.containsKey(reaction.seq()))
             .collect(Collectors.groupingBy(OwnReaction::userId));
   }
 
@@ -46,15 +48,27 @@ final class PersonalizedFrames {
   }
 
   /**
+   * A hidden vote leaves no trace in the frame, because the totals that change with it would reveal
+   * it.
+   *
    * @param sharedFrame the frame for users without a variant
    */
-  byte[] forUser(UserId user, byte[] sharedFrame) {
-    List<OwnReaction> userReactions = own.get(user);
-    return userReactions == null
+  byte[] forViewer(Viewer viewer, byte[] sharedFrame) {
+    List<OwnReaction> all = own.get(viewer.userId());
+    if (all == null) {
+      return sharedFrame;
+    }
+    List<OwnReaction> visible =
+        all.stream()
+            .filter(
+                one ->
+                    one.isVisibleTo(viewer, Objects.requireNonNull(messagesBySeq.get(one.seq()))))
+            .toList();
+    return visible.isEmpty()
         ? sharedFrame
         : encoded.computeIfAbsent(
-            user,
-            _ -> encoder.apply(messages.stream().map(m -> personalize(m, userReactions)).toList()));
+            visible,
+            _ -> encoder.apply(messages.stream().map(m -> personalize(m, visible)).toList()));
   }
 
   private static Message personalize(Message message, List<OwnReaction> own) {

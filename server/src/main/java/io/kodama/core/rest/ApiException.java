@@ -45,6 +45,8 @@ public final class ApiException extends RuntimeException {
     DELETED(409, "Deleted"),
     SENT(409, "Already sent"),
     CLOSED(409, "Closed"),
+    HAS_RESPONSES(409, "Message has responses"),
+    ALREADY_VOTED(409, "Already voted"),
     TAKEN(409, "Taken"),
     MANAGED(409, "Managed by a directory"),
     NOT_CONFIGURED(409, "Not configured"),
@@ -139,9 +141,9 @@ public final class ApiException extends RuntimeException {
   /**
    * The message was changed concurrently.
    *
-   * @param message its current version
+   * @param message its current version; null for a caller without the read right
    */
-  public static ApiException editConflict(Message message) {
+  public static ApiException editConflict(@Nullable Message message) {
     return new ApiException(
         Code.CHANGED,
         "The message has changed since the revision that you sent.",
@@ -196,6 +198,11 @@ public final class ApiException extends RuntimeException {
 
   public Code code() {
     return code;
+  }
+
+  /** Returns the message of an {@link #editConflict}. */
+  public @Nullable Message conflictingMessage() {
+    return message;
   }
 
   public String detail() {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
@@ -23,6 +24,7 @@ import io.kodama.core.protocol.MessageJson;
 import io.kodama.core.protocol.ProfileJson;
 import io.kodama.core.protocol.Timestamps;
 import io.kodama.core.store.Profile;
+import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomEvent;
 import io.kodama.model.Attachment;
 import io.kodama.model.DeviceId;
@@ -56,6 +58,9 @@ public final class ApiJson {
           .addModule(valueTypeModule())
           .build();
 
+  private static final ObjectWriter WITHOUT_MESSAGES = MAPPER.writer();
+  private static final ObjectWriter UNRESTRICTED = WITHOUT_MESSAGES.withAttribute(Right.READ, true);
+
   private ApiJson() {}
 
   /**
@@ -84,9 +89,28 @@ public final class ApiJson {
     }
   }
 
+  /** Serializes a value that is stored, exported or sent to another system. */
   public static byte[] write(Object value) {
+    return serialize(UNRESTRICTED, value);
+  }
+
+  /**
+   * Serializes a response body.
+   *
+   * @throws IllegalStateException if it contains a message and the caller lacks the read right. The
+   *     handler must omit the message or return a {@link MessageReceipt}.
+   */
+  public static byte[] writeResponse(Object body, Caller caller) {
+    return serialize(writerFor(caller), body);
+  }
+
+  private static ObjectWriter writerFor(Caller caller) {
+    return caller.mayRead() ? UNRESTRICTED : WITHOUT_MESSAGES;
+  }
+
+  private static byte[] serialize(ObjectWriter writer, Object value) {
     try {
-      return MAPPER.writeValueAsBytes(value);
+      return writer.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("failed to serialize a response as JSON", e);
     }
@@ -131,6 +155,7 @@ public final class ApiJson {
         .addSerializer(RoomEvent.Kind.class, new LowercaseEnumSerializer())
         .addSerializer(Instant.class, new InstantSerializer())
         .addSerializer(Message.class, new MessageSerializer(false))
+        .addSerializer(MessageReceipt.class, new ReceiptSerializer())
         .addSerializer(FileId.class, ToStringSerializer.instance)
         .addSerializer(Attachment.class, new AttachmentSerializer(false))
         .addSerializer(Profile.class, new ProfileSerializer());
@@ -291,6 +316,10 @@ public final class ApiJson {
     @Override
     public void serialize(Message value, JsonGenerator json, SerializerProvider provider)
         throws IOException {
+      if (provider.getAttribute(Right.READ) == null) {
+        throw JsonMappingException.from(
+            json, "a response to a caller without the read right contains a message");
+      }
       if (unwrapped) {
         MessageJson.writeFields(json, value);
       } else {
@@ -299,9 +328,23 @@ public final class ApiJson {
     }
   }
 
+  private static final class ReceiptSerializer extends StdSerializer<MessageReceipt> {
+    private static final long serialVersionUID = 1L;
+
+    ReceiptSerializer() {
+      super(MessageReceipt.class);
+    }
+
+    @Override
+    public void serialize(MessageReceipt value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      value.write(json);
+    }
+  }
+
   /** Writes a value and closes the stream. After a failure, the output is not valid JSON. */
-  static void writeTo(OutputStream out, Object value) throws IOException {
-    MAPPER.writeValue(out, value);
+  static void writeTo(OutputStream out, Object value, Caller caller) throws IOException {
+    writerFor(caller).writeValue(out, value);
   }
 
   /** Returns the JSON name of an enum constant. */

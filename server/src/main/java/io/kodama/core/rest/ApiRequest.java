@@ -1,6 +1,7 @@
 package io.kodama.core.rest;
 
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Ids;
 import io.kodama.model.RoomId;
@@ -77,6 +78,11 @@ public record ApiRequest(
 
   public UserId userId() {
     return requireUser().userId();
+  }
+
+  /** Returns the calling user, for code that returns stored content. */
+  public Viewer viewer() {
+    return requireUser().viewer();
   }
 
   public <T> T body(Class<T> type) {

@@ -2,6 +2,7 @@ package io.kodama.core.rest;
 
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import java.time.Instant;
@@ -11,14 +12,24 @@ import org.jspecify.annotations.Nullable;
 /** The authenticated caller of a request. */
 public sealed interface Caller {
 
+  Caller ANONYMOUS = new Anonymous();
+
   /** What the caller authenticated with. Links and tokens that it obtains depend on this. */
   Credential credential();
+
+  /** Whether responses may contain stored content. */
+  boolean mayRead();
 
   /** A caller without a token. */
   record Anonymous() implements Caller {
     @Override
     public Credential credential() {
       return Credential.NONE;
+    }
+
+    @Override
+    public boolean mayRead() {
+      return false;
     }
   }
 
@@ -27,8 +38,7 @@ public sealed interface Caller {
    *
    * @param deviceId null if the token is valid for any device
    * @param expiresAt when the caller's access ends; null if it can be renewed or does not expire
-   * @param mayRead false for an API key or a bot without the read right, whose responses must not
-   *     contain messages that it did not write
+   * @param mayRead false for an API key or a bot without the read right
    * @param application the API key that acts for the user; null for the user's own token
    */
   record Person(
@@ -45,8 +55,18 @@ public sealed interface Caller {
     public long sessionId() {
       return credential.sessionId();
     }
+
+    public Viewer viewer() {
+      return new Viewer(userId, credential, mayRead);
+    }
   }
 
   /** The backend of an application, authenticated by an API key. */
-  record Application(String keyName, Set<Right> rights, Credential credential) implements Caller {}
+  record Application(String keyName, Set<Right> rights, Credential credential) implements Caller {
+
+    @Override
+    public boolean mayRead() {
+      return rights.contains(Right.READ);
+    }
+  }
 }

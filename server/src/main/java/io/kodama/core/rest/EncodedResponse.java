@@ -37,7 +37,7 @@ public record EncodedResponse(ApiResponse answer, @Nullable Buffer body, boolean
    * are sent in headers, so a third-party page cannot make authenticated requests and observe the
    * response length.
    */
-  static EncodedResponse of(ApiResponse apiResponse, HttpServerRequest request) {
+  static EncodedResponse of(ApiResponse apiResponse, Caller caller, HttpServerRequest request) {
     if (apiResponse.body() == null) {
       return new EncodedResponse(apiResponse, null, false);
     }
@@ -47,7 +47,7 @@ public record EncodedResponse(ApiResponse answer, @Nullable Buffer body, boolean
     if (apiResponse.body() instanceof Bytes file) {
       return new EncodedResponse(apiResponse, file.bytes(), false);
     }
-    byte[] json = ApiJson.write(apiResponse.body());
+    byte[] json = ApiJson.writeResponse(apiResponse.body(), caller);
     boolean gzipped =
         json.length >= MIN_COMPRESSION_BYTES
             && Compression.GZIP.isAccepted(request.getHeader("Accept-Encoding"));
@@ -57,7 +57,7 @@ public record EncodedResponse(ApiResponse answer, @Nullable Buffer body, boolean
 
   /** Encodes and writes a short response. Call on the event loop. */
   public static void write(HttpServerRequest request, ApiResponse apiResponse) {
-    of(apiResponse, request).write(request, LINGER);
+    of(apiResponse, Caller.ANONYMOUS, request).write(request, LINGER);
   }
 
   /**

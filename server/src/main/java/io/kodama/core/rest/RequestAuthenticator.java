@@ -36,7 +36,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
     Optional<Caller.Application> key = findApplication(authorization);
     key.ifPresent(found -> require(permission, found.rights(), "The API key " + found.keyName()));
     return switch (permission.callers()) {
-      case ANYONE -> key.isPresent() ? key.get() : new Caller.Anonymous();
+      case ANYONE -> key.isPresent() ? key.get() : Caller.ANONYMOUS;
       case USERS, USERS_AND_BOTS ->
           key.isPresent()
               ? onBehalfOf(key.get(), headers.get(ON_BEHALF_OF_HEADER), permission)
@@ -104,7 +104,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
         userId,
         null,
         false,
-        key.rights().contains(Right.READ) && user.rights().contains(Right.READ),
+        key.mayRead() && user.rights().contains(Right.READ),
         credential,
         null,
         key);

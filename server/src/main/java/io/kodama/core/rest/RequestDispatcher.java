@@ -119,7 +119,10 @@ final class RequestDispatcher {
           .onSuccess(body -> start(exchange, body))
           .onFailure(
               failure ->
-                  EncodedResponse.of(format.apply(toErrorResponse(failure, endpoint)), request)
+                  EncodedResponse.of(
+                          format.apply(toErrorResponse(failure, endpoint)),
+                          Caller.ANONYMOUS,
+                          request)
                       .write(request, linger));
     }
   }
@@ -148,11 +151,12 @@ final class RequestDispatcher {
    * it.
    */
   private void respond(RequestExchange exchange, @Nullable Buffer body, Semaphore pool) {
+    Caller caller = Caller.ANONYMOUS;
     UserId user = null;
     ApiResponse response;
     try {
       Permission permission = exchange.endpoint().permission();
-      Caller caller = authenticator.authenticate(exchange.request()::getHeader, permission);
+      caller = authenticator.authenticate(exchange.request()::getHeader, permission);
       if (caller instanceof Caller.Person person && !isAdministrative(exchange)) {
         user = person.userId();
       }
@@ -163,20 +167,23 @@ final class RequestDispatcher {
       pool.release();
     }
     try {
-      send(exchange, response, user);
+      send(exchange, response, caller, user);
     } catch (RuntimeException | Error e) {
-      send(exchange, toErrorResponse(e, exchange.endpoint()), user);
+      send(exchange, toErrorResponse(e, exchange.endpoint()), caller, user);
     }
   }
 
-  private void send(RequestExchange exchange, ApiResponse response, @Nullable UserId user) {
+  private void send(
+      RequestExchange exchange, ApiResponse response, Caller caller, @Nullable UserId user) {
     switch (response.body()) {
       case ApiResponse.Stream stream -> longResponses.sendArchive(exchange, response, stream, user);
-      case ApiResponse.StreamedJson json -> longResponses.sendJson(exchange, response, json, user);
+      case ApiResponse.StreamedJson json ->
+          longResponses.sendJson(exchange, response, json, caller, user);
       case FileRange part when isRelayed(exchange, part) ->
           longResponses.sendRemoteFile(exchange, response, part);
       case null, default ->
-          exchange.send(EncodedResponse.of(exchange.format().apply(response), exchange.request()));
+          exchange.send(
+              EncodedResponse.of(exchange.format().apply(response), caller, exchange.request()));
     }
   }
 
@@ -196,6 +203,7 @@ final class RequestDispatcher {
         exchange,
         ApiException.busy("The server is handling too many requests. Try again later.", RETRY_AFTER)
             .toResponse(),
+        Caller.ANONYMOUS,
         null);
   }
 

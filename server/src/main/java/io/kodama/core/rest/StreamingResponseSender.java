@@ -67,6 +67,7 @@ final class StreamingResponseSender {
       RequestExchange exchange,
       ApiResponse response,
       ApiResponse.StreamedJson json,
+      Caller caller,
       @Nullable UserId user) {
     try (var _ = listsPerUser.acquire(user)) {
       if (!lists.tryAcquire()) {
@@ -77,7 +78,8 @@ final class StreamingResponseSender {
         write(
             exchange,
             response,
-            new ApiResponse.Stream(json.contentType(), out -> ApiJson.writeTo(out, json.value())));
+            new ApiResponse.Stream(
+                json.contentType(), out -> ApiJson.writeTo(out, json.value(), caller)));
       } finally {
         lists.release();
       }

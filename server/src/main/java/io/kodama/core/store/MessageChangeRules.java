@@ -45,12 +45,17 @@ public final class MessageChangeRules {
     record Rejected(RejectionReason reason) implements Verdict {}
   }
 
+  /** A user's current vote or confirmation. */
+  public record StoredResponse(int choices, VoteOrigin origin) {
+    public static final StoredResponse NONE = new StoredResponse(0, VoteOrigin.UNKNOWN);
+  }
+
   /**
    * Evaluates a change.
    *
    * @param mentions the mentions in the new text
    * @param reacted whether the user currently has the reaction that the change refers to
-   * @param choices the user's current choices, for a vote or a confirmation
+   * @param response the vote or confirmation that the change replaces
    * @param pins the number of pinned messages in the room
    */
   public static Verdict evaluate(
@@ -58,30 +63,37 @@ public final class MessageChangeRules {
       ChangeRequest request,
       List<Mention> mentions,
       boolean reacted,
-      int choices,
+      StoredResponse response,
       int pins) {
-    return switch (request.change()) {
-      case Change.Edit edit -> edit(message, request, edit, mentions);
-      case Change.BotUpdate update -> applyBotUpdate(message, request, update, mentions);
-      case Change.FinishStream finish -> finishStream(message, request, finish, mentions);
-      case Change.Vote vote -> MessageExtrasRules.vote(message, request.userId(), vote, choices);
-      case Change.Confirm confirm ->
-          MessageExtrasRules.confirm(message, request.userId(), confirm, choices);
-      case Change.ClosePoll() -> MessageExtrasRules.closePoll(message, request);
-      case Change.SetLinks links -> MessageExtrasRules.setLinks(message, links);
-      case Change.RemoveLinks() -> MessageExtrasRules.removeLinks(message, request.userId());
-      case Change.UpdateFile(Attachment file) -> updateFile(message, file);
-      case Change.Delete() -> delete(message, request);
-      case Change.React(String reaction, boolean on) when on == reacted ->
-          on && message.isDeleted() ? rejected(RejectionReason.DELETED) : new Verdict.Unchanged();
-      case Change.React(String reaction, boolean on) ->
-          on ? react(message, reaction, request.userId()) : unreact(message, reaction, request);
-      case Change.Pin(boolean on) when on -> pin(message, request, pins);
-      case Change.Pin _ ->
-          message.revision().pinnedAt() == null
-              ? new Verdict.Unchanged()
-              : new Verdict.Changed(message.pinned(null));
-    };
+    Verdict verdict =
+        switch (request.change()) {
+          case Change.Edit edit -> edit(message, request, edit, mentions);
+          case Change.BotUpdate update -> applyBotUpdate(message, request, update, mentions);
+          case Change.FinishStream finish -> finishStream(message, request, finish, mentions);
+          case Change.Vote vote ->
+              MessageExtrasRules.vote(message, request.userId(), vote, response);
+          case Change.Confirm confirm ->
+              MessageExtrasRules.confirm(message, request.userId(), confirm, response.choices());
+          case Change.ClosePoll() -> MessageExtrasRules.closePoll(message, request);
+          case Change.SetLinks links -> MessageExtrasRules.setLinks(message, links);
+          case Change.RemoveLinks() -> MessageExtrasRules.removeLinks(message, request.userId());
+          case Change.UpdateFile(Attachment file) -> updateFile(message, file);
+          case Change.Delete() -> delete(message, request);
+          case Change.React(String reaction, boolean on) when on == reacted ->
+              on && message.isDeleted()
+                  ? rejected(RejectionReason.DELETED)
+                  : new Verdict.Unchanged();
+          case Change.React(String reaction, boolean on) ->
+              on ? react(message, reaction, request.userId()) : unreact(message, reaction, request);
+          case Change.Pin(boolean on) when on -> pin(message, request, pins);
+          case Change.Pin _ ->
+              message.revision().pinnedAt() == null
+                  ? new Verdict.Unchanged()
+                  : new Verdict.Changed(message.pinned(null));
+        };
+    return verdict instanceof Verdict.Changed changed
+        ? MessageExtrasRules.protectResponses(message, request.change(), changed)
+        : verdict;
   }
 
   private static Verdict updateFile(Message message, Attachment updated) {

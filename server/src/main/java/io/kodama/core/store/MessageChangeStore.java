@@ -89,6 +89,9 @@ public interface MessageChangeStore {
 
       /** Returns the new {@link OwnReaction#choices}. */
       int choices();
+
+      /** Returns the text that the member responds to, or null to respond to any text. */
+      @Nullable String seenContent();
     }
 
     /**
@@ -96,7 +99,14 @@ public interface MessageChangeStore {
      *
      * @param options indexes from 0; empty to withdraw the vote
      */
-    record Vote(Set<Integer> options) implements Response {
+    record Vote(Set<Integer> options, @Nullable String seenContent, Credential credential)
+        implements Response {
+
+      /** An imported vote. */
+      public Vote(Set<Integer> options) {
+        this(options, null, Credential.NONE);
+      }
+
       @Override
       public String kind() {
         return OwnReaction.VOTE;
@@ -108,7 +118,12 @@ public interface MessageChangeStore {
       }
     }
 
-    record Confirm(boolean on) implements Response {
+    record Confirm(boolean on, @Nullable String seenContent) implements Response {
+
+      public Confirm(boolean on) {
+        this(on, null);
+      }
+
       @Override
       public String kind() {
         return OwnReaction.CONFIRMATION;
@@ -182,6 +197,12 @@ public interface MessageChangeStore {
     /** The new text mentions all members of a large room, which only room admins may do. */
     NAMES_TOO_MANY,
     DELETED,
+    /** The change would alter what members have voted on or confirmed. */
+    HAS_RESPONSES,
+    /** The member responds to a text that has been edited since. */
+    TEXT_CHANGED,
+    /** The credential may not replace the member's anonymous vote. */
+    ALREADY_VOTED,
     NO_POLL,
     POLL_CLOSED,
     /** An option does not exist, or the poll allows only one. */
@@ -222,12 +243,23 @@ public interface MessageChangeStore {
    * @param reaction a reaction, which never contains a slash, or one of the constants
    * @param choices 0 if it was removed; otherwise 1, or for a vote the choices as in {@link Poll}
    */
-  record OwnReaction(long seq, String reaction, UserId userId, int choices) {
+  record OwnReaction(long seq, String reaction, UserId userId, int choices, VoteOrigin origin) {
     public static final String VOTE = "/vote";
     public static final String CONFIRMATION = "/confirmation";
 
     public OwnReaction(long seq, String reaction, UserId userId, boolean on) {
       this(seq, reaction, userId, on ? 1 : 0);
+    }
+
+    public OwnReaction(long seq, String reaction, UserId userId, int choices) {
+      this(seq, reaction, userId, choices, VoteOrigin.UNKNOWN);
+    }
+
+    /** Returns false for an anonymous vote that this credential of its user may not see. */
+    public boolean isVisibleTo(Viewer viewer, Message message) {
+      return !reaction.equals(VOTE)
+          || !message.extras().hasAnonymousPoll()
+          || origin.isVisibleTo(viewer.credential());
     }
 
     public boolean on() {
@@ -263,12 +295,12 @@ public interface MessageChangeStore {
 
   /**
    * Returns the current per-user reactions to messages of a room. Messages without reactions are
-   * not queried. The result includes anonymous votes: show each entry only to its user.
+   * not queried. The result includes anonymous votes: check {@link OwnReaction#isVisibleTo}.
    */
   List<OwnReaction> listReactions(RoomId room, List<Message> messages);
 
   /** Returns the messages with the reader's own reactions, votes and confirmations marked. */
-  List<Message> withOwnReactions(UserId reader, List<Message> messages);
+  List<Message> withOwnReactions(Viewer reader, List<Message> messages);
 
   /** Returns the {@code seq} of a room's pinned messages, most recently pinned first. */
   List<Long> listPinned(RoomId room);

@@ -1,5 +1,6 @@
 package io.kodama.core.store;
 
+import io.kodama.core.store.MessageChangeRules.StoredResponse;
 import io.kodama.core.store.MessageChangeRules.Verdict;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
@@ -14,7 +15,32 @@ import io.kodama.model.UserId;
 final class MessageExtrasRules {
   private MessageExtrasRules() {}
 
-  static Verdict vote(Message message, UserId user, Change.Vote vote, int before) {
+  /**
+   * Rejects any change after which a response would endorse a text that its user has not seen. It
+   * compares the two states, so it also covers new kinds of change.
+   */
+  static Verdict protectResponses(Message before, Change change, Verdict.Changed verdict) {
+    if (change instanceof Change.Response response
+        && response.choices() != 0
+        && response.seenContent() != null
+        && !before.content().equals(response.seenContent())) {
+      return new Verdict.Rejected(RejectionReason.TEXT_CHANGED);
+    }
+    Message after = verdict.message();
+    return after.extras().hasResponses() && hasNewText(before, after)
+        ? new Verdict.Rejected(RejectionReason.HAS_RESPONSES)
+        : verdict;
+  }
+
+  /** Removing buttons adds no text. */
+  private static boolean hasNewText(Message before, Message after) {
+    String source = after.extras().source();
+    return !after.content().equals(before.content())
+        || !before.buttons().containsAll(after.buttons())
+        || (source != null && !source.equals(before.extras().source()));
+  }
+
+  static Verdict vote(Message message, UserId user, Change.Vote vote, StoredResponse stored) {
     Poll poll = message.extras().poll();
     if (message.isDeleted()) {
       return vote.options().isEmpty()
@@ -31,9 +57,20 @@ final class MessageExtrasRules {
         || vote.options().stream().anyMatch(index -> index < 0 || index >= poll.options().size())) {
       return new Verdict.Rejected(RejectionReason.BAD_VOTE);
     }
-    return vote.choices() == before
+    int before = stored.choices();
+    boolean isHidden =
+        poll.anonymous() && before != 0 && !stored.origin().isVisibleTo(vote.credential());
+    if (isHidden && !stored.origin().isReplaceableBy(vote.credential())) {
+      // An error for a withdrawal would let a caller watch, unnoticed, for the moment of the vote.
+      return vote.options().isEmpty()
+          ? new Verdict.Unchanged()
+          : new Verdict.Rejected(RejectionReason.ALREADY_VOTED);
+    }
+    // Repeating a hidden vote is a change, because it makes the vote visible to this credential.
+    return vote.choices() == before && !isHidden
         ? new Verdict.Unchanged()
-        : change(message, message.extras().withPoll(poll.withVote(user, before, vote.choices())));
+        : new Verdict.Changed(
+            message.with(message.extras().withPoll(poll.withVote(user, before, vote.choices()))));
   }
 
   static Verdict confirm(Message message, UserId user, Change.Confirm confirm, int before) {

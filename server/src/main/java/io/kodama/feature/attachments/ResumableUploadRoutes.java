@@ -170,7 +170,9 @@ record ResumableUploadRoutes(
     ApiResponse response =
         new ApiResponse(200, null, toResponse(execute(() -> uploads().getStatus(upload))).headers())
             .withHeader("Upload-Length", Long.toString(upload.length()));
-    return upload.metadata().isEmpty()
+    // The metadata names the file, and an API key may not have started the upload.
+    boolean isWithheld = request.requireUser().application() != null && !request.caller().mayRead();
+    return upload.metadata().isEmpty() || isWithheld
         ? response
         : response.withHeader("Upload-Metadata", upload.metadata());
   }

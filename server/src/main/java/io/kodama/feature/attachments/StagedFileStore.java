@@ -23,6 +23,7 @@ public record StagedFileStore(Database database) {
   private static final Sql MOVE_TO_ROOM = Sql.of("move_to_room");
   private static final Sql SET_TITLE = Sql.of("set_title");
   private static final Sql FIND_ORIGINS = Sql.of("find_origins");
+  private static final Sql FIND_COPY = Sql.of("find_copy");
 
   /**
    * The uploader of a file, and the message that it is attached to.
@@ -88,5 +89,10 @@ public record StagedFileStore(Database database) {
                     row.getString(4),
                     new RoomId(row.getLong(5)),
                     SqlValues.longOrNull(row, 6)));
+  }
+
+  /** Returns true for a forwarded file, which its owner did not upload. */
+  public boolean isCopy(FileId file) {
+    return database.query(FIND_COPY).set("file_id", file).exists();
   }
 }

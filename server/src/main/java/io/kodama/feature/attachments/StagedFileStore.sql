@@ -15,3 +15,6 @@ UPDATE files SET title = :title WHERE file_id = :file_id AND user_id = :user_id 
 
 -- name: find_origins
 SELECT file_id, user_id, created_at, coalesce(title, name), room_id, seq FROM files WHERE file_id = ANY (:file_ids)
+
+-- name: find_copy
+SELECT FROM file_copies WHERE file_id = :file_id

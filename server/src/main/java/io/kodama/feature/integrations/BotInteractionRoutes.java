@@ -146,7 +146,10 @@ public record BotInteractionRoutes(
     requireAuthorInRoom(room, author);
     Bot bot = bots.find(author).orElse(null);
     if (bot != null) {
-      return services.handlerFor(bot).pressButton(begin(request, room), bot, message, button);
+      return services
+          .handlerFor(bot)
+          .pressButton(begin(request, room), bot, bot.viewer().restrict(message), button)
+          .restrictedTo(request.viewer());
     }
     CallbackEndpoint endpoint =
         webhooks.findBySender(author).orElseThrow(BotInteractionRoutes::buttonNotFound).callback();

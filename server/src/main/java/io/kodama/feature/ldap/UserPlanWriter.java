@@ -8,6 +8,7 @@ import io.kodama.core.user.AccountDeactivation;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.Usernames;
+import io.kodama.core.user.VoteScope;
 import io.kodama.feature.ldap.UserPlan.Match;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
@@ -118,6 +119,7 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
   private void link(Connection connection, List<Match> matches) throws SQLException {
     List<UserId> linked = insertLinks(connection, matches);
     CredentialRevocation.revokeAll(connection, linked, clock.instant());
+    VoteScope.renew(connection, linked);
     for (Match match : matches) {
       if (linked.contains(match.id())) {
         UserStore.rename(connection, match.id(), match.entry().displayName());

@@ -4,6 +4,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
@@ -193,9 +194,10 @@ final class McpTools {
             original.headers(),
             null);
     try {
-      return new McpTool.Result(toJson(findEndpoint(method, path).handle(request)), false);
+      return new McpTool.Result(
+          toJson(findEndpoint(method, path).handle(request), request.caller()), false);
     } catch (ApiException problem) {
-      return new McpTool.Result(toJson(problem.toResponse()), true);
+      return new McpTool.Result(toJson(problem.toResponse(), request.caller()), true);
     }
   }
 
@@ -206,8 +208,10 @@ final class McpTools {
         .orElseThrow();
   }
 
-  private static String toJson(ApiResponse response) {
+  private static String toJson(ApiResponse response, Caller caller) {
     Object body = response.body();
-    return body == null ? "{}" : new String(ApiJson.write(body), StandardCharsets.UTF_8);
+    return body == null
+        ? "{}"
+        : new String(ApiJson.writeResponse(body, caller), StandardCharsets.UTF_8);
   }
 }

@@ -22,7 +22,7 @@ record MentionRoutes(MentionStore store, MessageChangeStore changes) implements 
     return ApiResponse.ok(
         MessageList.of(
             store.list(request.userId(), request.queryText("cursor"), request.limit(200, 50)),
-            request.userId(),
+            request.viewer(),
             changes));
   }
 }

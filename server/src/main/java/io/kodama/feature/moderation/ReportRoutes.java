@@ -14,11 +14,9 @@ import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
-import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.store.Right;
 import io.kodama.feature.moderation.ReportStore.Report;
 import io.kodama.feature.moderation.ReportStore.State;
 import io.kodama.model.Message;
@@ -119,9 +117,7 @@ public record ReportRoutes(
     State state = parseState(request.body(ReportUpdate.class).state());
     reports.setState(request.idInPath("report_id"), state, request.actor(), clock.instant());
     Report report = requireReport(request);
-    boolean mayRead =
-        !(request.caller() instanceof Caller.Application key) || key.rights().contains(Right.READ);
-    return ApiResponse.ok(mayRead ? report : report.withoutText());
+    return ApiResponse.ok(request.caller().mayRead() ? report : report.withoutText());
   }
 
   private ApiResponse deleteMessage(ApiRequest request) {

@@ -49,7 +49,7 @@ record PinRoutes(MessageChangeStore store, MessageChangeService changes, RoomAcc
     BatchedList<Message> pinned =
         new BatchedList<>(
             store.readPinned(room, MessageFields.CLIENT),
-            batch -> store.withOwnReactions(request.userId(), batch));
+            batch -> store.withOwnReactions(request.viewer(), batch));
     return pinned.respond(new PinnedMessagesResponse(pinned));
   }
 }

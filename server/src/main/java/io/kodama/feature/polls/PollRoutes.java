@@ -31,11 +31,7 @@ public record PollRoutes(MessageChangeService changes, RoomAccess access) implem
                 WRITE,
                 request -> submit(request, new Change.ClosePoll()))
             .notAudited(Exemption.CONVERSATION),
-        Endpoint.of(
-                "PUT",
-                PATH + "/confirmation",
-                WRITE,
-                request -> submit(request, new Change.Confirm(true)))
+        Endpoint.of("PUT", PATH + "/confirmation", WRITE, this::confirm)
             .notAudited(Exemption.CONVERSATION),
         Endpoint.of(
                 "DELETE",
@@ -45,14 +41,25 @@ public record PollRoutes(MessageChangeService changes, RoomAccess access) implem
             .notAudited(Exemption.CONVERSATION));
   }
 
-  public record VoteRequest(@Nullable List<Integer> options) {}
+  public record VoteRequest(@Nullable List<Integer> options, @Nullable String content) {}
+
+  public record ConfirmRequest(@Nullable String content) {}
+
+  private ApiResponse confirm(ApiRequest request) {
+    String content =
+        request.body().length() == 0 ? null : request.body(ConfirmRequest.class).content();
+    return submit(request, new Change.Confirm(true, content));
+  }
 
   private ApiResponse vote(ApiRequest request) {
-    List<Integer> options = request.body(VoteRequest.class).options();
+    VoteRequest body = request.body(VoteRequest.class);
+    List<Integer> options = body.options();
     if (options == null || options.stream().anyMatch(Objects::isNull)) {
       throw ApiException.invalid("options must be a list of integers");
     }
-    return submit(request, new Change.Vote(Set.copyOf(options)));
+    return submit(
+        request,
+        new Change.Vote(Set.copyOf(options), body.content(), request.caller().credential()));
   }
 
   private ApiResponse submit(ApiRequest request, Change change) {

@@ -81,8 +81,7 @@ public record RoomRoutes(
 
   private RoomView open(ApiRequest request, Room room) {
     RoomView view =
-        views.afterChange(
-            access.requireMember(room.roomId(), request.userId()), request.requireUser());
+        views.of(request.viewer(), access.requireMember(room.roomId(), request.userId()), null);
     if (view.peer() != null && view.peer().profile().bot()) {
       botConversationOpened.accept(request.userId(), room.roomId());
     }
@@ -104,7 +103,7 @@ public record RoomRoutes(
             request.queryText("cursor"),
             request.limit(500, 100));
     return ApiResponse.ok(
-        new Page(views.page(request.userId(), slice.items()), slice.nextCursor()));
+        new Page(views.page(request.viewer(), slice.items()), slice.nextCursor()));
   }
 
   private ApiResponse get(ApiRequest request) {
@@ -112,7 +111,7 @@ public record RoomRoutes(
     Optional<Membership> membership = rooms.findMembership(id, request.userId());
     return ApiResponse.ok(
         membership.isPresent()
-            ? views.of(membership.get())
+            ? views.of(request.viewer(), membership.get(), null)
             : views.ofChannel(access.requireChannel(id, request.userId())));
   }
 }

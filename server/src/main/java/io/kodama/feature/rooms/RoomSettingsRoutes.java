@@ -85,7 +85,7 @@ public record RoomSettingsRoutes(
       roomAdmin.setEventPublishers(id, publishers);
     }
     return ApiResponse.ok(
-        views.afterChange(access.requireMember(id, request.userId()), request.requireUser()));
+        views.of(request.viewer(), access.requireMember(id, request.userId()), topic));
   }
 
   private static PostsFrom parsePostsFrom(String text) {

@@ -56,7 +56,7 @@ public record SavedMessageRoutes(
         store.list(request.userId(), request.queryText("cursor"), request.limit(200, 50));
     List<ListedMessage> listed = saved.items().stream().map(SavedMessage::listed).toList();
     MessageList page =
-        MessageList.of(new Slice<>(listed, saved.nextCursor()), request.userId(), changes);
+        MessageList.of(new Slice<>(listed, saved.nextCursor()), request.viewer(), changes);
     List<SavedMessage.View> views =
         IntStream.range(0, page.messages().size())
             .mapToObj(i -> saved.items().get(i).view(page.messages().get(i)))

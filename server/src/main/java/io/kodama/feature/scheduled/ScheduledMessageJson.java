@@ -5,10 +5,12 @@ import io.kodama.core.api.MessageRoutes.SendMessageRequest;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.protocol.Timestamps;
 import io.kodama.core.rest.ApiJson;
+import io.kodama.core.store.Viewer;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.scheduled.ScheduledMessage.State;
 import io.kodama.platform.db.Slice;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the stored body of a scheduled message for responses and for the intake. */
@@ -33,6 +35,16 @@ final class ScheduledMessageJson {
   static Slice<ObjectNode> view(Slice<ScheduledMessage> page) {
     return new Slice<>(
         page.items().stream().map(ScheduledMessageJson::view).toList(), page.nextCursor());
+  }
+
+  /** Without the read right, the view has only the metadata and the text of the request. */
+  static ObjectNode afterChange(
+      Viewer viewer, ScheduledMessage message, @Nullable String sentText) {
+    ObjectNode view = view(message);
+    return viewer.mayRead()
+        ? view
+        : view.retain("scheduled_id", "room_id", "client_id", "send_at", "state", "reason")
+            .put("content", Objects.requireNonNullElse(sentText, Viewer.WITHHELD));
   }
 
   /**

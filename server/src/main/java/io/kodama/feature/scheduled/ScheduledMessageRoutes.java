@@ -16,6 +16,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.store.Viewer;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.scheduled.ScheduledMessage.State;
 import io.kodama.feature.scheduled.ScheduledMessageStore.WriteResult;
@@ -76,7 +77,7 @@ public record ScheduledMessageRoutes(
   private ApiResponse create(ApiRequest request) {
     UserId user = request.userId();
     ScheduleRequest schedule = request.body(ScheduleRequest.class);
-    SendMessageRequest body = request.body(SendMessageRequest.class);
+    SendMessageRequest body = SendMessageRequest.read(request);
     RoomId room =
         RequestFields.room(RequestFields.required(schedule.roomId(), "room_id"), "room_id");
     MessageSubmission submission = body.toSubmission(room, user, profiles);
@@ -84,7 +85,7 @@ public record ScheduledMessageRoutes(
     limits.checkMessageChange(user);
     Optional<ScheduledMessage> existing = store.find(key);
     if (existing.isPresent()) {
-      return repeated(existing.get(), body);
+      return repeated(request.viewer(), existing.get(), body);
     }
 
     Instant sendAt = parseSendAt(schedule.sendAt());
@@ -99,14 +100,17 @@ public record ScheduledMessageRoutes(
         yield ApiResponse.created(ScheduledMessageJson.view(added));
       }
       case WriteResult.Conflict() ->
-          repeated(store.find(key).orElseThrow(RoomAccess::notFound), body);
+          repeated(request.viewer(), store.find(key).orElseThrow(RoomAccess::notFound), body);
       case WriteResult.TooMany() -> throw tooMany();
     };
   }
 
   /** The body of a sent or cancelled message is not kept, so the response echoes the request. */
-  private static ApiResponse repeated(ScheduledMessage message, SendMessageRequest body) {
-    ObjectNode view = ScheduledMessageJson.view(message).put("client_id", body.clientId());
+  private static ApiResponse repeated(
+      Viewer viewer, ScheduledMessage message, SendMessageRequest body) {
+    ObjectNode view =
+        ScheduledMessageJson.afterChange(viewer, message, body.content())
+            .put("client_id", body.clientId());
     if (!message.isEditable()) {
       view.put("content", Objects.requireNonNullElse(body.content(), ""));
     }
@@ -127,7 +131,8 @@ public record ScheduledMessageRoutes(
     return switch (store.edit(message, edit.content(), sendAt)) {
       case WriteResult.Written(ScheduledMessage edited) -> {
         onChange.accept(request.userId());
-        yield ApiResponse.ok(ScheduledMessageJson.view(edited));
+        yield ApiResponse.ok(
+            ScheduledMessageJson.afterChange(request.viewer(), edited, edit.content()));
       }
       case WriteResult.Conflict() -> throw notEditable(messageInPath(request));
       case WriteResult.TooMany() -> throw tooMany();

@@ -78,7 +78,7 @@ record SearchRoutes(SearchService service, MessageChangeStore changes, InstantSo
     List<SearchResult> found = page.found();
     List<Message> messages = found.stream().map(SearchResult::message).toList();
     List<SearchHit> hits = new ArrayList<>();
-    for (Message message : changes.withOwnReactions(request.userId(), messages)) {
+    for (Message message : changes.withOwnReactions(request.viewer(), messages)) {
       hits.add(new SearchHit(message, matchRanges(found.get(hits.size()))));
     }
     return new SearchResponse(hits, page.nextCursor(), !page.isComplete());

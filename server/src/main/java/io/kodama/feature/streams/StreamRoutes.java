@@ -9,7 +9,9 @@ import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.MessageReceipt;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.RequestFields.ButtonFields;
 import io.kodama.core.rest.Routes;
@@ -18,6 +20,7 @@ import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +69,8 @@ public record StreamRoutes(StreamService streams, RoomAccess access) implements 
             optionalSeq(body.threadSeq(), "thread_seq"),
             Boolean.TRUE.equals(body.inRoom()),
             Boolean.TRUE.equals(body.quiet()));
-    return ApiResponse.created(streams.start(member(request), clientId, placement, null));
+    Message started = streams.start(member(request), clientId, placement, null);
+    return ApiResponse.created(view(request.requireUser(), started, null));
   }
 
   private ApiResponse read(ApiRequest request) {
@@ -94,10 +98,19 @@ public record StreamRoutes(StreamService streams, RoomAccess access) implements 
     List<Button> buttons = RequestFields.buttons(body.buttons());
     Membership bot = member(request);
     Message message = streams.find(bot, request.seqInPath());
-    return ApiResponse.ok(
+    Message finished =
         body.content() == null
             ? streams.finish(bot, message, buttons)
-            : streams.finish(bot, message, body.content(), buttons, null));
+            : streams.finish(bot, message, body.content(), buttons, null);
+    return ApiResponse.ok(view(request.requireUser(), finished, body.content()));
+  }
+
+  /** A repeated request finds a stored message, which an API key may not have written. */
+  private static MessageReceipt view(
+      Caller.Person caller, Message message, @Nullable String sentText) {
+    return caller.mayRead() || caller.application() == null
+        ? MessageReceipt.forBot(caller.viewer(), message)
+        : MessageReceipt.of(message, Objects.requireNonNullElse(sentText, ""));
   }
 
   private ApiResponse setStatus(ApiRequest request) {

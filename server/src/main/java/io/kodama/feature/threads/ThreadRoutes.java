@@ -81,7 +81,7 @@ public final class ThreadRoutes implements Routes {
     List<Message> fitting =
         MessagePageLimit.first(
             items.stream().map(ThreadWithUnread::message).toList(), MessagePageLimit.MAX_BYTES);
-    List<Message> visible = changes.withOwnReactions(request.userId(), fitting);
+    List<Message> visible = changes.withOwnReactions(request.viewer(), fitting);
     List<FollowedThread> threads = new ArrayList<>(visible.size());
     for (int i = 0; i < visible.size(); i++) {
       threads.add(

@@ -90,3 +90,7 @@ EXISTS (SELECT FROM room_members own WHERE own.user_id = :viewer AND own.left_at
 -- Whether :viewer may see the channel "r". See UserVisibility.
 (NOT EXISTS (SELECT FROM users WHERE user_id = :viewer AND is_guest)
   OR r.room_id IN (SELECT room_id FROM room_members WHERE user_id = :viewer AND left_at IS NULL))
+
+-- name: vote_origin
+-- The columns of a VoteOrigin, for message_responses r. A bot has no scope, because administrators issue its tokens.
+r.credential, (SELECT v.vote_scope = r.vote_scope FROM users v WHERE v.user_id = r.user_id AND NOT v.is_bot) AS in_scope

@@ -162,6 +162,7 @@ class ApiWireExamplesTest {
           entry("banUser", BanRoutes.BanRequest.class),
           entry("reportMessage", ReportRoutes.ReportRequest.class),
           entry("updateReport", ReportRoutes.ReportUpdate.class),
+          entry("confirmMessage", PollRoutes.ConfirmRequest.class),
           entry("vote", PollRoutes.VoteRequest.class),
           entry("createSignInCode", Reauthenticator.ProofFields.class),
           entry("getSignInCodeAccount", SignInCodeRoutes.CodeRequest.class),

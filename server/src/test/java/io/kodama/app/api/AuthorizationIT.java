@@ -5,10 +5,13 @@ import static io.kodama.app.api.AuthorizationTables.DIRECT;
 import static io.kodama.app.api.AuthorizationTables.GROUP;
 import static io.kodama.app.api.AuthorizationTables.NON_ROOM;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.store.Right;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
@@ -16,6 +19,7 @@ import io.kodama.model.Poll;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -289,6 +293,95 @@ public class AuthorizationIT {
     assertThat(api.client.exchange("PATCH", path + "/messages/1", staleEdit, writer).body())
         .contains("changed")
         .doesNotContain(MESSAGE_TEXT);
+  }
+
+  private MarkedRoom markedRoom(ApiUser... members) {
+    ApiUser owner = person(TestCaller.OWNER);
+    return new MarkedRoom(api, owner, api.createBot("read", "write"), owner, members);
+  }
+
+  /** Proves that the searches below would find each marker. */
+  @Test
+  void shouldShowEveryMarkerToMembers() throws IOException {
+    MarkedRoom room = markedRoom();
+    MarkerSearch search = new MarkerSearch(api, room);
+
+    assertThat(search.mcp(room.owner).found).containsKey("text");
+    search.rest(
+        ValidatingApiClient.authorization(room.owner.token()),
+        operation -> operation.method().equals("GET"));
+    assertThat(search.slack(room.bot).found).containsOnlyKeys(MarkedRoom.KINDS);
+  }
+
+  @Test
+  void shouldShowNoMarkerOutsideTheRoom() throws IOException {
+    ApiUser former = person(TestCaller.FORMER);
+    MarkedRoom room = markedRoom(former);
+    for (ApiUser removed : List.of(former, room.bot)) {
+      MarkedRoom.ok(room.owner.delete("/rooms/" + room.id + "/members/" + removed.id()));
+    }
+    MarkerSearch search =
+        new MarkerSearch(api, room).slack(room.bot).slack(api.createBot("read", "write", "rooms"));
+
+    for (ApiUser user : List.of(former, person(TestCaller.STRANGER), api.createGuest())) {
+      search.mcp(user).rest(ValidatingApiClient.authorization(user.token()));
+    }
+    assertThat(search.found).isEmpty();
+  }
+
+  @Test
+  void shouldShowNoMarkerToAKeyWithoutTheReadRight() throws IOException {
+    MarkedRoom room = markedRoom();
+    String key = api.createApiKey("key-" + api.newUsername(), Right.WRITE);
+    MarkerSearch search = new MarkerSearch(api, room);
+
+    assertCannotForward(room, ValidatingApiClient.onBehalfOf(key, room.owner));
+    search.rest(
+        ValidatingApiClient.onBehalfOf(key, room.bot),
+        operation -> operation.name().matches("PATCH.*|.*/streams.*"));
+    assertThat(search.rest(ValidatingApiClient.onBehalfOf(key, room.owner)).found).isEmpty();
+  }
+
+  @Test
+  void shouldShowNoMarkerToABotThatLostTheReadRight() throws IOException {
+    for (boolean usesSlack : List.of(true, false)) {
+      ApiUser bot = api.createBot("read", "write");
+      MarkedRoom room = new MarkedRoom(api, api.createUser(), bot, bot);
+      MarkedRoom.ok(
+          api.admin()
+              .patch("/admin/bots/" + bot.id(), Map.of("rights", List.of("write", "rooms"))));
+      var headers = ValidatingApiClient.authorization(bot.token());
+      MarkerSearch search = new MarkerSearch(api, room);
+
+      assertCannotForward(room, headers);
+      assertThat((usesSlack ? search.slack(bot) : search.rest(headers)).found).isEmpty();
+    }
+  }
+
+  private void assertCannotForward(MarkedRoom room, Map<String, String> headers) {
+    Object source = Map.of("room_id", room.id.toString(), "seq", 1);
+    Object body =
+        Map.of(
+            "client_id",
+            UUID.randomUUID(),
+            "forward",
+            source,
+            "room_id",
+            room.id.toString(),
+            "send_at",
+            tomorrow());
+    for (String path : List.of("/rooms/" + room.id + "/messages", "/scheduled")) {
+      assertThat(api.client.exchange("POST", Api.BASE + path, body, headers).status())
+          .isEqualTo(403);
+    }
+  }
+
+  @Test
+  void shouldNotSerializeAMessageForACallerWithoutTheReadRight() {
+    List<Message> body = List.of(appendMessage(api.createGroup(person(TestCaller.MEMBER))));
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> ApiJson.writeResponse(body, Caller.ANONYMOUS));
   }
 
   @TestFactory

@@ -372,6 +372,10 @@ final class GatewayFixture implements AutoCloseable {
     return tokens.issue(user, null, false, ttl);
   }
 
+  String sessionToken(UserId user) {
+    return tokens.issue(user, null, user.value(), false, Duration.ofMinutes(10));
+  }
+
   private AccessTokens tokens() {
     return new AccessTokens(SigningKeys.ephemeral(), revocations, InstantSource.system());
   }

@@ -35,10 +35,14 @@ class PollsAndForwardsGatewayIT {
   }
 
   private static RawConnection connect(UserId user) throws IOException {
+    return connect(FIXTURE.token(user), "d");
+  }
+
+  private static RawConnection connect(String token, String device) throws IOException {
     RawConnection connection = FIXTURE.open();
     connection.sendText(
-        "{'type':'hello','token':'%s','device_id':'d','changes':true}"
-            .formatted(FIXTURE.token(user))
+        "{'type':'hello','token':'%s','device_id':'%s','changes':true}"
+            .formatted(token, device)
             .replace("'", "\""));
     awaitFrames(connection, "welcome", 1);
     return connection;
@@ -68,7 +72,8 @@ class PollsAndForwardsGatewayIT {
   @Test
   void shouldSendOneFramePerBatchAndRevealAnonymousVoteOnlyToVoter() throws IOException {
     try (RawConnection author = connect(users.getFirst());
-        RawConnection voter = connect(users.getLast())) {
+        RawConnection voter = connect(FIXTURE.sessionToken(users.getLast()), "phone");
+        RawConnection issued = connect(users.getLast())) {
       send(author, 1, "'content':'?','confirm':true,'poll':{'options':['a','b'],'anonymous':true}");
       awaitFrames(voter, "message", 1);
       List<ChangeRequest> batch = new ArrayList<>();
@@ -86,6 +91,11 @@ class PollsAndForwardsGatewayIT {
       assertThat(shared.toString()).doesNotContain("mine", "user_ids");
       assertThat(awaitFrames(voter, "changes", 1).getFirst().findValuesAsText("mine"))
           .containsExactly("false", "true", "true");
+      assertThat(awaitFrames(issued, "changes", 1).getFirst().findValue("poll"))
+          .isEqualTo(shared.findValue("poll"));
+      issued.sendText("{\"type\":\"sync\",\"room_id\":\"" + room + "\",\"after_seq\":0}");
+      assertThat(awaitFrames(issued, "sync", 1).getFirst().findValuesAsText("mine"))
+          .containsExactly("false", "false", "true");
     }
   }
 

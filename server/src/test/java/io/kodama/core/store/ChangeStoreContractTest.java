@@ -371,7 +371,11 @@ public abstract class ChangeStoreContractTest {
     change(1, bob, react("👍"));
     change(1, ann, react("🌲"));
 
-    List<Message> seen = stores().changes().withOwnReactions(bob, history().messages());
+    List<Message> seen =
+        stores()
+            .changes()
+            .withOwnReactions(
+                new Viewer(bob, Credential.ofSession(bob, 1), true), history().messages());
 
     assertThat(seen.getFirst().revision().reactions())
         .containsExactly(

@@ -76,6 +76,23 @@ class PollsAndForwardsIT {
   }
 
   @Test
+  void shouldBindResponsesToTheText() {
+    expect(202, send(Map.of("content", "Lunch?", "poll", POLL, "confirm", true)));
+    expect(200, ann.patch(first, Map.of("content", "Picnic?")));
+    for (String path : List.of(first + "/vote", first + "/confirmation")) {
+      assertThat(
+              expect(409, bob.put(path, Map.of("options", List.of(0), "content", "Lunch?"))).code())
+          .isEqualTo("changed");
+      expect(204, bob.put(path, Map.of("options", List.of(0), "content", "Picnic?")));
+    }
+    expect(204, ann.post(first + "/poll/close"));
+
+    expect(200, ann.patch(first, Map.of("content", "Picnic?")));
+    assertThat(expect(409, ann.patch(first, Map.of("content", "Pay cut?"))).code())
+        .isEqualTo("has_responses");
+  }
+
+  @Test
   void shouldRejectInvalidPolls() {
     for (List<?> options :
         List.<List<?>>of(

@@ -3,6 +3,7 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MessageChangeRules;
+import io.kodama.core.store.MessageChangeRules.StoredResponse;
 import io.kodama.core.store.MessageChangeRules.Verdict;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
@@ -140,13 +141,13 @@ public final class ChangeBatch {
     int pinned = pins.getOrDefault(request.roomId(), 0);
     String newContent = request.change().content();
     String content = newContent == null ? null : message.extras().ownText(newContent);
-    int choices = responses.currentChoices(request);
+    StoredResponse response = responses.current(request);
     List<Mention> mentions =
         content == null
             ? List.of()
             : mentionResolver.resolve(request.roomId(), request.userId(), content);
     return switch (MessageChangeRules.evaluate(
-        message, request, mentions, reacted, choices, pinned)) {
+        message, request, mentions, reacted, response, pinned)) {
       case Verdict.Unchanged() -> new Outcome.Done(message);
       case Verdict.Rejected(RejectionReason reason) -> new Outcome.Rejected(reason);
       case Verdict.Conflict() -> new Outcome.Conflict(message);

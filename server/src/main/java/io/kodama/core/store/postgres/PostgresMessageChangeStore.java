@@ -5,6 +5,7 @@ import io.kodama.core.store.MemberReaction;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.Viewer;
 import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;
 import io.kodama.model.Message;
 import io.kodama.model.Reaction;
@@ -86,7 +87,7 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
         .set("room_id", room)
         .set("after_rev", afterRev)
         .set("to_rev", toRev)
-        .all(PostgresMessageChangeStore::readOwnReaction);
+        .all(VoteAndConfirmationReader::readWithOrigin);
   }
 
   @Override
@@ -133,13 +134,13 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
   }
 
   @Override
-  public List<Message> withOwnReactions(UserId reader, List<Message> unmarked) {
+  public List<Message> withOwnReactions(Viewer reader, List<Message> unmarked) {
     List<Message> messages = new VoteAndConfirmationReader(database).markOwn(reader, unmarked);
     List<Message> reacted = filterWithReactions(messages);
     if (reacted.isEmpty()) {
       return messages;
     }
-    Map<MessagePosition, Set<String>> own = reactionsOf(reader, reacted);
+    Map<MessagePosition, Set<String>> own = reactionsOf(reader.userId(), reacted);
     return messages.stream()
         .map(m -> markOwnReactions(m, own.getOrDefault(MessagePosition.of(m), Set.of())))
         .toList();

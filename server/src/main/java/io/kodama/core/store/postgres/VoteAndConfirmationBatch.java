@@ -1,8 +1,11 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.MessageChangeRules.StoredResponse;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
+import io.kodama.core.store.VoteOrigin;
 import io.kodama.model.Message;
 import io.kodama.model.Poll;
 import io.kodama.model.Reaction;
@@ -11,13 +14,16 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The votes and confirmations of a {@link ChangeBatch}. They share its two round trips. Single use.
@@ -34,53 +40,65 @@ final class VoteAndConfirmationBatch {
     }
   }
 
-  private record Update(int choices, long rev) {}
+  private record Update(int choices, long rev, Credential credential) {}
 
-  private final Map<Key, Integer> choices = new HashMap<>();
+  private record Row(Key key, StoredResponse response, boolean hasScope) {}
+
+  private final Map<Key, StoredResponse> stored = new HashMap<>();
+  private final Set<UserId> usersWithScope = new HashSet<>();
 
   /** Ascending by {@code rev}. */
   private final LinkedHashMap<Key, Update> updates = new LinkedHashMap<>();
 
   void add(ChangeRequest request) {
     if (request.change() instanceof Change.Response response) {
-      choices.put(Key.of(request, response), 0);
+      stored.put(Key.of(request, response), StoredResponse.NONE);
     }
   }
 
   boolean isEmpty() {
-    return choices.isEmpty();
+    return stored.isEmpty();
   }
 
   void bindRead(Query statement) {
-    bindKeys(statement, choices.keySet());
+    bindKeys(statement, stored.keySet());
   }
 
   void read(Query.Results results) throws SQLException {
-    results
-        .next(
-            row ->
-                Map.entry(
-                    new Key(
-                        new MessageRowKey(new RoomId(row.getLong(1)), row.getLong(2)),
-                        new UserId(row.getLong(3)),
-                        row.getString(4)),
-                    row.getInt(5)))
-        .forEach(entry -> choices.put(entry.getKey(), entry.getValue()));
+    for (Row row : results.next(VoteAndConfirmationBatch::readRow)) {
+      stored.put(row.key(), row.response());
+      if (row.hasScope()) {
+        usersWithScope.add(row.key().user());
+      }
+    }
   }
 
-  /** Returns the choices that a request replaces. */
-  int currentChoices(ChangeRequest request) {
+  private static Row readRow(ResultSet row) throws SQLException {
+    MessageRowKey position = new MessageRowKey(new RoomId(row.getLong(1)), row.getLong(2));
+    return new Row(
+        new Key(position, new UserId(row.getLong(3)), row.getString(4)),
+        new StoredResponse(row.getInt(5), VoteAndConfirmationReader.readOrigin(row)),
+        row.getBoolean("has_scope"));
+  }
+
+  /** Returns the response that a request replaces. */
+  StoredResponse current(ChangeRequest request) {
     return request.change() instanceof Change.Response response
-        ? choices.getOrDefault(Key.of(request, response), 0)
-        : 0;
+        ? stored.getOrDefault(Key.of(request, response), StoredResponse.NONE)
+        : StoredResponse.NONE;
   }
 
   /** Records a request that has changed its message. */
   void record(ChangeRequest request, Message state) {
     if (request.change() instanceof Change.Response response) {
       Key key = Key.of(request, response);
-      choices.put(key, response.choices());
-      updates.putLast(key, new Update(response.choices(), state.revision().rev()));
+      Credential credential =
+          response instanceof Change.Vote vote && state.extras().hasAnonymousPoll()
+              ? vote.credential()
+              : Credential.NONE;
+      VoteOrigin origin = new VoteOrigin(credential, usersWithScope.contains(key.user()));
+      stored.put(key, new StoredResponse(response.choices(), origin));
+      updates.putLast(key, new Update(response.choices(), state.revision().rev(), credential));
     } else if (state.isDeleted()) {
       updates.keySet().removeIf(key -> key.position().equals(MessageRowKey.of(state)));
     }
@@ -132,6 +150,8 @@ final class VoteAndConfirmationBatch {
     bindKeys(statement, updates.keySet());
     statement.setLongs("response_choices", updates.values(), update -> (long) update.choices());
     statement.setLongs("response_revs", updates.values(), Update::rev);
+    statement.setTexts(
+        "response_credentials", updates.values(), update -> update.credential().encode());
   }
 
   private static void bindKeys(Query statement, Collection<Key> keys) {

@@ -1,11 +1,16 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.Credential;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.Viewer;
+import io.kodama.core.store.VoteOrigin;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
@@ -29,16 +34,20 @@ record VoteAndConfirmationReader(ChatDatabase database) {
                 message ->
                     message.extras().poll() != null
                         && (withAnonymous || !message.extras().poll().anonymous()))
-            .all(PostgresMessageChangeStore::readOwnReaction);
+            .all(
+                withAnonymous
+                    ? VoteAndConfirmationReader::readWithOrigin
+                    : PostgresMessageChangeStore::readOwnReaction);
   }
 
   /**
    * Sets {@code mine} in all polls and confirmations. Queries only messages that have responses.
    */
-  List<Message> markOwn(UserId reader, List<Message> messages) {
+  List<Message> markOwn(Viewer viewer, List<Message> messages) {
     if (messages.stream().noneMatch(message -> message.extras().acceptsResponses())) {
       return messages;
     }
+    UserId reader = viewer.userId();
     List<Message> answered = withResponses(messages);
     Map<MessagePosition, List<OwnReaction>> own =
         answered.isEmpty()
@@ -51,7 +60,12 @@ record VoteAndConfirmationReader(ChatDatabase database) {
                 .groupBy(
                     Rows::position,
                     row ->
-                        new OwnReaction(row.getLong(2), row.getString(3), reader, row.getInt(4)));
+                        new OwnReaction(
+                            row.getLong(2),
+                            row.getString(3),
+                            reader,
+                            row.getInt(4),
+                            readOrigin(row)));
     List<OwnReaction> defaults =
         List.of(
             new OwnReaction(0, OwnReaction.VOTE, reader, false),
@@ -61,11 +75,28 @@ record VoteAndConfirmationReader(ChatDatabase database) {
         .map(
             message ->
                 OwnReaction.markResponses(
-                    message, own.getOrDefault(MessagePosition.of(message), List.of())))
+                    message,
+                    own.getOrDefault(MessagePosition.of(message), List.of()).stream()
+                        .filter(one -> one.isVisibleTo(viewer, message))
+                        .toList()))
         .toList();
   }
 
   private static List<Message> withResponses(List<Message> messages) {
     return messages.stream().filter(message -> message.extras().hasResponses()).toList();
+  }
+
+  static OwnReaction readWithOrigin(ResultSet row) throws SQLException {
+    return new OwnReaction(
+        row.getLong(1),
+        row.getString(2),
+        new UserId(row.getLong(3)),
+        row.getInt(4),
+        readOrigin(row));
+  }
+
+  static VoteOrigin readOrigin(ResultSet row) throws SQLException {
+    return new VoteOrigin(
+        Credential.parse(row.getString("credential")), row.getBoolean("in_scope"));
   }
 }

@@ -3,8 +3,10 @@ package io.kodama.feature.integrations.bots;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
+import io.kodama.core.store.Viewer;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.Rows;
@@ -271,6 +273,11 @@ public record BotStore(ChatDatabase database) {
     /** Returns the rights and the grants, as the API names them. */
     public List<String> rightNames() {
       return names(rights, grants);
+    }
+
+    /** Returns the bot as the recipient of a callback. */
+    public Viewer viewer() {
+      return new Viewer(userId, Credential.NONE, rights.contains(Right.READ));
     }
   }
 

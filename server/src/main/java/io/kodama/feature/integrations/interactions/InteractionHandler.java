@@ -1,6 +1,7 @@
 package io.kodama.feature.integrations.interactions;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.store.Viewer;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.BotStore.Command;
 import io.kodama.feature.integrations.interactions.EphemeralMessageService.Press;
@@ -29,6 +30,14 @@ public interface InteractionHandler {
 
     public Reply(@Nullable String text) {
       this(text, null, null);
+    }
+
+    /** The texts of a confirmation are part of the stored message. */
+    public Reply restrictedTo(Viewer viewer) {
+      return confirmation == null || viewer.mayRead()
+          ? this
+          : new Reply(
+              text, ephemeralId, new ButtonConfirmation("", "", "", "", confirmation.danger()));
     }
   }
 

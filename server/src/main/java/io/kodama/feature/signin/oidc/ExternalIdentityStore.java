@@ -7,6 +7,7 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.core.user.VoteScope;
 import io.kodama.feature.signin.session.SignInMethods;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -127,6 +128,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
                       identity.email() == null ? null : SqlValues.nameKey(identity.email()))
                   .one(row -> new UserId(row.getLong(1)));
           if (pendingUser.isPresent() && insert(connection, pendingUser.get(), identity, now)) {
+            VoteScope.renew(connection, List.of(pendingUser.get()));
             new AuditLogWriter(connection, by, now)
                 .add(Action.IDENTITY_LINKED, pendingUser.get().toString(), identity.provider());
           }

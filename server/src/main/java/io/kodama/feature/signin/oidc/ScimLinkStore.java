@@ -3,6 +3,7 @@ package io.kodama.feature.signin.oidc;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
+import io.kodama.core.user.VoteScope;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
@@ -56,6 +57,7 @@ public record ScimLinkStore(Database database) {
               .update();
           boolean linked = ExternalIdentityStore.insert(connection, user, identity, now);
           if (linked) {
+            VoteScope.renew(connection, List.of(user));
             new AuditLogWriter(connection, new Actor(null, identity.provider(), ""), now)
                 .add(Action.IDENTITY_LINKED, user.toString(), identity.provider());
           }

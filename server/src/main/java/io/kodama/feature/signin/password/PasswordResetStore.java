@@ -10,11 +10,13 @@ import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.core.user.VoteScope;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Password reset codes, identified by their hash. */
@@ -77,6 +79,8 @@ public record PasswordResetStore(ChatDatabase database) {
           if (user.isPresent()) {
             UserId id = user.get().userId();
             UserStore.changePassword(connection, id, passwordHash, Credential.NONE, now);
+            // Also for a link that was emailed, because an administrator can change the address.
+            VoteScope.renew(connection, List.of(id));
             new AuditLogWriter(connection, new Actor(id, null, address), now)
                 .add(Action.PASSWORD_RESET, id.toString());
           }

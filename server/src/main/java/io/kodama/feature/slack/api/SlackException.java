@@ -49,6 +49,7 @@ public final class SlackException extends RuntimeException {
           case UNAUTHENTICATED, TOKEN_EXPIRED -> "invalid_auth";
           case NOT_ALLOWED, BANNED, BLOCKED_WORD -> "restricted_action";
           case NOT_FOUND -> notFound(detail.substring(detail.lastIndexOf(' ') + 1));
+          case HAS_RESPONSES -> "cant_update_message";
           case DELETED -> "message_not_found";
           case INVALID -> "invalid_arguments";
           case TOO_LARGE -> "request_too_large";

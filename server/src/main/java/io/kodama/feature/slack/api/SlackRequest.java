@@ -8,6 +8,7 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Right;
+import io.kodama.core.store.Viewer;
 import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.integrations.bots.BotStore.TokenOwner;
 import io.kodama.model.Ids;
@@ -34,6 +35,10 @@ public record SlackRequest(ApiRequest http, TokenOwner bot, ObjectNode arguments
 
   public Caller.Person caller() {
     return http.requireUser();
+  }
+
+  public Viewer viewer() {
+    return http.viewer();
   }
 
   public Actor actor() {

@@ -34,7 +34,7 @@ public record ChatContext(CoreServices core, ApiContext api, SlackChannels chann
   }
 
   SlackMessageJson json(SlackRequest request) {
-    return new SlackMessageJson(core.stores(), baseUrl(request));
+    return new SlackMessageJson(core.stores(), baseUrl(request), request.viewer());
   }
 
   Membership requireMember(SlackRequest request) {

@@ -41,10 +41,10 @@ public record ChatMethods(ChatContext context) implements SlackMethods {
   private ObjectNode update(SlackRequest request) {
     JsonNode fields = SlackContentParser.messageOf(request);
     Target target = context.requireTarget(request, "ts");
+    // The update keeps omitted fields, so it must not see more than the bot may read.
+    Message current = request.viewer().restrict(target.message());
     ObjectNode updated =
-        context
-            .json(request)
-            .toJson(context.messages().update(target.member(), target.message(), fields));
+        context.json(request).toJson(context.messages().update(target.member(), current, fields));
     return identify(target).put("text", updated.path("text").asText()).set("message", updated);
   }
 

@@ -182,6 +182,7 @@ public record FileMethods(ChatContext context, StagedUploads uploads) implements
 
   private Optional<Attachment> find(SlackRequest request, String id) {
     return SlackIds.parseFile(id)
+        .filter(file -> request.viewer().mayRead() || !store().isCopy(file))
         .flatMap(file -> uploads.files().store().find(file, request.userId()))
         .map(FileStore.DownloadableFile::file);
   }

@@ -41,7 +41,7 @@ public record ReactionMethods(ChatContext context) implements SlackMethods {
     Target target = context.requireTarget(request, "timestamp");
     List<Reaction> present =
         store()
-            .withOwnReactions(request.userId(), List.of(target.message()))
+            .withOwnReactions(request.viewer(), List.of(target.message()))
             .getFirst()
             .revision()
             .reactions();

@@ -5,9 +5,11 @@ import io.kodama.feature.slack.api.ChannelNameStore;
 import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.model.Room;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 record Conversation(
     Room room, boolean joined, @Nullable UserId peer, @Nullable UserId creator, String purpose) {
-  ObjectNode toResponse() {
-    return SlackJson.ok().set("channel", toJson());
+  /** Without the read right, the topic and the purpose only repeat the request. */
+  ObjectNode toResponse(SlackRequest request) {
+    ObjectNode json = toJson();
+    for (String field : List.of("topic", "purpose")) {
+      if (!request.viewer().mayRead() && json.get(field) instanceof ObjectNode text) {
+        text.put("value", request.arguments().path(field).asText(""));
+      }
+    }
+    return SlackJson.ok().set("channel", json);
   }
 
   ObjectNode toJson() {

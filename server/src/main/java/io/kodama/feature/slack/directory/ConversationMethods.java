@@ -35,7 +35,7 @@ record ConversationMethods(SlackChannels channels, ConversationStore store, Room
 
   private ObjectNode info(SlackRequest request) {
     Room room = channels.requireVisible(request, request.requiredText("channel"));
-    return store.require(request.userId(), room.roomId()).toResponse();
+    return store.require(request.userId(), room.roomId()).toResponse(request);
   }
 
   private ObjectNode list(SlackRequest request) {

@@ -40,7 +40,7 @@ record CreationMethods(SlackChannels channels, ConversationStore store, RoomPoli
     channels.access().requireNonGuest(request.userId());
     RoomType type = request.flag("is_private") ? RoomType.GROUP : RoomType.CHANNEL;
     RoomId room = createRoom(request, type, policy.requireFreeName(request, null), List.of());
-    return store.require(request.userId(), room).toResponse();
+    return store.require(request.userId(), room).toResponse(request);
   }
 
   /** Needs the {@code rooms} right only if the conversation does not exist yet. */
@@ -48,7 +48,7 @@ record CreationMethods(SlackChannels channels, ConversationStore store, RoomPoli
     UserId bot = request.userId();
     String channel = request.text("channel");
     if (channel != null) {
-      return alreadyOpen(bot, channels.requireMember(request, channel).room().roomId());
+      return alreadyOpen(request, channels.requireMember(request, channel).room().roomId());
     }
     List<UserProfile> users = policy.requireUsers(request, MAX_USERS);
     List<UserId> others =
@@ -62,7 +62,7 @@ record CreationMethods(SlackChannels channels, ConversationStore store, RoomPoli
             ? channels.rooms().findDirect(bot, others.getFirst()).map(Room::roomId)
             : store.findUnnamedGroup(bot, others);
     if (existing.isPresent()) {
-      return alreadyOpen(bot, existing.get());
+      return alreadyOpen(request, existing.get());
     }
     if (request.flag("prevent_creation")) {
       throw RoomAccess.notFound();
@@ -70,17 +70,21 @@ record CreationMethods(SlackChannels channels, ConversationStore store, RoomPoli
     if (direct) {
       return store
           .require(bot, channels.openDirect(request, others.getFirst()).room().roomId())
-          .toResponse();
+          .toResponse(request);
     }
     request.requireGrant(BotGrant.ROOMS);
     channels.access().requireNonGuest(bot);
     RoomId room = createRoom(request, RoomType.GROUP, null, others);
     users.forEach(user -> policy.offerOwnership(request, room, user));
-    return store.require(bot, room).toResponse();
+    return store.require(bot, room).toResponse(request);
   }
 
-  private ObjectNode alreadyOpen(UserId bot, RoomId room) {
-    return store.require(bot, room).toResponse().put("no_op", true).put("already_open", true);
+  private ObjectNode alreadyOpen(SlackRequest request, RoomId room) {
+    return store
+        .require(request.userId(), room)
+        .toResponse(request)
+        .put("no_op", true)
+        .put("already_open", true);
   }
 
   private RoomId createRoom(

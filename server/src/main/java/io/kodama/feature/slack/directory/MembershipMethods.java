@@ -45,10 +45,10 @@ record MembershipMethods(
     Conversation before = requireChannel(request);
     RoomPolicy.requireActive(before.room());
     if (before.joined()) {
-      return before.toResponse().put("warning", "already_in_channel");
+      return before.toResponse(request).put("warning", "already_in_channel");
     }
     memberships.join(before.room().roomId(), request.userId());
-    return store.require(request.userId(), before.room().roomId()).toResponse();
+    return store.require(request.userId(), before.room().roomId()).toResponse(request);
   }
 
   private ObjectNode leave(SlackRequest request) {
@@ -98,6 +98,6 @@ record MembershipMethods(
           "These users are banned from the room and were not added: "
               + String.join(", ", rejected));
     }
-    return store.require(bot, room).toResponse();
+    return store.require(bot, room).toResponse(request);
   }
 }

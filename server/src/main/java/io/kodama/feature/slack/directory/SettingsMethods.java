@@ -38,13 +38,13 @@ record SettingsMethods(ConversationStore store, RoomPolicy policy, RoomAdminServ
   private ObjectNode rename(SlackRequest request) {
     Room room = policy.requireEditable(request);
     admin.rename(room.roomId(), policy.requireFreeName(request, room.name()), request.userId());
-    return store.require(request.userId(), room.roomId()).toResponse();
+    return store.require(request.userId(), room.roomId()).toResponse(request);
   }
 
   private ObjectNode setTopic(SlackRequest request) {
     RoomId room = policy.requireEditable(request).roomId();
     admin.setTopic(room, description(request, "topic"));
-    return store.require(request.userId(), room).toResponse();
+    return store.require(request.userId(), room).toResponse(request);
   }
 
   /** Kodama shows only a topic, so the purpose serves as the topic until another one is set. */
@@ -57,7 +57,7 @@ record SettingsMethods(ConversationStore store, RoomPolicy policy, RoomAdminServ
       admin.setTopic(id, purpose);
     }
     store.setPurpose(id, purpose);
-    return store.require(request.userId(), id).toResponse();
+    return store.require(request.userId(), id).toResponse(request);
   }
 
   private static String description(SlackRequest request, String name) {

@@ -2,6 +2,8 @@ package io.kodama.feature.slack.events;
 
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.store.Credential;
+import io.kodama.core.store.Viewer;
 import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.slack.api.SlackMethods;
@@ -63,9 +65,11 @@ public final class SlackEvents {
   private SlackEventJson formatFor(UserId bot) {
     HttpConfig http = core.config().http();
     String baseUrl = baseUrls.getOrDefault(bot, http.publicUrl().orElse(http.basePath()));
+    // The queue holds message events only for bots with the read right.
+    Viewer viewer = new Viewer(bot, Credential.NONE, true);
     return new SlackEventJson(
         core.stores().messages(),
-        new SlackMessageJson(core.stores(), baseUrl),
+        new SlackMessageJson(core.stores(), baseUrl, viewer),
         new SlackUsers(core));
   }
 

@@ -94,7 +94,8 @@ public final class SlackInteractionHandler implements InteractionHandler {
   @Override
   public Reply pressButton(Interaction interaction, Bot bot, Message message, Button button) {
     ResponseTarget target = ResponseTarget.of(interaction, message.seq(), null);
-    ObjectNode json = new SlackMessageJson(core.stores(), interaction.baseUrl()).toJson(message);
+    ObjectNode json =
+        new SlackMessageJson(core.stores(), interaction.baseUrl(), bot.viewer()).toJson(message);
     ButtonAction action =
         SlackButton.findPressed(json, button.id())
             .map(ButtonAction::of)

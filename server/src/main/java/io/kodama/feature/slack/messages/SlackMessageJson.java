@@ -6,6 +6,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Profile;
+import io.kodama.core.store.Viewer;
 import io.kodama.feature.attachments.StagedFileStore;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
@@ -28,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes Slack's message object, without {@code channel}. Thread-safe and blocking. The caller must
- * check access.
+ * check that the bot is a member of the room.
  *
  * @param baseUrl the server's public URL, for the URLs of files
  */
-public record SlackMessageJson(CoreStores stores, String baseUrl) {
+public record SlackMessageJson(CoreStores stores, String baseUrl, Viewer bot) {
 
   /** What a message's JSON needs besides the message. */
   private record Related(
@@ -53,7 +54,8 @@ public record SlackMessageJson(CoreStores stores, String baseUrl) {
     return toJson(messages, SlackContentJson::unparsed);
   }
 
-  private List<ObjectNode> toJson(List<Message> messages, Function<Message, ObjectNode> content) {
+  private List<ObjectNode> toJson(List<Message> stored, Function<Message, ObjectNode> content) {
+    List<Message> messages = stored.stream().map(bot::restrict).toList();
     Map<UserId, Profile> authors =
         stores.profiles().findProfiles(messages.stream().map(Message::userId).distinct().toList());
     var files =

@@ -110,7 +110,8 @@ public record StreamMethods(
     SlackContent content = convert(bot, fields);
     Message finished =
         streams.finish(bot, message, content.markdown(), content.buttons(), content.source());
-    SlackMessageJson json = new SlackMessageJson(core.stores(), api.urls().baseUrl(request.http()));
+    SlackMessageJson json =
+        new SlackMessageJson(core.stores(), api.urls().baseUrl(request.http()), request.viewer());
     return response(bot, finished).set("message", json.toJson(finished));
   }
 

@@ -4,13 +4,16 @@ import static io.kodama.core.store.postgres.StoreFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
+import io.kodama.core.store.Viewer;
 import io.kodama.feature.attachments.FileStore;
 import io.kodama.model.Attachment;
+import io.kodama.model.Button;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
@@ -152,7 +155,12 @@ public abstract class MessageExtrasContractTest {
       stores().changes().apply(batch);
 
       MessageExtras extras =
-          stores().changes().withOwnReactions(bob, List.of(read(1))).getFirst().extras();
+          stores()
+              .changes()
+              .withOwnReactions(
+                  new Viewer(bob, Credential.ofSession(bob, 1), true), List.of(read(1)))
+              .getFirst()
+              .extras();
       assertThat(extras.confirmations())
           .isEqualTo(
               new Confirmations(
@@ -171,6 +179,61 @@ public abstract class MessageExtrasContractTest {
                     voters.contains(bob)));
       }
     }
+  }
+
+  @Test
+  void shouldRejectNewTextWhileAMessageHasResponses() {
+    sendPoll(false);
+    List<Change> rewrites =
+        List.of(
+            new Change.Edit("Pay cut?", null),
+            new Change.BotUpdate("Pay cut?", List.of()),
+            new Change.BotUpdate(null, List.of(new Button("b", "Pay cut", null))),
+            new Change.BotUpdate(null, List.of(), "{}"));
+    for (Change response : List.of(new Change.Vote(Set.of(0)), new Change.Confirm(true))) {
+      for (Change rewrite : rewrites) {
+        assertThat(
+                stores()
+                    .changes()
+                    .apply(List.of(request(1, bob, response), request(1, ann, rewrite))))
+            .endsWith(new Outcome.Rejected(RejectionReason.HAS_RESPONSES));
+      }
+      apply(1, bob, new Change.Vote(Set.of()));
+      apply(1, bob, new Change.Confirm(false));
+    }
+
+    assertThat(apply(1, ann, rewrites.getFirst())).isInstanceOf(Outcome.Done.class);
+  }
+
+  @Test
+  void shouldRejectResponsesThatAnEditHasOvertaken() {
+    sendPoll(false);
+    Outcome rejected = new Outcome.Rejected(RejectionReason.TEXT_CHANGED);
+    List<ChangeRequest> batch =
+        List.of(
+            request(1, ann, new Change.Edit("Pay cut?", null)),
+            request(1, bob, new Change.Vote(Set.of(0), "Lunch?", Credential.NONE)),
+            request(1, bob, new Change.Confirm(true, "Lunch?")));
+
+    assertThat(stores().changes().apply(batch)).endsWith(rejected, rejected);
+    assertThat(rows("message_responses")).isZero();
+  }
+
+  @Test
+  void shouldLetOnlySessionsReplaceAnAnonymousVoteOfTheSameBatch() {
+    sendPoll(true);
+    Credential key = Credential.ofApiKey(7).withOwner(new Credential.Holder(bob, 0, 0));
+    List<ChangeRequest> batch =
+        List.of(
+            request(1, bob, new Change.Vote(Set.of(0), null, Credential.ofSession(bob, 1))),
+            request(1, bob, new Change.Vote(Set.of(1), null, Credential.ofSession(bob, 2))),
+            request(1, bob, new Change.Vote(Set.of(0), null, key)));
+
+    assertThat(stores().changes().apply(batch))
+        .endsWith(new Outcome.Rejected(RejectionReason.ALREADY_VOTED));
+    assertThat(read(1).extras().poll().options())
+        .extracting(Poll.Option::count)
+        .containsExactly(0L, 1L);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
 import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
@@ -18,6 +19,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.core.store.TierMigration;
 import io.kodama.core.store.TierMigration.Direction;
+import io.kodama.core.store.Viewer;
 import io.kodama.feature.attachments.FileStore.NewFile;
 import io.kodama.feature.compliance.DataExportStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
@@ -354,7 +356,11 @@ public class RemoteDifferenceIT {
             "history", store -> store.messages.readRange(room, 1, READ_LIMIT, READ_LIMIT));
     UserId user = pick(users);
     String reaction = pick(REACTIONS);
-    assertSameResult("own", store -> store.changes.withOwnReactions(user, all));
+    assertSameResult(
+        "own",
+        store ->
+            store.changes.withOwnReactions(
+                new Viewer(user, Credential.ofSession(user, 1), true), all));
     assertSameResult("reactions", store -> Set.copyOf(store.changes.listReactions(room, all)));
     String cursor =
         assertSameResult(
