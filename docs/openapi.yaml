@@ -1301,7 +1301,7 @@ paths:
       x-permission: user_write
       tags: [accounts]
       summary: Unlink an external identity
-      description: Returns 409 if the identity is the caller's only sign-in method.
+      description: Revokes what the identity's groups granted. Returns 409 if the identity is the caller's only sign-in method.
       responses:
         "204": {description: The identity is unlinked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -2037,6 +2037,7 @@ paths:
       summary: Accept an invitation
       description: |
         Adds an existing user to the invitation's rooms. A use is counted only if there is a room to join, and at most once per user.
+        Existing memberships are unchanged.
       responses:
         "204": {description: The caller is a member of the invitation's rooms.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -2291,7 +2292,7 @@ paths:
       summary: Join a channel
       description: |
         Earlier messages do not count as unread. The same applies to members who are added by someone else. Joining again has no effect.
-        The request body is ignored.
+        A user who is in a channel only through a group becomes a direct member, unless the user is a guest. The request body is ignored.
       responses:
         "204": {description: The caller is a member.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -2312,9 +2313,9 @@ paths:
       tags: [rooms]
       summary: Leave a group or channel
       description: |
-        If the owner leaves, ownership passes to another member, but never to a bot. When all human members have left, the room remains
-        without an owner until a server administrator transfers or deletes it. A user who rejoins keeps their previous read marker. The
-        request body is ignored.
+        If the owner leaves, ownership passes to another member, but never to a guest, a bot or a deactivated user. If only those are
+        left, the room remains without an owner until a server administrator transfers or deletes it. A user who rejoins keeps their
+        previous read marker. The request body is ignored.
       responses:
         "204": {description: The caller is no longer a member.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -2435,7 +2436,7 @@ paths:
       description: |
         The owner and room admins can add members. Only the owner can promote or demote room admins. Setting the role `owner` transfers
         ownership to an existing member, and the previous owner becomes a room admin. Setting a member's current role has no effect and
-        returns 204.
+        returns 204. A role change never changes the member's `sources`.
       requestBody:
         required: true
         content:
@@ -2466,6 +2467,46 @@ paths:
         not a member.
       responses:
         "204": {description: The user is no longer a member.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/direct-members/{user_id}:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/UserId"
+    put:
+      operationId: addDirectMembership
+      x-permission: user_write
+      tags: [members]
+      summary: Make a membership direct
+      description: |
+        Adds the source `direct`, so that the member stays in the room after leaving their groups. The owner and room admins can do this
+        for any member except themselves. Guests receive 403. Returns 404 if the user is not a member. The request body is ignored.
+      responses:
+        "204": {description: The membership is direct.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: removeDirectMembership
+      x-permission: user_write
+      tags: [members]
+      summary: Make a membership depend on groups
+      description: |
+        Removes the source `direct`, so that the membership ends with its other sources. Returns 422 if it has no other source.
+        Permissions are the same as for removing the member, except that guests receive 403.
+      responses:
+        "204": {description: The membership is not direct.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -5792,8 +5833,8 @@ paths:
       tags: [administration]
       summary: Transfer, archive or unarchive a room
       description: |
-        `owner_id` transfers ownership, and the previous owner becomes a room admin. The new owner must be a member unless the room is
-        empty (otherwise 422), and must not be deactivated (404) or a bot (403).
+        `owner_id` transfers ownership, and the previous owner becomes a room admin. The new owner must be a member unless the room has
+        no active owner and no active members other than guests and bots (otherwise 422), and must not be deactivated (404) or a bot (403).
         `archived` works as in `PATCH /rooms/{room_id}`. Omitted
         fields are unchanged.
 
@@ -5849,8 +5890,8 @@ paths:
       tags: [administration]
       summary: List candidates for room ownership
       description: |
-        Returns the room's active human members except its owner: room admins first, then the longest-standing. If the room is empty,
-        any user is a candidate. The query matches any part of a name, following the rules of `GET /users`.
+        Returns the room's active human members except its owner: room admins first, then the longest-standing. If the room has no
+        active owner and only guests and bots are left, any user is a candidate. The query matches any part of a name, following the rules of `GET /users`.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - $ref: "#/components/parameters/Query"
@@ -6104,7 +6145,7 @@ paths:
       summary: Unlink a user's external identity
       description: |
         Existing sessions stay valid. To revoke them, use `DELETE /admin/users/{user_id}/sign-ins`. Returns 409 if the identity is the
-        user's only sign-in method.
+        user's only sign-in method. The server revokes what the identity's groups granted.
       security: [{access_token: []}, {api_key: []}]
       responses:
         "204": {description: The identity is unlinked.}
@@ -6917,7 +6958,8 @@ paths:
 
         Within 5 seconds, the server adds the group's members to its rooms, except where they are banned. A member who then leaves a room is
         not added again. When the membership, the group or its link to the room ends, the server removes the user from the room, unless they
-        also joined it, were added manually, own it or are in it through another group.
+        also joined it, were added manually or are in it through another group. This applies to every role. If the owner is removed,
+        ownership passes on as when the owner leaves.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -8784,6 +8826,22 @@ components:
         joined_at: {$ref: "#/components/schemas/Timestamp"}
         read_seq: {$ref: "#/components/schemas/Seq"}
         guest: {const: true, description: True for a guest. Otherwise absent.}
+        sources:
+          type: array
+          maxItems: 20
+          description: Why the user is a member. The membership ends with its last source. Absent if the caller is a guest or a bot.
+          items: {$ref: "#/components/schemas/MembershipSource"}
+    MembershipSource:
+      type: object
+      required: [type]
+      properties:
+        type:
+          enum: [direct, group, sso]
+          description: |
+            `direct`: the user joined or was added. `group`: the room is linked to one of the user's groups. `sso`: the settings of an
+            identity provider map one of the user's groups to the room.
+        group_id: {$ref: "#/components/schemas/Id", description: The user group. Present for the type `group`.}
+        handle: {type: string, description: The group's handle. Present for the type `group`.}
     MemberPage:
       type: object
       required: [members]

@@ -145,6 +145,11 @@ export class Membership {
     await this.refresh(roomId);
   }
 
+  async setDirect(roomId: string, userId: string, direct: boolean): Promise<void> {
+    await this.#api.setDirectMembership(roomId, userId, direct);
+    await this.load(roomId);
+  }
+
   async remove(roomId: string, userId: string): Promise<void> {
     await this.#api.removeMember(roomId, userId);
     await this.refresh(roomId);

@@ -131,8 +131,14 @@ function withProfiles(
     if (known.length > 0) {
       const byId = new Map(list.byId);
       for (const user of known) {
-        const { role, readSeq, joinedAt } = list.byId.get(user.userId) as Member;
-        byId.set(user.userId, { ...user, role, readSeq, ...(joinedAt && { joinedAt }) });
+        const { role, readSeq, joinedAt, sources } = list.byId.get(user.userId) as Member;
+        byId.set(user.userId, {
+          ...user,
+          role,
+          readSeq,
+          ...(joinedAt && { joinedAt }),
+          ...(sources && { sources }),
+        });
       }
       nextMembers.set(roomId, { ...list, byId });
     }

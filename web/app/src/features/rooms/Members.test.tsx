@@ -9,9 +9,13 @@ import { useLanguage } from "../../i18n/i18n";
 import { UserPicker } from "../users/UserPicker";
 import { Members } from "./Members";
 
-const BEN = member("ben");
+const BEN = member("ben", {
+  sources: [{ type: "group", groupId: "8", handle: "sales" }, { type: "sso" }],
+});
 const GONE = member("gone", { deactivated: true });
 const BUILDS = member("builds", { bot: true });
+
+const setDirect = vi.fn();
 
 function show(children: React.ReactNode) {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
@@ -21,7 +25,7 @@ function show(children: React.ReactNode) {
     users: byId,
   });
   const users = { find: async () => [BUILDS, BEN, GONE] };
-  const chat = { store, users } as unknown as Chat;
+  const chat = { store, users, members: { setDirect } } as unknown as Chat;
   render(<ChatProvider value={chat}>{children}</ChatProvider>);
 }
 
@@ -75,4 +79,20 @@ test("chosen users with the same name are shown with their usernames", async () 
   await screen.findByText("@ben");
   expect(screen.getByText("ben (@ben)")).toBeVisible();
   expect(screen.getByText("ben (@ben2)")).toBeVisible();
+});
+
+test("a room admin sees the sources of a membership and makes it direct", async () => {
+  show(
+    <Members
+      room={room({ role: "admin" })}
+      onInvite={vi.fn()}
+      onRemove={vi.fn()}
+      onBan={vi.fn()}
+      onTransferOwnership={vi.fn()}
+    />,
+  );
+  expect(screen.getByText("Via @sales · Via single sign-on")).toBeVisible();
+  await userEvent.click(screen.getByRole("button", { name: "Actions for ben" }));
+  await userEvent.click(screen.getByRole("menuitem", { name: "Make a direct member" }));
+  expect(setDirect).toHaveBeenCalledWith("r1", BEN.userId, true);
 });

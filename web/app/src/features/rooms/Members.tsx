@@ -6,7 +6,9 @@ import {
   MessageCircle,
   ShieldCheck,
   ShieldMinus,
+  UserCheck,
   UserMinus,
+  Users,
 } from "lucide-react";
 import { useMemo, useState } from "react";
 import { navigate } from "../../browser/router";
@@ -67,6 +69,9 @@ export function Members({
         member={member}
         onRole={(role) =>
           void changing.run(() => chat.members.setRole(room.roomId, member.userId, role))
+        }
+        onDirect={(direct) =>
+          void changing.run(() => chat.members.setDirect(room.roomId, member.userId, direct))
         }
         onMessage={() =>
           void changing.run(async () => {
@@ -132,6 +137,7 @@ function MemberItem({
   room,
   member,
   onRole,
+  onDirect,
   onMessage,
   onRemove,
   onBan,
@@ -140,6 +146,7 @@ function MemberItem({
   readonly room: Room;
   readonly member: Member;
   readonly onRole: (role: Exclude<Role, "owner">) => void;
+  readonly onDirect: (direct: boolean) => void;
   readonly onMessage: () => void;
   readonly onRemove: () => void;
   readonly onBan: () => void;
@@ -158,6 +165,10 @@ function MemberItem({
     !isSelf &&
     member.role !== "owner" &&
     (room.role === "owner" || (room.role === "admin" && member.role === "member"));
+  const { sources = [] } = member;
+  const isDirect = sources.some(({ type }) => type === "direct");
+  const hasGroup = sources.some(({ type }) => type !== "direct");
+  const mayChangeSource = hasGroup && (isDirect ? mayRemove : !isSelf && room.role !== "member");
   // Most bots do not read direct messages. One that does can be found by name.
   const mayMessage = !isSelf && !member.bot && !member.deactivated && room.roomType !== "direct";
   return (
@@ -179,11 +190,18 @@ function MemberItem({
         <p translate="no" className="truncate text-xs text-ink-faint">
           {`@${member.username}`}
         </p>
+        {hasGroup && (
+          <p className="text-xs wrap-anywhere text-ink-faint">
+            {sources
+              .map(({ type, handle = "" }) => t(`members.source.${type}`, { handle }))
+              .join(" · ")}
+          </p>
+        )}
       </div>
       {member.role !== "member" && (
         <span className="shrink-0 text-fine text-ink-faint">{t(`role.${member.role}`)}</span>
       )}
-      {(mayMessage || mayChangeRole || mayRemove) && (
+      {(mayMessage || mayChangeRole || mayChangeSource || mayRemove) && (
         <Menu
           trigger={
             <IconButton label={t("members.actions", { name })}>
@@ -211,10 +229,18 @@ function MemberItem({
               {t("members.handOver")}
             </MenuItem>
           )}
+          {mayChangeSource && (
+            <MenuItem
+              icon={isDirect ? <Users size={16} /> : <UserCheck size={16} />}
+              onSelect={() => onDirect(!isDirect)}
+            >
+              {t(isDirect ? "members.removeDirect" : "members.addDirect")}
+            </MenuItem>
+          )}
           {mayMessage && <BlockMenuItem userId={member.userId} />}
           {mayRemove && (
             <>
-              {(mayMessage || mayChangeRole) && <MenuSeparator />}
+              {(mayMessage || mayChangeRole || mayChangeSource) && <MenuSeparator />}
               <MenuItem danger icon={<UserMinus size={16} />} onSelect={onRemove}>
                 {t("members.remove")}
               </MenuItem>

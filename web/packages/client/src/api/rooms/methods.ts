@@ -99,6 +99,17 @@ export abstract class RoomMethods extends ApiBase {
     return this.http.put(memberPath(roomId, userId), { role }, options);
   }
 
+  /** Sets whether a member stays in the room after leaving their groups. */
+  setDirectMembership(
+    roomId: string,
+    userId: string,
+    direct: boolean,
+    options?: CallOptions,
+  ): Promise<void> {
+    const path = `${roomPath(roomId)}/direct-members/${encodeURIComponent(userId)}`;
+    return direct ? this.http.put(path, undefined, options) : this.http.delete(path, options);
+  }
+
   removeMember(roomId: string, userId: string, options?: CallOptions): Promise<void> {
     return this.http.delete(memberPath(roomId, userId), options);
   }

@@ -74,6 +74,15 @@ export interface Member extends User {
   readonly role: Role;
   readonly joinedAt?: string;
   readonly readSeq: number;
+  /** The membership ends with its last source. Absent if the caller is a guest or a bot. */
+  readonly sources?: readonly MembershipSource[];
+}
+
+/** One reason why a user is a member. Only the type `group` has `groupId` and `handle`. */
+export interface MembershipSource {
+  readonly type: "direct" | "group" | "sso";
+  readonly groupId?: string;
+  readonly handle?: string;
 }
 
 /** Newest activity first; `nextCursor` is absent on the last page. */

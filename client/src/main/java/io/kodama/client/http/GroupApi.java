@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads user groups. Guests can call only {@link #mine}. Threading and exceptions are as in {@link
- * KodamaApi}.
+ * User groups and the room memberships that they give. Guests cannot list groups. Threading and
+ * exceptions are as in {@link KodamaApi}.
  */
 public final class GroupApi {
 
@@ -32,5 +32,20 @@ public final class GroupApi {
   /** Returns the caller's groups, for example to highlight their mentions. Empty for a guest. */
   public List<Group> mine() {
     return transport.call("GET", "/users/me/groups", null, GroupPage.class).groups();
+  }
+
+  /** Lists why each member is in a room. {@code cursor} comes from the previous page. */
+  public MembershipSourcePage membershipSources(String roomId, @Nullable String cursor) {
+    QueryBuilder path =
+        new QueryBuilder("/rooms/" + QueryBuilder.encode(roomId) + "/members")
+            .with("cursor", cursor);
+    return transport.call("GET", path, null, MembershipSourcePage.class);
+  }
+
+  /** Sets whether a room member stays in the room after leaving their groups. */
+  public void setDirectMembership(String roomId, String userId, boolean direct) {
+    String path =
+        "/rooms/" + QueryBuilder.encode(roomId) + "/direct-members/" + QueryBuilder.encode(userId);
+    transport.call(direct ? "PUT" : "DELETE", path, null);
   }
 }

@@ -45,6 +45,7 @@ class HttpWireExamplesIT {
           "guest",
           "guest_expires_in",
           "has_guests",
+          "sources",
           "slow_mode_s",
           "blocked_words",
           "link_previews",

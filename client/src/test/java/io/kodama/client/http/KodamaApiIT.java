@@ -197,6 +197,26 @@ class KodamaApiIT {
     assertLastRequest("DELETE /api/v1/rooms/r/members/2", "");
   }
 
+  @Test
+  void shouldManageMembershipSources() {
+    server.respondWith(
+        StubResponse.json(
+            200,
+            """
+            {"members": [{"user_id": "1", "username": "alice", "role": "admin",
+              "sources": [{"type": "group", "group_id": "8", "handle": "design"}]}]}
+            """));
+    assertThat(api.groups().membershipSources("r", "c").members().getFirst().sources())
+        .containsExactly(new MembershipSourcePage.Source("group", "8", "design"));
+    assertLastRequest("GET /api/v1/rooms/r/members?cursor=c", "");
+
+    server.respondWith(new StubResponse(204, "", "", ""));
+    api.groups().setDirectMembership("r", "1", true);
+    assertLastRequest("PUT /api/v1/rooms/r/direct-members/1", "");
+    api.groups().setDirectMembership("r", "1", false);
+    assertLastRequest("DELETE /api/v1/rooms/r/direct-members/1", "");
+  }
+
   // --- messages
 
   @Test

@@ -2,20 +2,26 @@ package io.kodama.core.room;
 
 import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.core.store.RoomStore.RemoveMemberResult;
+import io.kodama.core.store.RoomStore.SetDirectResult;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Changes one user's membership in one room, in a transaction that holds the room's row lock. */
+/**
+ * Changes one user's membership in one room, in a transaction that holds the room's row lock.
+ *
+ * <p>A membership has a role and, independently, one or more sources. It is <em>direct</em> if the
+ * user joined or was added. Otherwise it ends when the view {@code room_group_sources} has no row
+ * for it. Only {@link #setDirect} changes whether an existing membership is direct.
+ */
 public final class MembershipChange {
 
   private static final Sql REFERENCE_USER = Sql.of("reference_user");
@@ -28,7 +34,8 @@ public final class MembershipChange {
   private static final Sql ADJUST_MEMBER_COUNT = Sql.of("adjust_member_count");
   private static final Sql PROMOTE_SUCCESSOR = Sql.of("promote_successor");
   private static final Sql IS_BANNED = Sql.of("is_banned");
-  private static final Sql DETACH_FROM_GROUPS = Sql.of("detach_from_groups");
+  private static final Sql SET_VIA_GROUP = Sql.of("set_via_group");
+  private static final Sql HAS_GROUP_SOURCE = Sql.of("has_group_source");
 
   private final Connection connection;
   private final RoomId room;
@@ -44,24 +51,30 @@ public final class MembershipChange {
     roomExists = LOCK_ROOM.on(connection).set("room_id", room).exists();
   }
 
-  private record MembershipRow(Role role, boolean left) {}
+  private record MembershipRow(Role role, boolean viaGroup) {}
 
-  /** Adds the user as a member, unless banned. An existing member keeps the current role. */
+  /** Adds the user as a direct member, unless banned. An existing membership is unchanged. */
   public PutMemberResult join(UserId by, Instant now) throws SQLException {
-    Optional<MembershipRow> membership = findMembership();
-    return membership.isPresent() && !membership.get().left()
-        ? changeRole(membership.get().role(), membership.get().role())
-        : add(Role.MEMBER, by, now);
+    return findMembership().isPresent()
+        ? PutMemberResult.UNCHANGED
+        : add(new MembershipRow(Role.MEMBER, false), by, now);
+  }
+
+  /** Like {@link #join}, for a group source that the caller stores in the same transaction. */
+  public PutMemberResult joinViaGroup(Instant now) throws SQLException {
+    return findMembership().isPresent()
+        ? PutMemberResult.UNCHANGED
+        : add(new MembershipRow(Role.MEMBER, true), user, now);
   }
 
   PutMemberResult put(Role role, UserId by, Instant now) throws SQLException {
-    Optional<MembershipRow> membership = findMembership();
-    return membership.isPresent() && !membership.get().left()
-        ? changeRole(membership.get().role(), role)
-        : add(role, by, now);
+    return findMembership().isPresent()
+        ? changeRole(role)
+        : add(new MembershipRow(role, false), by, now);
   }
 
-  private PutMemberResult add(Role role, UserId by, Instant now) throws SQLException {
+  private PutMemberResult add(MembershipRow membership, UserId by, Instant now)
+      throws SQLException {
     if (!roomExists || !userExists()) {
       return PutMemberResult.UNKNOWN_USER;
     }
@@ -76,7 +89,8 @@ public final class MembershipChange {
         .on(connection)
         .set("room_id", room)
         .set("user_id", user)
-        .set("role", role)
+        .set("role", membership.role())
+        .set("via_group", membership.viaGroup())
         .set("now", now)
         .update();
     adjustMemberCount(1);
@@ -86,30 +100,61 @@ public final class MembershipChange {
 
   public RemoveMemberResult remove(UserId by, Instant now) throws SQLException {
     Optional<MembershipRow> membership = findMembership();
-    if (membership.isEmpty() || membership.get().left()) {
+    if (membership.isEmpty()) {
       return new RemoveMemberResult.NotMember();
     }
     REMOVE_MEMBER.on(connection).set("now", now).set("room_id", room).set("user_id", user).update();
     adjustMemberCount(-1);
     new RoomEventLog(connection, room).recordLeave(user, by, now);
     return new RemoveMemberResult.Left(
-        membership.get().role() == Role.OWNER ? passOwnership() : Optional.empty());
+        membership.get().role() == Role.OWNER ? passOwnership(connection, room) : Optional.empty());
   }
 
-  /** See {@link PostgresRoomStore#detachFromGroups}. */
-  boolean detachFromGroups() throws SQLException {
-    return DETACH_FROM_GROUPS.on(connection).set("room_id", room).set("user_id", user).updateAny();
+  /** Removes a member who has no source left. Returns empty if nothing changed. */
+  public Optional<RemoveMemberResult> removeIfWithoutSource(Instant now) throws SQLException {
+    return findMembership().filter(MembershipRow::viaGroup).isPresent() && !hasGroupSource()
+        ? Optional.of(remove(user, now))
+        : Optional.empty();
   }
 
-  private Optional<UserId> passOwnership() throws SQLException {
+  SetDirectResult setDirect(boolean direct) throws SQLException {
+    Optional<MembershipRow> membership = findMembership();
+    if (membership.isEmpty()) {
+      return SetDirectResult.NOT_MEMBER;
+    }
+    if (membership.get().viaGroup() != direct) {
+      return SetDirectResult.UNCHANGED;
+    }
+    if (!direct && !hasGroupSource()) {
+      return SetDirectResult.ONLY_SOURCE;
+    }
+    SET_VIA_GROUP
+        .on(connection)
+        .set("via_group", !direct)
+        .set("room_id", room)
+        .set("user_id", user)
+        .update();
+    return SetDirectResult.CHANGED;
+  }
+
+  private boolean hasGroupSource() throws SQLException {
+    return HAS_GROUP_SOURCE.on(connection).set("room_id", room).set("user_id", user).exists();
+  }
+
+  /** Promotes and returns the successor, if any, of a removed owner. The room must be locked. */
+  public static Optional<UserId> passOwnership(Connection connection, RoomId room)
+      throws SQLException {
     return PROMOTE_SUCCESSOR
         .on(connection)
         .set("room_id", room)
         .one(row -> new UserId(row.getLong(1)));
   }
 
-  private PutMemberResult changeRole(Role current, Role role) throws SQLException {
-    detachFromGroups();
+  PutMemberResult changeRole(Role role) throws SQLException {
+    Role current = findMembership().map(MembershipRow::role).orElse(null);
+    if (current == null) {
+      return PutMemberResult.UNKNOWN_USER;
+    }
     if (current == role) {
       return PutMemberResult.UNCHANGED;
     }
@@ -125,10 +170,7 @@ public final class MembershipChange {
         .on(connection)
         .set("room_id", room)
         .set("user_id", user)
-        .one(
-            row ->
-                new MembershipRow(
-                    Rows.role(row.getString(1)), SqlValues.instantOrNull(row, 2) != null));
+        .one(row -> new MembershipRow(Rows.role(row.getString(1)), row.getBoolean(2)));
   }
 
   private boolean userExists() throws SQLException {

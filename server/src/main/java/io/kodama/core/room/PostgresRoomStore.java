@@ -265,10 +265,17 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public void detachFromGroups(RoomId room, UserId user) {
-    database.transact(
-        "keep member of room " + room,
-        connection -> new MembershipChange(connection, room, user).detachFromGroups());
+  public PutMemberResult changeRole(RoomId room, UserId user, Role role) {
+    return database.transact(
+        "change a role in room " + room,
+        connection -> new MembershipChange(connection, room, user).changeRole(role));
+  }
+
+  @Override
+  public SetDirectResult setDirect(RoomId room, UserId user, boolean direct) {
+    return database.transact(
+        "change a membership source in room " + room,
+        connection -> new MembershipChange(connection, room, user).setDirect(direct));
   }
 
   @Override

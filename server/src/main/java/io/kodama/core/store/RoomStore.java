@@ -160,13 +160,16 @@ public interface RoomStore {
     return putMember(room, user, role, user, now);
   }
 
-  /** Marks a member as added by hand, so that leaving a user group no longer removes them. */
-  void detachFromGroups(RoomId room, UserId user);
+  /** Like {@link #putMember}, but returns {@code UNKNOWN_USER} instead of adding a member. */
+  PutMemberResult changeRole(RoomId room, UserId user, Role role);
+
+  /** Sets whether a membership is direct, which means that it outlasts the member's groups. */
+  SetDirectResult setDirect(RoomId room, UserId user, boolean direct);
 
   /**
    * Removes a member and records the time and a room event. If the owner leaves, the
-   * longest-standing admin, or otherwise member, becomes the owner. An empty group or channel
-   * remains without an owner until an administrator deletes it.
+   * longest-standing admin, or otherwise member, becomes the owner. Guests, bots and deactivated
+   * users never inherit a room.
    *
    * @param by the acting user
    */
@@ -233,6 +236,15 @@ public interface RoomStore {
     BANNED,
     /** The user does not exist, or the room was deleted concurrently. */
     UNKNOWN_USER
+  }
+
+  /** The result of {@link #setDirect}. */
+  enum SetDirectResult {
+    CHANGED,
+    UNCHANGED,
+    NOT_MEMBER,
+    /** No group gives the member access, so the membership stays direct. */
+    ONLY_SOURCE
   }
 
   /** The result of {@link #removeMember}. */

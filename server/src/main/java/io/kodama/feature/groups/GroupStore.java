@@ -36,7 +36,6 @@ public record GroupStore(Database database, Runnable afterChange) {
   private static final Sql LIST_BY_MEMBER = Sql.of("list_by_member");
   private static final Sql LIST_MEMBERS = Sql.of("list_members");
   private static final Sql FIND_LINKABLE_ROOMS = Sql.of("find_linkable_rooms");
-  private static final Sql TAKE_OVER_MEMBERSHIP = Sql.of("take_over_membership");
 
   /** For a process without a room sync. The servers find its changes when they poll. */
   public GroupStore(Database database) {
@@ -140,18 +139,6 @@ public record GroupStore(Database database, Runnable afterChange) {
             .set("limit", limit + 1L)
             .all(UserStore::readUser);
     return KeysetPagination.slice(users, limit, user -> user.userId().value());
-  }
-
-  /**
-   * Makes a room membership depend only on the user's groups. Returns false, and changes nothing,
-   * if none of them is linked to the room.
-   */
-  public boolean takeOverMembership(RoomId room, UserId user) {
-    return database
-        .query(TAKE_OVER_MEMBERSHIP)
-        .set("room_id", room)
-        .set("user_id", user)
-        .updateAny();
   }
 
   /** Returns the first of the rooms that does not exist or is a direct room. */

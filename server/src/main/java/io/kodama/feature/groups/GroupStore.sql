@@ -22,10 +22,6 @@ WHERE m.group_id = :group_id AND m.user_id < :before ORDER BY m.user_id DESC LIM
 -- name: find_linkable_rooms
 SELECT room_id FROM rooms WHERE room_id = ANY (:room_ids) AND room_type <> 'direct'
 
--- name: take_over_membership
-UPDATE room_members SET via_group = true WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL AND EXISTS (
-  SELECT FROM group_members m JOIN group_rooms r USING (group_id) WHERE m.user_id = :user_id AND r.room_id = :room_id)
-
 -- name: erase_user
 WITH deleted_grants AS (DELETE FROM group_room_grants WHERE user_id = :user_id)
 DELETE FROM group_members WHERE user_id = :user_id

@@ -2,6 +2,7 @@ package io.kodama.feature.groups;
 
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.delivery.RoomChange;
+import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
@@ -44,6 +45,9 @@ record RoomSync(RoomSyncStore store, MembershipPublisher memberships, InstantSou
           .find(id)
           .ifPresent(room -> changes.add(new RoomChange.MembersAdded(room, batch.added())));
     }
+    batch
+        .newOwner()
+        .ifPresent(owner -> changes.add(new RoomChange.RoleChanged(id, owner, Role.OWNER)));
     if (!changes.isEmpty()) {
       memberships.publisher().publish(changes);
       memberships.membershipNotifier().membersChanged(id);

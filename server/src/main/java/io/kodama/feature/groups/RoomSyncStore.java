@@ -27,12 +27,13 @@ record RoomSyncStore(Database database) {
   private static final Sql DELETE_GRANTS = Sql.of("delete_grants");
   private static final Sql ADD_MEMBERS = Sql.of("add_members");
   private static final Sql REMOVE_MEMBERS = Sql.of("remove_members");
+  private static final Sql FIND_OWNER = Sql.of("find_owner");
   private static final Sql RECORD_CHANGES = Sql.of("record_changes");
 
   /** Bounds the time for which the room's messages wait for its lock. */
   static final int BATCH_SIZE = 250;
 
-  record Batch(List<UserId> added, List<UserId> removed) {}
+  record Batch(List<UserId> added, List<UserId> removed, Optional<UserId> newOwner) {}
 
   private record Entry(UserId user, boolean revoked, boolean linked) {}
 
@@ -63,14 +64,18 @@ record RoomSyncStore(Database database) {
               .set("room_id", room)
               .setLongs("user_ids", revoked, UserId::value)
               .update();
+          Optional<UserId> owner =
+              FIND_OWNER.on(connection).set("room_id", room).one(row -> new UserId(row.getLong(1)));
+          List<UserId> linked = select(entries, Entry::linked);
+          List<UserId> unlinked = select(entries, entry -> !entry.linked());
+          List<UserId> added = apply(connection, room, RoomEvent.Kind.JOINED, linked, now);
+          List<UserId> removed = apply(connection, room, RoomEvent.Kind.LEFT, unlinked, now);
           return new Batch(
-              apply(connection, room, RoomEvent.Kind.JOINED, select(entries, Entry::linked), now),
-              apply(
-                  connection,
-                  room,
-                  RoomEvent.Kind.LEFT,
-                  select(entries, entry -> !entry.linked()),
-                  now));
+              added,
+              removed,
+              owner.filter(removed::contains).isPresent()
+                  ? MembershipChange.passOwnership(connection, room)
+                  : Optional.empty());
         });
   }
 

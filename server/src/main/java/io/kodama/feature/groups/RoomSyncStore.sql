@@ -34,13 +34,14 @@ WHERE room_members.left_at IS NOT NULL
 RETURNING user_id
 
 -- name: remove_members
--- The owner stays, as if added by hand.
-WITH changed AS (
-  UPDATE room_members SET via_group = false,
-    left_at = CASE WHEN role <> 'owner' THEN :now::timestamptz END, role = CASE WHEN role = 'owner' THEN role ELSE 'member' END
-  WHERE room_id = :room_id AND user_id = ANY (:user_ids) AND via_group AND left_at IS NULL
-  RETURNING user_id, role)
-SELECT user_id FROM changed WHERE role <> 'owner'
+-- Removes the members who have no source left, whatever their role.
+UPDATE room_members m SET left_at = :now, role = 'member'
+WHERE room_id = :room_id AND user_id = ANY (:user_ids) AND via_group AND left_at IS NULL
+  AND (SELECT count(*) FROM room_group_sources s WHERE s.room_id = :room_id AND s.user_id = m.user_id) = 0
+RETURNING user_id
+
+-- name: find_owner
+SELECT user_id FROM room_members WHERE room_id = :room_id AND role = 'owner'
 
 -- name: record_changes
 -- Updates the member count and appends to the room's events, as RoomEventLog.sql does for one user.

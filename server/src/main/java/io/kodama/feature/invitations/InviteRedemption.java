@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -142,6 +143,9 @@ public final class InviteRedemption {
 
   /** Adds the user to the rooms. Returns those of which the user was not a member before. */
   public List<RoomId> join(UserId user, Instant now) throws SQLException {
+    if (Objects.equals(row.inviter(), user.value())) {
+      return List.of(); // An inviter who is being removed must not add themselves back.
+    }
     List<RoomId> joined = new ArrayList<>();
     for (InvitedRoom room : rooms()) {
       MembershipChange change = new MembershipChange(connection, room.roomId(), user);

@@ -23,6 +23,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public record MemberRoutes(
     RoomStore rooms,
     ProfileStore profiles,
+    MembershipSourceStore sources,
     RoomAccess access,
     MembershipService memberships,
     RoomAdminService roomAdmin)
@@ -46,12 +48,22 @@ public record MemberRoutes(
         Endpoint.of("PUT", "/rooms/:room_id/members/:user_id", USER_WRITE, this::put)
             .audited(Action.MEMBER_ADDED, Action.MEMBER_ROLE_CHANGED, Action.ROOM_HANDED_OVER),
         Endpoint.of("DELETE", "/rooms/:room_id/members/:user_id", USER_WRITE, this::remove)
-            .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED));
+            .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED),
+        Endpoint.of(
+                "PUT", "/rooms/:room_id/direct-members/:user_id", USER_WRITE, this::addDirectSource)
+            .audited(Action.MEMBER_ADDED),
+        Endpoint.of(
+                "DELETE",
+                "/rooms/:room_id/direct-members/:user_id",
+                USER_WRITE,
+                this::removeDirectSource)
+            .audited(Action.MEMBER_REMOVED));
   }
 
   public record PutMemberRequest(@Nullable String role) {}
 
   /**
+   * @param sources null if they are hidden from the caller
    * @param profile serialized inline
    */
   record MemberView(
@@ -61,9 +73,10 @@ public record MemberRoutes(
       Role role,
       Instant joinedAt,
       long readSeq,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<MembershipSource> sources,
       @JsonUnwrapped Profile profile) {
 
-    static MemberView of(Member member) {
+    static MemberView of(Member member, @Nullable List<MembershipSource> sources) {
       return new MemberView(
           member.userId(),
           member.username(),
@@ -71,6 +84,7 @@ public record MemberRoutes(
           member.role(),
           member.joinedAt(),
           member.readSeq(),
+          sources,
           member.profile());
     }
   }
@@ -85,7 +99,11 @@ public record MemberRoutes(
     access.requireMember(id, request.userId());
     RoomStore.MemberPage page =
         rooms.listMemberPage(id, request.queryText("cursor"), request.limit(500, 100));
-    List<MemberView> members = page.members().items().stream().map(MemberView::of).toList();
+    List<Member> found = page.members().items();
+    Map<UserId, List<MembershipSource>> visible =
+        sources.list(request.userId(), id, found.stream().map(Member::userId).toList());
+    List<MemberView> members =
+        found.stream().map(member -> MemberView.of(member, visible.get(member.userId()))).toList();
     return ApiResponse.ok(new Page(members, page.hasGuests(), page.members().nextCursor()));
   }
 
@@ -94,14 +112,15 @@ public record MemberRoutes(
     Membership actor = access.requireAdmin(id, request.userId());
     Role requestedRole = parseRole(request.body(PutMemberRequest.class).role());
     UserId user = request.userInPath();
-    Optional<Role> currentRole = rooms.findMembership(id, user).map(Membership::role);
+    Optional<Role> currentRole =
+        user.equals(actor.userId())
+            ? Optional.of(actor.role())
+            : rooms.findMembership(id, user).map(Membership::role);
     if (currentRole.isEmpty()) {
       access.requireNonGuest(request.userId());
     }
     if (currentRole.isPresent() && currentRole.get() == requestedRole) {
-      if (!access.visibility().isGuest(request.userId())) {
-        rooms.detachFromGroups(id, user);
-      }
+
       return ApiResponse.noContent();
     }
     if (requestedRole != Role.MEMBER && profiles.getProfile(user).bot()) {
@@ -120,7 +139,11 @@ public record MemberRoutes(
     if (actor.role() != Role.OWNER && (requestedRole == Role.ADMIN || currentRole.isPresent())) {
       throw ApiException.notAllowed("Only the room owner can add or remove room admins.");
     }
-    switch (memberships.put(id, user, requestedRole, request.userId())) {
+    RoomStore.PutMemberResult result =
+        currentRole.isPresent()
+            ? memberships.changeRole(id, user, requestedRole)
+            : memberships.put(id, user, requestedRole, request.userId());
+    switch (result) {
       case ADDED, ROLE_CHANGED, UNCHANGED -> {}
       case BANNED -> throw RoomAccess.banned();
       case OWNS_IT -> throw ownerRoleIsFixed();
@@ -129,7 +152,39 @@ public record MemberRoutes(
     return ApiResponse.noContent();
   }
 
+  private ApiResponse addDirectSource(ApiRequest request) {
+    access.requireAdmin(request.roomInPath(), request.userId());
+    access.requireNonGuest(request.userId());
+    if (request.userInPath().equals(request.userId())) {
+      throw ApiException.notAllowed(
+          "You cannot make your own membership direct. Ask another room admin.");
+    }
+    return setDirect(request, true);
+  }
+
+  private ApiResponse removeDirectSource(ApiRequest request) {
+    requireRemovable(request);
+    access.requireNonGuest(request.userId());
+    return setDirect(request, false);
+  }
+
+  private ApiResponse setDirect(ApiRequest request, boolean direct) {
+    return switch (memberships.setDirect(request.roomInPath(), request.userInPath(), direct)) {
+      case CHANGED, UNCHANGED -> ApiResponse.noContent();
+      case NOT_MEMBER -> throw ApiException.notFound("room member");
+      case ONLY_SOURCE ->
+          throw ApiException.invalid(
+              "No group gives this member access to the room. Remove the member instead.");
+    };
+  }
+
   private ApiResponse remove(ApiRequest request) {
+    requireRemovable(request);
+    memberships.remove(request.roomInPath(), request.userInPath(), request.userId());
+    return ApiResponse.noContent();
+  }
+
+  private void requireRemovable(ApiRequest request) {
     RoomId id = request.roomInPath();
     Membership actor = access.requireNonDirectMember(id, request.userId());
     UserId user = request.userInPath();
@@ -149,8 +204,6 @@ public record MemberRoutes(
         throw ApiException.notAllowed("Only the room owner can remove a room admin from the room.");
       }
     }
-    memberships.remove(id, user, request.userId());
-    return ApiResponse.noContent();
   }
 
   private static ApiException ownerRoleIsFixed() {

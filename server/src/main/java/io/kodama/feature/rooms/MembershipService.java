@@ -7,6 +7,7 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.PutMemberResult;
+import io.kodama.core.store.RoomStore.SetDirectResult;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -29,7 +30,7 @@ public record MembershipService(
       // Only a user who could join without the group may stay after leaving the group.
       if (membership.get().room().type() == RoomType.CHANNEL
           && !access.visibility().isGuest(user)) {
-        rooms.detachFromGroups(room, user);
+        setDirect(room, user, true);
       }
       return;
     }
@@ -52,6 +53,24 @@ public record MembershipService(
       publisher.publishJoined(user, List.of(room));
     } else if (result == PutMemberResult.ROLE_CHANGED) {
       roomChanges.publish(new RoomChange.RoleChanged(room, user, role));
+    }
+    return result;
+  }
+
+  /** Changes a role, and never adds back a member who was removed concurrently. */
+  PutMemberResult changeRole(RoomId room, UserId user, Role role) {
+    PutMemberResult result = rooms.changeRole(room, user, role);
+    if (result == PutMemberResult.ROLE_CHANGED) {
+      roomChanges.publish(new RoomChange.RoleChanged(room, user, role));
+    }
+    return result;
+  }
+
+  /** Adds or removes the direct source. The caller must have checked the actor's permissions. */
+  SetDirectResult setDirect(RoomId room, UserId user, boolean direct) {
+    SetDirectResult result = rooms.setDirect(room, user, direct);
+    if (result == SetDirectResult.CHANGED) {
+      publisher.membershipNotifier().membersChanged(room);
     }
     return result;
   }

@@ -90,7 +90,7 @@ public record RoomAdminService(
       case TransferResult.Unchanged() -> {}
       case TransferResult.NotMember() ->
           throw ApiException.invalid(
-              "The new owner must be a member of the room, unless the room has no members.");
+              "The new owner must be a member of the room, unless only guests and bots are left.");
       case TransferResult.IsBot() ->
           throw ApiException.notAllowed("A bot cannot own a room. Choose another user.");
       case TransferResult.Banned() -> throw RoomAccess.banned();

@@ -124,7 +124,7 @@ public record RoomAdminStore(ChatDatabase database) {
    * Returns the candidates for a room's ownership: its members whose names contain a text, admins
    * first.
    *
-   * @return empty if the room has no members, in which case any user can become the owner
+   * @return empty if no member could inherit the room, in which case any user can become the owner
    */
   public Optional<List<User>> listOwnerCandidates(RoomId room, String query, int limit) {
     return database.autocommit(
@@ -304,7 +304,7 @@ public record RoomAdminStore(ChatDatabase database) {
 
     record Unchanged() implements TransferResult {}
 
-    /** The new owner must be a member, as long as the room has any. */
+    /** The new owner must be a member, as long as one could inherit the room. */
     record NotMember() implements TransferResult {}
 
     /** Bots and the accounts of webhooks cannot own a room. */

@@ -48,9 +48,9 @@ WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.role <> 'owner' AND NOT u
 ORDER BY (m.role = 'admin') DESC, m.joined_at, m.user_id LIMIT :limit
 
 -- name: has_eligible_members
--- Whether the room has a member who could own it.
+-- Whether the room has an active owner, or a member who could inherit it.
 SELECT EXISTS (SELECT FROM room_members m JOIN users u ON u.user_id = m.user_id
-  WHERE m.room_id = :room_id AND m.left_at IS NULL AND NOT u.deactivated AND NOT u.is_bot)
+  WHERE m.room_id = :room_id AND m.left_at IS NULL AND NOT u.deactivated AND NOT u.is_bot AND (NOT u.is_guest OR m.role = 'owner'))
 
 -- name: find_owner_candidate
 -- Whether an active user is a member of the room, owns it, and is a bot.

@@ -70,7 +70,12 @@ public final class RoomsFeature implements Feature {
     api.add(new ChannelRoutes(rooms, memberships(api)));
     api.add(
         new MemberRoutes(
-            rooms, core.stores().profiles(), api.access(), memberships(api), administration));
+            rooms,
+            core.stores().profiles(),
+            new MembershipSourceStore(core.database()),
+            api.access(),
+            memberships(api),
+            administration));
     api.add(new RoomEventRoutes(rooms, api.access()));
   }
 

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets administrators list, link and unlink a user's external identities. */
 public record AdminExternalIdentityRoutes(
-    ExternalIdentityService identities, OpenIdProviders providers, UserStore users)
+    ExternalIdentityService identities,
+    GroupSynchronizer groups,
+    OpenIdProviders providers,
+    UserStore users)
     implements Routes {
 
   private static final int MAX_SUBJECT_LENGTH = 255;
@@ -45,7 +48,7 @@ public record AdminExternalIdentityRoutes(
                 "/admin/users/:user_id/identities/:identity_id",
                 ADMIN_MANAGE,
                 this::unlink)
-            .audited(Action.IDENTITY_REMOVED));
+            .audited(Action.IDENTITY_REMOVED, Action.GROUP_MEMBER_REMOVED, Action.ADMIN_ENDED));
   }
 
   public record LinkIdentityRequest(
@@ -144,7 +147,7 @@ public record AdminExternalIdentityRoutes(
   }
 
   private ApiResponse unlink(ApiRequest request) {
-    return switch (identities.unlink(
+    return switch (groups.unlink(
         request.userInPath(), request.idInPath("identity_id"), request.actor())) {
       case DONE -> ApiResponse.noContent();
       case UNKNOWN -> throw ApiException.notFound("identity");

@@ -15,7 +15,6 @@ import io.kodama.feature.signin.RegistrationGrant.Outcome;
 import io.kodama.feature.signin.oidc.ExternalIdentity;
 import io.kodama.feature.signin.oidc.ExternalIdentity.Groups;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore;
-import io.kodama.feature.signin.oidc.ExternalIdentityStore.GroupGrants;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Link;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.LinkResult;
@@ -184,10 +183,10 @@ final class ExternalIdentityService {
   /**
    * Records a sign-in with the identity.
    *
-   * @param granted the access granted through groups, including by this sign-in
+   * @param gaveAdmin whether a group has made the user an administrator
    */
-  void recordSignIn(Link link, ExternalIdentity external, GroupGrants granted) {
-    store.recordUse(link.id(), external.label(), granted, clock.instant());
+  void recordSignIn(Link link, ExternalIdentity external, boolean gaveAdmin) {
+    store.recordUse(link.id(), external.label(), gaveAdmin, clock.instant());
   }
 
   /** Creates an account that is linked to the identity. */

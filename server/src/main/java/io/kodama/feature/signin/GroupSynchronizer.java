@@ -2,22 +2,20 @@ package io.kodama.feature.signin;
 
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.RoomStore;
-import io.kodama.core.store.RoomStore.PutMemberResult;
-import io.kodama.core.store.RoomStore.RemoveMemberResult;
 import io.kodama.feature.groups.DirectoryGroups;
 import io.kodama.feature.signin.oidc.ExternalIdentity;
 import io.kodama.feature.signin.oidc.ExternalIdentity.Groups;
-import io.kodama.feature.signin.oidc.ExternalIdentityStore.GroupGrants;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.Link;
+import io.kodama.feature.signin.oidc.ExternalIdentityStore.UnlinkResult;
+import io.kodama.feature.signin.oidc.MappedRoomStore;
 import io.kodama.feature.users.UserAdminService;
 import io.kodama.feature.users.UserAdminStore.Update;
 import io.kodama.feature.users.UserAdminStore.UpdateResult;
-import io.kodama.model.Role;
-import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * user was invited to or left, and rights granted by an administrator.
  */
 record GroupSynchronizer(
-    RoomStore rooms,
+    ExternalIdentityService identities,
+    MappedRoomStore rooms,
     UserAdminService userService,
     MembershipPublisher membershipPublisher,
     DirectoryGroups userGroups,
@@ -52,40 +51,38 @@ record GroupSynchronizer(
    * Synchronizes the user's access with the groups.
    *
    * @param groups null if the groups are unknown, in which case nothing changes
-   * @param before the access previously granted through groups
-   * @return the access now granted through groups
+   * @return whether a group has made the user an administrator
    */
-  GroupGrants apply(UserId user, @Nullable Groups groups, GroupGrants before, Actor actor) {
+  boolean apply(Link link, @Nullable Groups groups, Actor actor) {
     if (groups == null) {
-      return before;
+      return link.gaveAdmin();
     }
-    List<RoomId> granted = new ArrayList<>();
-    for (RoomId room : groups.rooms()) {
-      if (before.rooms().contains(room) || tryJoin(user, room)) {
-        granted.add(room);
-      }
-    }
-    for (RoomId room : before.rooms()) {
-      if (!groups.rooms().contains(room)
-          && !userGroups.store().takeOverMembership(room, user)
-          && rooms.removeMember(room, user, clock.instant())
-              instanceof RemoveMemberResult.Left left) {
-        membershipPublisher.publishLeft(user, room, left);
-      }
-    }
-    return new GroupGrants(granted, syncAdminRole(user, groups.admin(), before.admin(), actor));
+    UserId user = link.user().userId();
+    MappedRoomStore.Changes changes =
+        rooms.replace(link.id(), user, groups.rooms(), clock.instant());
+    membershipPublisher.publishJoined(user, changes.joined());
+    changes.left().forEach((room, left) -> membershipPublisher.publishLeft(user, room, left));
+    return syncAdminRole(user, groups.admin(), link.gaveAdmin(), actor);
   }
 
-  private boolean tryJoin(UserId user, RoomId room) {
-    if (rooms.findMembership(room, user).isPresent() || rooms.find(room).isEmpty()) {
-      return false;
+  /**
+   * Unlinks an identity and revokes what its groups granted, because no later sign-in could. The
+   * trigger {@code identity_rooms_revoked} handles the mapped rooms.
+   */
+  UnlinkResult unlink(UserId user, long id, Actor actor) {
+    Identity identity =
+        identities.list(user).stream().filter(one -> one.id() == id).findAny().orElse(null);
+    UnlinkResult result = identities.unlink(user, id, actor);
+    if (result == UnlinkResult.DONE && identity != null) {
+      List<Identity> others = identities.list(user);
+      if (others.stream().noneMatch(other -> other.provider().equals(identity.provider()))) {
+        userGroups.replaceForUser(user, identity.provider() + ":", Map.of(), actor);
+      }
+      if (others.stream().noneMatch(Identity::gaveAdmin)) {
+        syncAdminRole(user, false, identity.gaveAdmin(), actor);
+      }
     }
-    boolean added =
-        rooms.putMember(room, user, Role.MEMBER, clock.instant()) == PutMemberResult.ADDED;
-    if (added) {
-      membershipPublisher.publishJoined(user, List.of(room));
-    }
-    return added;
+    return result;
   }
 
   private boolean syncAdminRole(UserId user, boolean required, boolean granted, Actor actor) {

@@ -16,6 +16,7 @@ import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
+import io.kodama.feature.signin.oidc.MappedRoomStore;
 import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.feature.signin.oidc.OpenIdProviders;
@@ -147,7 +148,8 @@ public final class SignInFeature implements Feature {
         new Reauthenticator(accounts, identities, passkeys, api.limits(), api.urls());
     GroupSynchronizer groups =
         new GroupSynchronizer(
-            core.stores().rooms(),
+            identities,
+            new MappedRoomStore(core.database()),
             usersFeature.administration(api),
             api.membershipPublisher(),
             new DirectoryGroups(groupStore(api), GroupSource.OPENID, core.ids(), clock),
@@ -184,7 +186,7 @@ public final class SignInFeature implements Feature {
             api.membershipPublisher(),
             groups,
             api.urls()));
-    api.add(new AdminExternalIdentityRoutes(identities, providers, users));
+    api.add(new AdminExternalIdentityRoutes(identities, groups, providers, users));
   }
 
   private static GroupStore groupStore(ApiContext api) {

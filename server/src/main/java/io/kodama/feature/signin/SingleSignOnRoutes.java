@@ -20,7 +20,6 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.ExternalIdentityService.RegistrationResult;
 import io.kodama.feature.signin.oidc.ExternalIdentity;
-import io.kodama.feature.signin.oidc.ExternalIdentityStore.GroupGrants;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Link;
 import io.kodama.feature.signin.oidc.OpenIdProvider;
@@ -101,7 +100,7 @@ public record SingleSignOnRoutes(
         Endpoint.of("POST", "/auth/identities", USER_WRITE, this::link)
             .audited(Action.IDENTITY_LINKED),
         Endpoint.of("DELETE", "/auth/identities/:identity_id", USER_WRITE, this::unlink)
-            .audited(Action.IDENTITY_REMOVED));
+            .audited(Action.IDENTITY_REMOVED, Action.GROUP_MEMBER_REMOVED, Action.ADMIN_ENDED));
   }
 
   record ProviderView(String providerId, String name) {}
@@ -261,8 +260,8 @@ public record SingleSignOnRoutes(
                         "This account has been deactivated. Contact an administrator."));
     Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
     groups.mirror(user, externalIdentity, actor);
-    GroupGrants granted = groups.apply(user, externalIdentity.groups(), link.given(), actor);
-    identities.recordSignIn(link, externalIdentity, granted);
+    identities.recordSignIn(
+        link, externalIdentity, groups.apply(link, externalIdentity.groups(), actor));
     return grant;
   }
 
@@ -332,7 +331,7 @@ public record SingleSignOnRoutes(
   }
 
   private ApiResponse unlink(ApiRequest request) {
-    return switch (identities.unlink(
+    return switch (groups.unlink(
         request.userId(), request.idInPath("identity_id"), request.actor())) {
       case DONE -> ApiResponse.noContent();
       case UNKNOWN -> throw ApiException.notFound("identity");

@@ -174,6 +174,10 @@ final class AuthorizationTables {
       DELETE  /members/ADMIN             | 204 204 403 404 404 404
       DELETE  /members/MEMBER            | 204 204 204 404 404 404
       DELETE  /members/STRANGER          | 404 404 403 404 404 404
+      PUT     /direct-members/OTHER_MEMBER | 204 204 403 404 404 404
+      PUT     /direct-members/ADMIN      | 204 403 403 404 404 404
+      DELETE  /direct-members/OTHER_MEMBER | 422 422 403 404 404 404
+      DELETE  /direct-members/OTHER_ADMIN | 422 403 403 404 404 404
       GET     /events                    | 200 200 200 404 404 404
       GET     /messages                  | 200 200 200 404 404 404
       POST    /messages                  | 202 202 202 404 404 404
@@ -275,6 +279,8 @@ final class AuthorizationTables {
       PUT     /members/OTHER_MEMBER admin | 404 404 403 404 404 404
       DELETE  /members/OTHER_MEMBER      | 404 404 403 404 404 404
       DELETE  /members/MEMBER            | 404 404 403 404 404 404
+      PUT     /direct-members/OTHER_MEMBER | 404 404 403 404 404 404
+      DELETE  /direct-members/OTHER_MEMBER | 404 404 403 404 404 404
       GET     /events                    | 404 404 200 404 404 404
       GET     /messages                  | 404 404 200 404 404 404
       POST    /messages                  | 404 404 202 404 404 404
@@ -362,6 +368,8 @@ final class AuthorizationTables {
       DELETE /blocks/{user_id} | 404
       PUT /members/STRANGER member | 403
       PUT /members/FORMER member | 403
+      PUT /direct-members/OTHER_MEMBER | 403
+      DELETE /direct-members/OTHER_MEMBER | 403
       PUT /bans/STRANGER | 404
       POST /webhooks | 403
       POST /outgoing-webhooks | 403

@@ -8,6 +8,7 @@ import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.store.Actor;
+import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Sql;
 import java.time.Duration;
@@ -192,17 +193,17 @@ class GroupsIT {
   }
 
   @Test
-  void shouldKeepMembersWhoLaterJoinedOrWereAddedByHand() {
+  void shouldKeepMembersWhoLaterJoinedOrWereMadeDirect() {
     String group = groupOf(ann, bob);
     assertMembers(owner, ann, bob);
     ann.post("/rooms/" + room + "/join");
-    owner.put("/rooms/" + room + "/members/" + bob.id(), Map.of("role", "member"));
+    owner.put("/rooms/" + room + "/direct-members/" + bob.id(), "");
     admin.delete(group);
     assertMembers(owner, ann, bob);
   }
 
   @Test
-  void shouldKeepOwnerAndSkipBannedUser() {
+  void shouldRemoveOwnerAndSkipBannedUser() {
     api.database
         .query(Sql.parse("INSERT INTO room_bans (room_id, user_id) VALUES (:room, :user)"))
         .set("room", room)
@@ -212,7 +213,46 @@ class GroupsIT {
     assertMembers(owner, ann);
     owner.put("/rooms/" + room + "/members/" + ann.id(), Map.of("role", "owner"));
     admin.delete(group);
+    assertMembers(owner);
+    await()
+        .until(
+            () ->
+                api.deliveries
+                    .changesOf(room)
+                    .contains(new RoomChange.RoleChanged(room, owner.userId(), Role.OWNER)));
+  }
+
+  @Test
+  void shouldEndInvitationsAndOutgoingWebhooksOfFormerGroupMember() {
+    String group = groupOf(ann);
     assertMembers(owner, ann);
+    owner.put("/rooms/" + room + "/members/" + ann.id(), Map.of("role", "admin"));
+    String code = ann.post("/invites", Map.of("room_ids", List.of(room.toString()))).text("code");
+    String webhooks = "/rooms/" + room + "/outgoing-webhooks";
+    ann.post(webhooks, Map.of("url", "http://127.0.0.1:1/events"));
+
+    admin.delete(group);
+    assertMembers(owner);
+    ann.post("/invites/" + code + "/accept");
+    bob.post("/invites/" + code + "/accept");
+
+    assertMembers(owner);
+    assertThat(owner.get(webhooks).json().findValuesAsText("paused"))
+        .containsExactly("owner_lost_access");
+  }
+
+  @Test
+  void shouldHideSourcesFromGuestsAndBots() {
+    ApiUser guest = api.createGuest();
+    ApiUser bot = api.createBot("read");
+    groupOf(ann, guest);
+    String members = "/rooms/" + room + "/members";
+    owner.put(members + "/" + bot.id(), Map.of("role", "member"));
+    assertMembers(owner, ann, guest, bot);
+
+    assertThat(ann.get(members).json().findValues("sources")).hasSize(4);
+    assertThat(guest.get(members).body()).contains(ann.id()).doesNotContain("sources");
+    assertThat(bot.get(members).body()).contains(ann.id()).doesNotContain("sources");
   }
 
   @Test

@@ -108,6 +108,22 @@ class RoomAdminIT {
   }
 
   @Test
+  void shouldNotPassOwnershipToGuestOrDeactivatedUser() {
+    ApiUser guest = api.createGuest();
+    ApiUser inactive = api.createUser();
+    RoomId room = api.createChannel("customer", ann, guest, inactive);
+    deactivate(inactive);
+
+    api.admin().delete("/admin/users/" + ann.id() + "?messages=keep");
+
+    assertThat(guest.get("/rooms/" + room + "/members").fieldValues("members", "role"))
+        .containsExactly("member", "member");
+    assertThat(listRooms("state=ownerless")).contains(room.toString());
+    assertThat(updateRoom(room, Map.of("owner_id", bob.id())).status()).isEqualTo(200);
+    assertThat(bob.get("/rooms/" + room).text("role")).isEqualTo("owner");
+  }
+
+  @Test
   void shouldAssignEmptyRoomToAnyUser() {
     RoomId room = api.createChannel("left behind", ann);
     ann.post("/rooms/" + room + "/leave");

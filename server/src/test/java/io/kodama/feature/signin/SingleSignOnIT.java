@@ -1,6 +1,7 @@
 package io.kodama.feature.signin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jwt.JWTClaimsSet;
@@ -310,6 +311,45 @@ class SingleSignOnIT {
     assertThat(created.get("/rooms").fieldValues("rooms", "room_id"))
         .as("who left stays out")
         .isEmpty();
+  }
+
+  @Test
+  void shouldEndMappedMembershipOfAnyRoleUnlessItIsDirect() {
+    ApiUser owner = api.createUser();
+    RoomId owned = api.createGroup(owner);
+    RoomId kept = api.createGroup(owner);
+    server =
+        serve(
+            RegistrationPolicy.OPEN,
+            List.of(),
+            Map.of("sales", List.of(owned.value(), kept.value())));
+    ApiUser user = person(register(identityWithGroups("sales"), Map.of()));
+    owner.put("/rooms/" + owned + "/members/" + user.id(), Map.of("role", "owner"));
+    owner.put("/rooms/" + kept + "/direct-members/" + user.id(), "");
+    assertThat(owner.get("/rooms/" + owned + "/members").json().findValuesAsText("type"))
+        .containsExactlyInAnyOrder("direct", "sso");
+
+    person(signIn(identityWithGroups()));
+
+    assertThat(user.get("/rooms").fieldValues("rooms", "room_id")).containsExactly(kept.toString());
+    assertThat(owner.get("/rooms/" + owned).text("role")).isEqualTo("owner");
+  }
+
+  @Test
+  void shouldRevokeGrantsOfUnlinkedIdentity() {
+    RoomId room = api.createGroup(api.createUser());
+    server = serve(RegistrationPolicy.OPEN, List.of(), Map.of("sales", List.of(room.value())));
+    addPendingLink(api.registerUser().withClient(server), Map.of("subject", subject));
+    ApiUser user = person(signIn(identityWithGroups("sales", "admins", api.newUsername())));
+    assertThat(user.get("/rooms/" + room).status()).isEqualTo(200);
+    assertThat(user.get("/users/me/groups").json().get("groups")).isNotEmpty();
+
+    String id = user.get("/auth/identities").json().at("/identities/0/identity_id").textValue();
+    assertThat(user.delete("/auth/identities/" + id).status()).isEqualTo(204);
+
+    await().until(() -> user.get("/rooms/" + room).status() == 404);
+    assertThat(user.get("/users/me/groups").json().get("groups")).isEmpty();
+    assertThat(api.users.find(user.userId()).orElseThrow().admin()).isFalse();
   }
 
   private String identityWithGroups(String... groups) {

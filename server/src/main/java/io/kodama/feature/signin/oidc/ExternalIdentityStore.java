@@ -9,14 +9,12 @@ import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.core.user.VoteScope;
 import io.kodama.feature.signin.session.SignInMethods;
-import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -53,16 +51,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
     return FIND.on(connection)
         .set("issuer", issuer)
         .set("subject", subject)
-        .one(
-            row ->
-                new Link(
-                    row.getLong(6),
-                    UserStore.readUser(row),
-                    new GroupGrants(
-                        Arrays.stream((Long[]) row.getArray(7).getArray())
-                            .map(RoomId::new)
-                            .toList(),
-                        row.getBoolean(8))));
+        .one(row -> new Link(row.getLong(6), UserStore.readUser(row), row.getBoolean(7)));
   }
 
   /** Inserts an identity. Returns whether it was newly linked to the user. */
@@ -217,7 +206,8 @@ public record ExternalIdentityStore(ChatDatabase database) {
                     row.getString(2),
                     row.getString(3),
                     SqlValues.instant(row, 4),
-                    SqlValues.instantOrNull(row, 5)));
+                    SqlValues.instantOrNull(row, 5),
+                    row.getBoolean(6)));
   }
 
   /** Unlinks an identity or deletes a pending link. */
@@ -256,15 +246,14 @@ public record ExternalIdentityStore(ChatDatabase database) {
    * Records a sign-in.
    *
    * @param label the user's current name at the identity provider
-   * @param grants the grants that the provider's groups have caused so far
+   * @param gaveAdmin see {@link Link}
    */
-  public void recordUse(long id, String label, GroupGrants grants, Instant now) {
+  public void recordUse(long id, String label, boolean gaveAdmin, Instant now) {
     database
         .query(RECORD_IDENTITY_USE)
         .set("now", now)
         .set("label", label)
-        .setLongs("room_ids", grants.rooms(), RoomId::value)
-        .set("gave_admin", grants.admin())
+        .set("gave_admin", gaveAdmin)
         .set("identity_id", id)
         .update();
   }
@@ -297,16 +286,12 @@ public record ExternalIdentityStore(ChatDatabase database) {
       @Nullable String email,
       Instant createdAt) {}
 
-  /** The account that an identity is linked to. */
-  public record Link(long id, User user, GroupGrants given) {}
-
   /**
-   * The grants that result from groups at the identity provider. Only these are revoked when a user
-   * leaves a group.
+   * An identity and its account.
    *
-   * @param admin whether a group made the user an administrator
+   * @param gaveAdmin whether one of the identity's groups made the user an administrator
    */
-  public record GroupGrants(List<RoomId> rooms, boolean admin) {}
+  public record Link(long id, User user, boolean gaveAdmin) {}
 
   /**
    * A linked identity.
@@ -314,7 +299,12 @@ public record ExternalIdentityStore(ChatDatabase database) {
    * @param lastUsedAt null if never used
    */
   public record Identity(
-      long id, String provider, String label, Instant createdAt, @Nullable Instant lastUsedAt) {}
+      long id,
+      String provider,
+      String label,
+      Instant createdAt,
+      @Nullable Instant lastUsedAt,
+      boolean gaveAdmin) {}
 
   /** The result of {@link #link}. */
   public enum LinkResult {

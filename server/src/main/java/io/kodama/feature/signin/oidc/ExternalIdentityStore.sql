@@ -1,5 +1,5 @@
 -- name: find_identity
-SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, i.identity_id, i.room_ids, i.gave_admin
+SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, i.identity_id, i.gave_admin
 FROM identities i JOIN users u ON u.user_id = i.user_id WHERE i.issuer = :issuer AND i.subject = :subject
 
 -- name: insert_identity
@@ -8,7 +8,7 @@ SELECT :identity_id, :issuer, :subject, user_id, :provider, :label, :now FROM us
 ON CONFLICT DO NOTHING
 
 -- name: list_identities
-SELECT identity_id, provider, label, created_at, last_used_at FROM identities WHERE user_id = :user_id ORDER BY identity_id
+SELECT identity_id, provider, label, created_at, last_used_at, gave_admin FROM identities WHERE user_id = :user_id ORDER BY identity_id
 
 -- name: insert_pending_link
 INSERT INTO expected_identities (identity_id, provider, subject, email, user_id, created_at)
@@ -33,7 +33,7 @@ RETURNING user_id
 DELETE FROM expected_identities WHERE user_id = :user_id AND identity_id = :identity_id RETURNING provider
 
 -- name: record_identity_use
-UPDATE identities SET last_used_at = :now, label = :label, room_ids = :room_ids::bigint[], gave_admin = :gave_admin
+UPDATE identities SET last_used_at = :now, label = :label, gave_admin = :gave_admin
 WHERE identity_id = :identity_id
 
 -- name: delete_identity
