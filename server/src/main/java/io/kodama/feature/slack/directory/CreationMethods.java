@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates channels, and opens conversations with one or several users. */
-record CreationMethods(SlackChannels channels, ConversationStore store, RoomPolicy policy)
+record CreationMethods(SlackChannels channels, ConversationStore store, BotRooms botRooms)
     implements SlackMethods {
   /** Slack's limit for a multi-person direct message. */
   private static final int MAX_USERS = 8;
@@ -39,7 +39,7 @@ record CreationMethods(SlackChannels channels, ConversationStore store, RoomPoli
   private ObjectNode create(SlackRequest request) {
     channels.access().requireNonGuest(request.userId());
     RoomType type = request.flag("is_private") ? RoomType.GROUP : RoomType.CHANNEL;
-    RoomId room = createRoom(request, type, policy.requireFreeName(request, null), List.of());
+    RoomId room = createRoom(request, type, botRooms.requireFreeName(request, null), List.of());
     return store.require(request.userId(), room).toResponse(request);
   }
 
@@ -50,7 +50,7 @@ record CreationMethods(SlackChannels channels, ConversationStore store, RoomPoli
     if (channel != null) {
       return alreadyOpen(request, channels.requireMember(request, channel).room().roomId());
     }
-    List<UserProfile> users = policy.requireUsers(request, MAX_USERS);
+    List<UserProfile> users = botRooms.requireUsers(request, MAX_USERS);
     List<UserId> others =
         users.stream().map(user -> user.user().userId()).filter(id -> !id.equals(bot)).toList();
     if (others.isEmpty()) {
@@ -75,7 +75,7 @@ record CreationMethods(SlackChannels channels, ConversationStore store, RoomPoli
     request.requireGrant(BotGrant.ROOMS);
     channels.access().requireNonGuest(bot);
     RoomId room = createRoom(request, RoomType.GROUP, null, others);
-    users.forEach(user -> policy.offerOwnership(request, room, user));
+    users.forEach(user -> botRooms.offerOwnership(request, room, user));
     return store.require(bot, room).toResponse(request);
   }
 

@@ -21,7 +21,7 @@ public record DirectoryMethods(
   public List<SlackMethod> methods() {
     ConversationStore store = new ConversationStore(core.database());
     RoomAdminService admin = rooms.administration(api);
-    RoomPolicy policy = new RoomPolicy(channels, store, api.access(), admin);
+    BotRooms botRooms = new BotRooms(channels, store, api.access(), admin);
     return Stream.<SlackMethods>of(
             new TeamMethods(core, api.urls()),
             new UserMethods(
@@ -31,9 +31,9 @@ public record DirectoryMethods(
                 api.access(),
                 api.urls()),
             new ConversationMethods(channels, store, core.stores().rooms()),
-            new CreationMethods(channels, store, policy),
-            new MembershipMethods(channels, store, policy, rooms.memberships(api)),
-            new SettingsMethods(store, policy, admin))
+            new CreationMethods(channels, store, botRooms),
+            new MembershipMethods(channels, store, botRooms, rooms.memberships(api)),
+            new SettingsMethods(store, botRooms, admin))
         .flatMap(group -> group.methods().stream())
         .toList();
   }

@@ -25,7 +25,7 @@ import java.util.Set;
 record MembershipMethods(
     SlackChannels channels,
     ConversationStore store,
-    RoomPolicy policy,
+    BotRooms botRooms,
     MembershipService memberships)
     implements SlackMethods {
   private static final int MAX_INVITED_USERS = 1_000;
@@ -43,7 +43,7 @@ record MembershipMethods(
 
   private ObjectNode join(SlackRequest request) {
     Conversation before = requireChannel(request);
-    RoomPolicy.requireActive(before.room());
+    BotRooms.requireActive(before.room());
     if (before.joined()) {
       return before.toResponse(request).put("warning", "already_in_channel");
     }
@@ -62,15 +62,15 @@ record MembershipMethods(
 
   private Conversation requireChannel(SlackRequest request) {
     Room room = channels.requireVisible(request, request.requiredText("channel"));
-    RoomPolicy.requireNonDirect(room);
+    BotRooms.requireNonDirect(room);
     return store.require(request.userId(), room.roomId());
   }
 
   /** An unknown user fails the whole call. A banned user fails it after the others were added. */
   private ObjectNode invite(SlackRequest request) {
     UserId bot = request.userId();
-    RoomId room = policy.requireEditable(request).roomId();
-    List<UserProfile> users = policy.requireUsers(request, MAX_INVITED_USERS);
+    RoomId room = botRooms.requireEditable(request).roomId();
+    List<UserProfile> users = botRooms.requireUsers(request, MAX_INVITED_USERS);
     List<UserId> ids = users.stream().map(user -> user.user().userId()).toList();
     if (ids.isEmpty() || ids.contains(bot)) {
       throw new SlackException(ids.isEmpty() ? "no_user" : "cant_invite_self");
@@ -87,7 +87,7 @@ record MembershipMethods(
         continue;
       }
       switch (memberships.put(room, id, Role.MEMBER, bot)) {
-        case ADDED -> policy.offerOwnership(request, room, user);
+        case ADDED -> botRooms.offerOwnership(request, room, user);
         case BANNED, UNKNOWN_USER -> rejected.add(SlackIds.user(id));
         case UNCHANGED, ROLE_CHANGED, OWNS_IT -> {}
       }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Renames, describes and archives rooms. */
-record SettingsMethods(ConversationStore store, RoomPolicy policy, RoomAdminService admin)
+record SettingsMethods(ConversationStore store, BotRooms botRooms, RoomAdminService admin)
     implements SlackMethods {
   @Override
   public List<SlackMethod> methods() {
@@ -36,20 +36,20 @@ record SettingsMethods(ConversationStore store, RoomPolicy policy, RoomAdminServ
   }
 
   private ObjectNode rename(SlackRequest request) {
-    Room room = policy.requireEditable(request);
-    admin.rename(room.roomId(), policy.requireFreeName(request, room.name()), request.userId());
+    Room room = botRooms.requireEditable(request);
+    admin.rename(room.roomId(), botRooms.requireFreeName(request, room.name()), request.userId());
     return store.require(request.userId(), room.roomId()).toResponse(request);
   }
 
   private ObjectNode setTopic(SlackRequest request) {
-    RoomId room = policy.requireEditable(request).roomId();
+    RoomId room = botRooms.requireEditable(request).roomId();
     admin.setTopic(room, description(request, "topic"));
     return store.require(request.userId(), room).toResponse(request);
   }
 
   /** Kodama shows only a topic, so the purpose serves as the topic until another one is set. */
   private ObjectNode setPurpose(SlackRequest request) {
-    Room room = policy.requireEditable(request);
+    Room room = botRooms.requireEditable(request);
     RoomId id = room.roomId();
     String purpose = description(request, "purpose");
     if (room.topic().isEmpty()
@@ -73,7 +73,7 @@ record SettingsMethods(ConversationStore store, RoomPolicy policy, RoomAdminServ
   }
 
   private ObjectNode setArchived(SlackRequest request, boolean archived) {
-    Room room = policy.requireManaged(request);
+    Room room = botRooms.requireManaged(request);
     if (room.archived() == archived) {
       throw new SlackException(archived ? "already_archived" : "not_archived");
     }

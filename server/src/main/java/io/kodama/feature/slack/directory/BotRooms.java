@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A bot manages the rooms of which it is a member, except direct rooms and announcement rooms.
  * It never owns one. The first user that is invited to a room that a bot created becomes its owner.
  */
-record RoomPolicy(
+record BotRooms(
     SlackChannels channels, ConversationStore store, RoomAccess access, RoomAdminService admin) {
   /** Returns the room in the {@code channel} argument, if the bot may manage it. */
   Room requireManaged(SlackRequest request) {
