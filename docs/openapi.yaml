@@ -80,7 +80,7 @@ info:
     | 422 | `invalid` | The request failed validation. `detail` explains why. |
     | 422 | `unknown_rev` | The revision is unknown because a backup was restored. Reload the room. |
     | 422 | `common_password` | The password is too common. Choose another. |
-    | 422 | `blocked_word` | The message contains a word that an administrator has blocked. Change the text. |
+    | 422 | `blocked_word` | A message, name, topic or other visible text contains a word that an administrator has blocked. Change the text. |
     | 429 | `rate_limited` | A rate limit was exceeded. Retry after `Retry-After` seconds. |
     | 500 | `internal` | An internal error occurred. The server log has details. |
     | 502 | `bot_failed` | The request to the bot or integration failed. `detail` explains why. |
@@ -125,7 +125,7 @@ info:
     | View the room, read, send, react, mark as read or unread, list members, leave | Yes | Yes | Yes |
     | Edit own messages | Yes | Yes | Yes |
     | Delete a message | Own messages only | Yes | Yes |
-    | Pin a message | Yes, except in channels (403) | Yes | Yes |
+    | Pin a message | Yes, except in channels (403). Limited in announcement rooms. | Yes | Yes |
     | Close a poll | Own polls only | Yes | Yes |
     | Send to an announcement room | Thread replies only | Yes | Yes |
     | Rename the room, set its topic or slow mode, add, remove and ban members | 403 | Yes | Yes |
@@ -2065,6 +2065,8 @@ paths:
         A group's name is optional. A channel's name defaults to "channel". Names are trimmed and do not have to be unique.
 
         A guest can create only direct rooms. Creating a direct room returns 403 if either user has blocked the other.
+
+        Creating a group or channel returns 403 if one of its members has blocked the caller.
       requestBody:
         required: true
         content:
@@ -2192,6 +2194,8 @@ paths:
 
         An archived room can still be read and searched, but sending or changing a message returns 403. Set `archived: false` to
         unarchive it. `events_from` controls who can publish live events to the room (see `docs/asyncapi.yaml`).
+
+        While it is archived, changing its name, topic or settings, adding members, invitations or webhooks, and uploading also return 403.
       requestBody:
         required: true
         content:
@@ -2700,6 +2704,8 @@ paths:
         Omit `content` to remove the text from a message with attachments. Its `message_type` becomes `file`. For a message without
         attachments, this returns 422.
 
+        In an announcement room, a member's edit adds no mention, except of single users in a thread reply.
+
         Changes to messages are limited to 100 per second per user, with a burst of 500. The server responds after the commit. If the
         database is unavailable, it returns 503, and the change may or may not have been applied.
       requestBody:
@@ -2965,6 +2971,8 @@ paths:
       description: |
         Any member can pin a message, except in channels, where only the owner and room admins can. A room can have at most 100 pinned
         messages. Returns 409 `deleted` if the message has been deleted.
+
+        In an announcement room, only the owner and room admins can pin a thread reply or their own message, or unpin a message.
       responses:
         "204": {description: The message is pinned.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -3514,6 +3522,8 @@ paths:
       description: |
         Joins the room's call, or starts one if there is none. Concurrent requests result in one call. Any member can join, but starting
         returns 403 unless the caller may post in the room. Participants then exchange `signal` frames to connect by WebRTC.
+
+        Starting a call counts as a message for slow mode, and can return 429.
 
         In a direct room or a group, a new call rings the other members for 45 seconds, or until they join or decline. It does not ring
         a member who is in quiet hours, has muted the room or has blocked the caller. A call in a channel never rings.
@@ -7141,6 +7151,8 @@ paths:
         Blocking oneself returns 422.
 
         Edits, new reactions and pins in the direct room also return 403.
+
+        The blocked user gets 403 for creating a room with the caller or adding the caller to one.
       responses:
         "204": {description: The user is blocked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}

@@ -183,7 +183,7 @@ export function messageActions(
       icon: <Link size={17} aria-hidden="true" />,
       run: () => showToast(chat, permalinkOf(message), "message.linkCopied"),
     },
-    (room.roomType !== "channel" || leads) && {
+    ((room.roomType !== "channel" && room.postsFrom !== "admins") || leads) && {
       name: "pin",
       label: isPinned ? "message.unpin" : "message.pin",
       icon: isPinned ? (

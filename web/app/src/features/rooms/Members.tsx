@@ -91,7 +91,7 @@ export function Members({
         <h3 className="flex-1 text-sm font-bold">
           {t("room.members", { count: room.membersCount })}
         </h3>
-        {administers && !isGuest && room.roomType !== "direct" && (
+        {administers && !isGuest && !room.archived && room.roomType !== "direct" && (
           <Button size="small" onClick={onInvite}>
             {t("members.invite")}
           </Button>

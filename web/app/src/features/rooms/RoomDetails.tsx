@@ -99,8 +99,8 @@ export default function RoomDetails({
             onTransferOwnership={(member) => setChange({ kind: "handOver", member })}
           />
         )}
-        {canManage(room) && <AnnouncementSetting room={room} />}
-        {canManage(room) && <SlowModeSetting room={room} />}
+        {canEdit(room) && <AnnouncementSetting room={room} />}
+        {canEdit(room) && <SlowModeSetting room={room} />}
         <RoomRetention room={room} />
         {managesWebhooks && <IncomingWebhooks room={room} />}
         {managesWebhooks && <OutgoingWebhooks room={room} />}
@@ -125,6 +125,10 @@ function canManage(room: Room): boolean {
   return room.roomType !== "direct" && (room.role === "owner" || room.role === "admin");
 }
 
+function canEdit(room: Room): boolean {
+  return canManage(room) && !room.archived;
+}
+
 /** The room actions available to the user, with irreversible ones last. */
 function Actions({
   room,
@@ -138,12 +142,12 @@ function Actions({
   const archiving = useAction();
   return (
     <div className="flex flex-wrap gap-1 px-2.5 pt-3 pb-5">
-      {canManage(room) && (
+      {canEdit(room) && (
         <Button kind="quiet" onClick={() => onChoose({ kind: "rename" })} size="small">
           {t("admin.rename")}
         </Button>
       )}
-      {canManage(room) && (
+      {canEdit(room) && (
         <Button kind="quiet" onClick={() => onChoose({ kind: "topic" })} size="small">
           {t("topic.edit")}
         </Button>

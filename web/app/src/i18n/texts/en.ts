@@ -57,7 +57,7 @@ export const texts = {
   "connection.now": "Connect now",
   "connection.replaced": "This tab is disconnected because Kodama was opened again on this device.",
   "app.saveCsv": "Export CSV",
-  "error.blocked_word": "The message contains a blocked word. Edit it and try again.",
+  "error.blocked_word": "The text contains a blocked word. Edit it and try again.",
   "error.has_responses":
     "A message with votes or confirmations cannot be edited. Send a new message.",
   "error.bot_failed": "The bot did not respond. Try again later.",

@@ -1,7 +1,6 @@
 package io.kodama.model;
 
 import io.kodama.model.MessageExtras.StreamState;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +26,6 @@ public record SendOptions(
 
   /** The message to forward. */
   public record ForwardSource(RoomId roomId, long seq) {}
-
-  /** Returns the texts of the poll's options. */
-  public List<String> texts() {
-    return poll == null ? List.of() : poll.options().stream().map(Poll.Option::text).toList();
-  }
 
   /** Returns the extras of the new message, without the forward, which needs the store. */
   public MessageExtras toExtras() {

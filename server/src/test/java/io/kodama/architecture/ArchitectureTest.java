@@ -240,6 +240,20 @@ class ArchitectureTest {
   }
 
   @Test
+  void shouldReadTheInputsOfRoomRulesOnlyInThePolicy() {
+    assertThat(RoomPolicyRule.findInputReads(CLASSES))
+        .as("Decide it in RoomPolicy, or give a reason in RoomPolicyRule")
+        .isEmpty();
+  }
+
+  @Test
+  void shouldWriteToRoomsOnlyWithARoomAction() {
+    assertThat(RoomPolicyRule.findUncheckedWrites(CLASSES))
+        .as("Check a RoomAction with RoomGuard, or give a reason in RoomPolicyRule")
+        .isEmpty();
+  }
+
+  @Test
   void shouldKeepPackagesSmall() {
     Map<String, Long> sizes =
         CLASSES.stream()

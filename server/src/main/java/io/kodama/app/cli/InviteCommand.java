@@ -3,6 +3,7 @@ package io.kodama.app.cli;
 import io.kodama.app.Installation;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.audit.Action;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.user.UserStore.Credentials;
@@ -10,7 +11,6 @@ import io.kodama.feature.invitations.GuestTerms;
 import io.kodama.feature.invitations.InvitationService;
 import io.kodama.feature.invitations.InvitationService.Created;
 import io.kodama.feature.invitations.InviteStore;
-import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -174,13 +174,14 @@ final class InviteCommand implements Runnable {
                   stores
                       .rooms()
                       .findMembership(room, inviter)
-                      .filter(membership -> membership.role() != Role.MEMBER)
+                      .filter(
+                          membership -> stores.guard().allows(membership, new RoomAction.Invite()))
                       .isPresent())
           .findFirst()
           .orElseThrow(
               () ->
                   new StartupException(
-                      "%s cannot invite users to the channel %s. Only its owner and admins can."
+                      "%s cannot invite users to the channel %s. Only its owner and admins can. It must not be archived."
                           .formatted(name, channel)));
     }
   }

@@ -60,4 +60,8 @@ public record CoreStores(
   public void close() {
     database.close();
   }
+
+  public RoomGuard guard() {
+    return new RoomGuard(sendingRules);
+  }
 }

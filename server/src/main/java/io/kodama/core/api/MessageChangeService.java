@@ -6,19 +6,19 @@ import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
-import io.kodama.core.rules.SendingRules;
+import io.kodama.core.rules.ActingAs;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
+import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Message;
-import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
-import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.RequestBatcher;
 import java.time.Duration;
@@ -48,22 +48,23 @@ public final class MessageChangeService {
   private final RoomChangePublisher publisher;
   private final ApiRateLimits limits;
   private final TeamSettingsService teamSettings;
-  private final SendingRules rules;
+  private final MessageStore messages;
+  private final RoomGuard guard;
   private final InstantSource clock;
   private final List<RequestBatcher<ChangeRequest, Outcome>> lanes;
 
   public MessageChangeService(
-      MessageChangeStore store,
+      CoreStores stores,
       RoomChangePublisher publisher,
       ApiRateLimits limits,
       TeamSettingsService teamSettings,
-      SendingRules rules,
       InstantSource clock) {
-    this.store = store;
+    this.store = stores.changes();
     this.publisher = publisher;
     this.limits = limits;
     this.teamSettings = teamSettings;
-    this.rules = rules;
+    this.messages = stores.messages();
+    this.guard = stores.guard();
     this.clock = clock;
     this.lanes =
         Stream.generate(
@@ -77,58 +78,54 @@ public final class MessageChangeService {
    * ApiException} if the change is rejected.
    */
   public Message submit(Membership member, long seq, Change change) {
-    if (change instanceof Change.Pin
-        && member.room().type() == RoomType.CHANNEL
-        && member.role() == Role.MEMBER) {
-      throw ApiException.notAllowed(
-          "Only the room owner and room admins can pin or unpin messages in a channel.");
-    }
-    return submitAs(member, seq, change);
+    return submitAs(ActingAs.of(member.role()), member, seq, change);
   }
 
-  /**
-   * Pins or unpins regardless of the member's role. The caller must have checked the permission.
-   */
-  public void pinAsManager(Membership member, long seq, boolean pinned) {
-    submitAs(member, seq, new Change.Pin(pinned));
-  }
-
-  private Message submitAs(Membership member, long seq, Change change) {
+  /** Like {@link #submit}, for an incoming webhook or a bot that manages the room. */
+  public Message submitAs(ActingAs actor, Membership member, long seq, Change change) {
     UserId user = member.userId();
     limits.checkMessageChange(user);
     Room room = member.room();
-    if (room.archived()) {
-      throw ApiException.notAllowed(Reason.ARCHIVED.text());
-    }
-    checkRules(room.roomId(), change);
-    boolean isModerator = room.type() != RoomType.DIRECT && member.role() != Role.MEMBER;
+    boolean mayPost = guard.allows(room, user, actor, new RoomAction.Post(""));
+    boolean promotes = !mayPost && change instanceof Change.Pin && isOwnOrInThread(member, seq);
+    guard.require(room, user, actor, toAction(change, promotes));
+    boolean isModerator = guard.allows(member, new RoomAction.Moderate());
+    // The final text of a stream completes a message that the bot was allowed to send.
+    boolean mayAddMentions = mayPost || change instanceof Change.FinishStream;
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     return submit(
         new ChangeRequest(
-            room.roomId(), seq, user, change, isModerator, notBefore(change, now), now));
+            room.roomId(),
+            seq,
+            user,
+            change,
+            isModerator,
+            mayAddMentions,
+            notBefore(change, now),
+            now));
   }
 
-  private void checkRules(RoomId room, Change change) {
-    boolean addsContent =
-        switch (change) {
-          case Change.Edit _, Change.BotUpdate _, Change.FinishStream _ -> true;
-          case Change.React react -> react.on();
-          case Change.Pin pin -> pin.on();
-          case Change.Response response -> response.choices() != 0;
-          case Change.Delete _,
-              Change.ClosePoll _,
-              Change.SetLinks _,
-              Change.UpdateFile _,
-              Change.RemoveLinks _ ->
-              false;
-        };
-    if (addsContent && rules.of(room).blocked()) {
-      throw ApiException.notAllowed(Reason.BLOCKED.text());
-    }
-    String content = change.content();
-    if (content != null && rules.hasBlockedWord(content)) {
-      throw ApiException.of(Code.BLOCKED_WORD, Reason.BLOCKED_WORD.text());
-    }
+  private boolean isOwnOrInThread(Membership member, long seq) {
+    return messages.readRange(member.room().roomId(), seq, seq, 1).stream()
+        .anyMatch(one -> one.userId().equals(member.userId()) || !one.placement().isShownInRoom());
+  }
+
+  private static RoomAction toAction(Change change, boolean promotes) {
+    return switch (change) {
+      case Change.Edit edit -> new RoomAction.Edit(edit.content(), List.of(), null);
+      case Change.BotUpdate(var content, var buttons, var source) ->
+          new RoomAction.Edit(content, buttons, source);
+      case Change.FinishStream(var content, var buttons, var source, _) ->
+          new RoomAction.Edit(content, buttons, source);
+      case Change.React(String reaction, boolean on) ->
+          on ? new RoomAction.React(reaction) : new RoomAction.Retract();
+      case Change.Pin(boolean on) -> on ? new RoomAction.Pin(promotes) : new RoomAction.Unpin();
+      case Change.Response response ->
+          response.choices() != 0 ? new RoomAction.Respond() : new RoomAction.Retract();
+      case Change.Delete _, Change.ClosePoll _, Change.RemoveLinks _ -> new RoomAction.Retract();
+      case Change.SetLinks _, Change.UpdateFile _ ->
+          throw new IllegalArgumentException("Only the server makes this change: " + change);
+    };
   }
 
   /** Deletes a message for a server administrator, who need not be a member of the room. */

@@ -10,6 +10,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.TimedWaits;
+import io.kodama.core.rules.Rule;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageStore;
@@ -100,13 +101,6 @@ public final class MessageSubmitter {
     }
   }
 
-  /** Throws if a text contains a blocked word. For callers that split a text into messages. */
-  public void requireNoBlockedWord(String text) {
-    if (rules.hasBlockedWord(text)) {
-      throw toProblem(Reason.BLOCKED_WORD);
-    }
-  }
-
   private Instant submit(MessageSubmission submission, HttpAuthor author) {
     SubmissionOutcome outcome =
         TimedWaits.await(intake.submit(submission, author), receiptDeadline, "Message submission")
@@ -126,6 +120,7 @@ public final class MessageSubmitter {
           throw ApiException.rateLimited(retryAfter);
       case SubmissionOutcome.SlowMode slow ->
           throw ApiException.rateLimited(slow.text(), slow.retryAfter());
+      case SubmissionOutcome.Forbidden(Rule rule) -> throw RoomGuard.toProblem(rule);
       case SubmissionOutcome.Rejected(Reason reason) -> throw toProblem(reason);
     };
   }
@@ -135,9 +130,7 @@ public final class MessageSubmitter {
     return switch (reason) {
       case NOT_MEMBER -> RoomAccess.notFound();
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, reason.text());
-      case BLOCKED_WORD -> ApiException.of(Code.BLOCKED_WORD, reason.text());
-      case ARCHIVED, ADMINS_ONLY, UPGRADING, BLOCKED, NAMES_TOO_MANY ->
-          ApiException.notAllowed(reason.text());
+      case UPGRADING, NAMES_TOO_MANY -> ApiException.notAllowed(reason.text());
       case EMPTY,
           NOT_TEXT,
           BAD_TYPE,
@@ -190,15 +183,12 @@ public final class MessageSubmitter {
 
     @Override
     public boolean isMemberOf(RoomId room) {
-      SendingRuleStore.Sender sender = rules.store().findSender(room, userId).orElse(null);
+      SendingRuleStore.Sender sender = rules.loadSender(room, userId).orElse(null);
       if (sender == null) {
         return false;
       }
       newestSeq = sender.newestSeq();
       archived = sender.archived();
-      if (sender.lastPost() != null) {
-        rules.slowMode().record(sender.lastPost());
-      }
       return true;
     }
 

@@ -1,10 +1,11 @@
 package io.kodama.core.api;
 
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rules.RoomAction;
+import io.kodama.core.rules.Rule;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.user.UserVisibility;
-import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -15,29 +16,18 @@ import io.kodama.model.UserId;
  * except a guest can find and join a channel, but all other operations on it also return 404 to
  * non-members.
  */
-public record RoomAccess(RoomStore rooms, UserVisibility visibility) {
+public record RoomAccess(RoomStore rooms, UserVisibility visibility, RoomGuard guard) {
 
   /** Returns the user's membership, or throws 404. */
   public Membership requireMember(RoomId room, UserId user) {
     return rooms.findMembership(room, user).orElseThrow(RoomAccess::notFound);
   }
 
-  /** Returns the user's membership, and rejects direct rooms, whose members are fixed. */
-  public Membership requireNonDirectMember(RoomId room, UserId user) {
-    Membership membership = requireMember(room, user);
-    if (membership.room().type() == RoomType.DIRECT) {
-      throw ApiException.notAllowed("Direct rooms cannot be changed.");
-    }
-    return membership;
-  }
-
-  /** Returns the membership of the owner or a room admin, and rejects other members. */
-  public Membership requireAdmin(RoomId room, UserId user) {
-    Membership membership = requireNonDirectMember(room, user);
-    if (membership.role() == Role.MEMBER) {
-      throw ApiException.notAllowed("Only the room owner and room admins can do this.");
-    }
-    return membership;
+  /** Returns the membership of a user who may perform the action. */
+  public Membership require(RoomId room, UserId user, RoomAction action) {
+    Membership member = requireMember(room, user);
+    guard.require(member, action);
+    return member;
   }
 
   /** Returns a channel of which the user is not a member. It is hidden from guests. */
@@ -48,10 +38,10 @@ public record RoomAccess(RoomStore rooms, UserVisibility visibility) {
         .orElseThrow(RoomAccess::notFound);
   }
 
-  /** Throws 403 for a guest. */
+  /** Throws 403 for a guest. For operations outside rooms. */
   public void requireNonGuest(UserId user) {
     if (visibility.isGuest(user)) {
-      throw ApiException.notAllowed("Guests cannot do this. Ask a member of the team.");
+      throw RoomGuard.toProblem(Rule.GUEST);
     }
   }
 
@@ -67,8 +57,6 @@ public record RoomAccess(RoomStore rooms, UserVisibility visibility) {
   }
 
   public static ApiException banned() {
-    return ApiException.of(
-        ApiException.Code.BANNED,
-        "The user is banned from this room. A room admin can lift the ban.");
+    return RoomGuard.toProblem(Rule.BANNED);
   }
 }

@@ -102,7 +102,7 @@ public record ApiContext(
         authentication,
         limits,
         new PublicUrls(settings.publicUrl(), settings.basePath()),
-        new RoomAccess(rooms, stores.visibility()),
+        new RoomAccess(rooms, stores.visibility(), stores.guard()),
         new RoomViews(stores),
         roomChanges,
         membershipNotifier,
@@ -113,13 +113,7 @@ public record ApiContext(
             stores.messages(),
             limits,
             settings.receiptTimeout()),
-        new MessageChangeService(
-            stores.changes(),
-            roomChanges,
-            limits,
-            core.teamSettings(),
-            stores.sendingRules(),
-            core.clock()));
+        new MessageChangeService(stores, roomChanges, limits, core.teamSettings(), core.clock()));
   }
 
   private static Intake intake(CoreServices core, ApiSettings settings) throws StartupException {

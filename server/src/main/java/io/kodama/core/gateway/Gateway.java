@@ -133,7 +133,7 @@ public final class Gateway implements AutoCloseable {
             new SendFrameHandler(intake, archivedRooms, ports.inbox().gatewayId()),
             new ReadMarkerHandler(
                 ports.delivery(), ports.rooms(), ports.receipts(), virtualThreads),
-            new TypingHandler(ports.delivery(), ports.rules()),
+            new TypingHandler(ports.delivery(), ports.rules(), archivedRooms),
             new HistoryReader(ports, changes, virtualThreads),
             new PresenceSubscriptions(ports.presence(), guests),
             live,

@@ -11,6 +11,7 @@ import io.kodama.core.intake.SubmissionQueue;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.rules.Rule;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -119,6 +120,8 @@ public final class SendFrameHandler {
       // Released clients pause all rooms on RATE_LIMITED.
       case SubmissionOutcome.SlowMode slow ->
           connection.reject(send, ErrorCode.NOT_ALLOWED, slow.text(), slow.retryAfter());
+      case SubmissionOutcome.Forbidden(Rule rule) ->
+          connection.reject(send, GatewayErrors.code(rule), rule.text(), null);
       case SubmissionOutcome.Rejected(Reason reason) ->
           connection.reject(send, GatewayErrors.code(reason), reason.text(), null);
     }

@@ -5,11 +5,14 @@ import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.gateway.ConnectionState.Identity;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.rules.RoomAction;
+import io.kodama.core.rules.RoomFacts;
+import io.kodama.core.rules.RoomPolicy;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.model.RoomId;
 
 /** Forwards typing indicators. They are ephemeral, so a failure to publish one is ignored. */
-record TypingHandler(Delivery delivery, SendingRules rules) {
+record TypingHandler(Delivery delivery, SendingRules rules, ArchivedRooms archive) {
   /** Runs on the event loop. */
   void typing(GatewayConnection connection, Identity identity, ClientFrame.Typing typing) {
     RoomId room = typing.roomId().orElse(null);
@@ -17,7 +20,8 @@ record TypingHandler(Delivery delivery, SendingRules rules) {
       connection.reject(typing, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
       return;
     }
-    if (!rules.of(room).blocked()) {
+    RoomFacts facts = rules.factsForSending(room, identity.userId(), archive.contains(room), false);
+    if (RoomPolicy.allows(new RoomAction.Typing(), facts)) {
       delivery.publishSignal(new RoomSignal.Typing(room, identity.userId(), typing.isTyping()));
     }
   }

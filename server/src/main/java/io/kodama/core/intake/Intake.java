@@ -8,6 +8,10 @@ import io.kodama.core.intake.SubmissionOutcome.RateLimited;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.intake.SubmissionOutcome.Rejected;
 import io.kodama.core.rules.RecentMessages;
+import io.kodama.core.rules.RoomAction;
+import io.kodama.core.rules.RoomFacts;
+import io.kodama.core.rules.RoomPolicy;
+import io.kodama.core.rules.Rule;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.core.store.MessageStore;
@@ -19,7 +23,6 @@ import io.kodama.model.MessageKey;
 import io.kodama.model.MessageText;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
-import io.kodama.model.SendOptions;
 import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.telemetry.MessageTracer;
 import java.time.Duration;
@@ -86,19 +89,20 @@ public final class Intake {
       return CompletableFuture.completedStage(new Rejected(Reason.NOT_MEMBER));
     }
     MessageKey message = new MessageKey(room, author.userId(), submission.clientId());
-    Reason outdated = author.isArchived(room) ? Reason.ARCHIVED : checkRetiredForms(submission);
+    RoomAction post = submission.toAction(submission.options().toExtras());
+    RoomFacts facts =
+        rules.factsForSending(room, author.userId(), author.isArchived(room), author.isWebhook());
+    Rule broken = RoomPolicy.decide(post, facts);
+    if (broken != null) {
+      SubmissionOutcome forbidden = new SubmissionOutcome.Forbidden(broken);
+      // In an archived room, a client is told to retry until the store can rule out a duplicate.
+      return broken == Rule.ARCHIVED
+          ? validator.rejectUnlessRetry(message, forbidden)
+          : rejectByRule(message, forbidden);
+    }
+    Reason outdated = checkRetiredForms(submission);
     if (outdated != null) {
       return validator.rejectUnlessRetry(message, new Rejected(outdated));
-    }
-    if (rules.of(room).blocked()) {
-      return rejectByRule(message, new Rejected(Reason.BLOCKED));
-    }
-    if (!rules.of(room).allowsPost(author.userId(), submission.placement())
-        && !author.isWebhook()) {
-      return rejectByRule(message, new Rejected(Reason.ADMINS_ONLY));
-    }
-    if (hasBlockedWord(submission)) {
-      return rejectByRule(message, new Rejected(Reason.BLOCKED_WORD));
     }
     if (rules.isUpgrading() && submission.needsUpgradedServers()) {
       return rejectByRule(message, new Rejected(Reason.UPGRADING));
@@ -107,7 +111,8 @@ public final class Intake {
     if (ingest.isDiskFull() || !admissionControl.admits(message)) {
       return CompletableFuture.completedStage(new Busy(Receipt.Busy.forFillLevel(1).retryAfter()));
     }
-    return append(message, submission, author);
+    Duration slowMode = author.isDryRun() ? Duration.ZERO : RoomPolicy.slowMode(post, facts);
+    return append(message, submission, author, slowMode);
   }
 
   /**
@@ -131,12 +136,6 @@ public final class Intake {
     return ingest.isDiskFull() ? DiskSpace.FULL_MESSAGE : otherwise;
   }
 
-  private boolean hasBlockedWord(MessageSubmission submission) {
-    SendOptions options = submission.options();
-    return rules.hasBlockedWord(submission.content())
-        || (options.poll() != null && options.texts().stream().anyMatch(rules::hasBlockedWord));
-  }
-
   private Instant now() {
     return clock.instant().truncatedTo(ChronoUnit.MILLIS);
   }
@@ -146,12 +145,13 @@ public final class Intake {
    * queue.
    */
   private CompletionStage<SubmissionOutcome> append(
-      MessageKey message, MessageSubmission submission, MessageAuthor author) {
+      MessageKey message, MessageSubmission submission, MessageAuthor author, Duration slowMode) {
     SubmissionQueue queue = author.submissionQueue();
     long newest = submission.placement().isPlain() ? 0 : author.newestSeq(message.roomId());
     boolean needsCheck = validator.needsCheck(submission, newest);
     if (queue.isIdle() && !needsCheck && submission.options().forward() == null) {
-      return appendUnlessTooSoon(message, submission, submission.options().toExtras(), author);
+      return appendUnlessTooSoon(
+          message, submission, submission.options().toExtras(), author, slowMode);
     }
     CompletableFuture<SubmissionOutcome> outcome = new CompletableFuture<>();
     queue.add(
@@ -163,7 +163,7 @@ public final class Intake {
                       CompletionStage<SubmissionOutcome> next =
                           switch (resolution) {
                             case SubmissionValidator.Proceed(MessageExtras extras) ->
-                                appendUnlessTooSoon(message, submission, extras, author);
+                                appendUnlessTooSoon(message, submission, extras, author, slowMode);
                             case SubmissionValidator.Respond(SubmissionOutcome response) ->
                                 CompletableFuture.completedStage(response);
                           };
@@ -213,10 +213,9 @@ public final class Intake {
       MessageKey message,
       MessageSubmission submission,
       MessageExtras extras,
-      MessageAuthor author) {
-    Duration interval = rules.of(message.roomId()).slowModeFor(message.userId());
+      MessageAuthor author,
+      Duration interval) {
     if (interval.isZero()
-        || author.isExemptFromSlowMode()
         || rules.recentMessages().find(message) == RecentMessages.State.ACCEPTED) {
       return appendToLog(message, submission, extras, author, now());
     }

@@ -33,8 +33,9 @@ public interface MessageAuthor {
     return false;
   }
 
-  default boolean isExemptFromSlowMode() {
-    return isWebhook();
+  /** Returns true if the message is only checked now, so that slow mode does not apply. */
+  default boolean isDryRun() {
+    return false;
   }
 
   /** Returns true if a room is read-only. Called only for rooms of which the author is a member. */

@@ -1,5 +1,6 @@
 package io.kodama.core.intake;
 
+import io.kodama.core.rules.RoomAction;
 import io.kodama.model.Button;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageExtras;
@@ -106,5 +107,9 @@ public record MessageSubmission(
       return extras.forwarded().content();
     }
     return isFilesOnly() ? "" : content;
+  }
+
+  RoomAction toAction(MessageExtras extras) {
+    return new RoomAction.Post(content, placement.isShownInRoom(), buttons, extras);
   }
 }

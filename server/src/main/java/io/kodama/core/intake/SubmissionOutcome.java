@@ -1,5 +1,6 @@
 package io.kodama.core.intake;
 
+import io.kodama.core.rules.Rule;
 import io.kodama.model.Attachment;
 import io.kodama.model.DraftRejection;
 import io.kodama.model.MessageText;
@@ -32,10 +33,13 @@ public sealed interface SubmissionOutcome {
   record SlowMode(Duration retryAfter) implements SubmissionOutcome {
     /** Returns the error message shown to the author. */
     public String text() {
-      return "Slow mode is on in this room. Try again in %d s."
-          .formatted(Math.ceilDiv(retryAfter.toMillis(), 1000L));
+      return "%s Try again in %d s."
+          .formatted(Rule.SLOW_MODE.text(), Math.ceilDiv(retryAfter.toMillis(), 1000L));
     }
   }
+
+  /** A rule of the room forbids the message. */
+  record Forbidden(Rule rule) implements SubmissionOutcome {}
 
   /** The message is rejected, and a retry would be too. */
   record Rejected(Reason reason) implements SubmissionOutcome {}
@@ -43,13 +47,11 @@ public sealed interface SubmissionOutcome {
   /** The reason for a rejection. */
   enum Reason {
     NOT_MEMBER("You are not a member of this room."),
-    ARCHIVED("The room is archived and read-only."),
-    BLOCKED("This conversation is read-only because one user has blocked the other."),
-    ADMINS_ONLY("Only room admins can post in this room. You can reply in a thread."),
+
     UPGRADING(
         "Polls, confirmation requests, forwards, streamed answers and long messages are"
             + " unavailable until all servers are upgraded. Try again later."),
-    BLOCKED_WORD("The message contains a blocked word. Remove it and try again."),
+
     EMPTY("content must contain visible characters"),
     TOO_LONG(
         "content must have at most "

@@ -5,6 +5,9 @@ import io.kodama.core.intake.SubmissionOutcome.Busy;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.intake.SubmissionOutcome.Rejected;
 import io.kodama.core.rules.RecentMessages;
+import io.kodama.core.rules.RoomAction;
+import io.kodama.core.rules.RoomPolicy;
+import io.kodama.core.rules.Rule;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomHead;
@@ -115,14 +118,21 @@ final class SubmissionValidator {
     try {
       MessageExtras.Forwarded copy =
           messages.readForForward(message.userId(), source.roomId(), source.seq()).orElse(null);
-      if (copy != null && !rules.hasBlockedWord(copy.content())) {
-        return new Proceed(extras.withForwarded(copy));
+      MessageExtras complete = extras.withForwarded(copy);
+      Rule broken =
+          RoomPolicy.decide(
+              new RoomAction.Post("", true, List.of(), complete), rules.factsForTexts());
+      if (copy != null && broken == null) {
+        return new Proceed(complete);
       }
       if (messages.isQueuedForward(message)) {
         return new Respond(accepted());
       }
-      Reason reason = copy == null ? Reason.NOT_FORWARDABLE : Reason.BLOCKED_WORD;
-      return new Respond(rejectUnlessStored(message, new Rejected(reason)));
+      SubmissionOutcome rejection =
+          broken == null
+              ? new Rejected(Reason.NOT_FORWARDABLE)
+              : new SubmissionOutcome.Forbidden(broken);
+      return new Respond(rejectUnlessStored(message, rejection));
     } catch (StoreUnavailableException e) {
       LOG.atDebug().log("Cannot read the source of a forward: {}", e.toString());
       return new Respond(new Busy(RETRY_AFTER));

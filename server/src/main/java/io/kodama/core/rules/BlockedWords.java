@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class BlockedWords {
   public static final int MAX_WORDS = 1_000;
   private static final int MAX_LENGTH = 100;
+  static final BlockedWords NONE = new BlockedWords(List.of());
 
   /** Folding removes control characters, so no text contains this one. */
   private static final char BOUNDARY = '\0';
@@ -87,10 +88,11 @@ public final class BlockedWords {
     return List.copyOf(valid);
   }
 
+  boolean isEmpty() {
+    return root.children.isEmpty();
+  }
+
   boolean occurIn(String content) {
-    if (root.children.isEmpty()) {
-      return false;
-    }
     String text = normalize(content);
     Node node = root;
     for (int i = 0; i < text.length() && !node.matches; i++) {

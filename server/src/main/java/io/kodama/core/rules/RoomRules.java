@@ -1,6 +1,5 @@
 package io.kodama.core.rules;
 
-import io.kodama.model.Placement;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.UserId;
 import java.time.Duration;
@@ -13,17 +12,6 @@ import java.util.Set;
  * @param slowMode the minimum time between a member's messages, or zero
  * @param admins the owner and the room admins; empty if the room has no rule that exempts them
  */
-public record RoomRules(
-    boolean blocked, Duration slowMode, PostsFrom postsFrom, Set<UserId> admins) {
+record RoomRules(boolean blocked, Duration slowMode, PostsFrom postsFrom, Set<UserId> admins) {
   static final RoomRules NONE = new RoomRules(false, Duration.ZERO, PostsFrom.MEMBERS, Set.of());
-
-  /** Returns the minimum time between this member's messages, or zero. */
-  public Duration slowModeFor(UserId member) {
-    return admins.contains(member) ? Duration.ZERO : slowMode;
-  }
-
-  /** Returns whether {@code posts_from} lets this member send a message with this placement. */
-  public boolean allowsPost(UserId member, Placement placement) {
-    return postsFrom == PostsFrom.MEMBERS || !placement.isShownInRoom() || admins.contains(member);
-  }
 }

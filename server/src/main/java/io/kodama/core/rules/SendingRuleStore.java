@@ -2,6 +2,7 @@ package io.kodama.core.rules;
 
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.rules.RoomFacts.UserFacts;
 import io.kodama.core.rules.SlowModeTracker.Post;
 import io.kodama.core.store.Actor;
 import io.kodama.model.MessageKey;
@@ -31,7 +32,7 @@ public record SendingRuleStore(Database database) {
   private static final Sql LIST_CHANGED_RULES = Sql.of("list_changed_rules");
   private static final Sql LIST_SLOW_MODE_POSTS = Sql.of("list_slow_mode_posts");
   private static final Sql FIND_SENDER = Sql.of("find_sender");
-  private static final Sql IS_BLOCKED_PAIR = Sql.of("is_blocked_pair");
+  private static final Sql FIND_USER_FACTS = Sql.of("find_user_facts");
   private static final Sql FIND_BLOCKED_WORDS = Sql.of("find_blocked_words");
   private static final Sql SET_BLOCKED_WORDS = Sql.of("set_blocked_words");
 
@@ -95,7 +96,7 @@ public record SendingRuleStore(Database database) {
   }
 
   /** Returns empty unless the user is a member of the room. */
-  public Optional<Sender> findSender(RoomId room, UserId user) {
+  Optional<Sender> findSender(RoomId room, UserId user) {
     return database
         .query(FIND_SENDER)
         .set("room_id", room)
@@ -108,13 +109,16 @@ public record SendingRuleStore(Database database) {
                     row.getObject(3) == null ? null : readPost(row)));
   }
 
-  /** Returns whether either user has blocked the other. */
-  public boolean isBlockedPair(UserId one, UserId other) {
+  UserFacts findUserFacts(@Nullable RoomId room, UserId actor, List<UserId> added) {
     return database
-        .query(IS_BLOCKED_PAIR)
-        .set("one", one)
-        .set("other", other)
-        .single(row -> row.getBoolean(1));
+        .query(FIND_USER_FACTS)
+        .setOrNull("room_id", room == null ? null : room.value())
+        .set("user_id", actor)
+        .setLongs("subjects", added.isEmpty() ? List.of(actor) : added, UserId::value)
+        .single(
+            row ->
+                new UserFacts(
+                    row.getBoolean(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4)));
   }
 
   public List<String> findBlockedWords() {

@@ -25,8 +25,11 @@ FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 LEFT JOIN LATERAL (SELECT * FROM slow_mode_posts WHERE r.slow_mode_s > 0 AND room_id = m.room_id AND user_id = m.user_id LIMIT 1) p ON true
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
--- name: is_blocked_pair
-SELECT is_blocked_pair(:one, :other)
+-- name: find_user_facts
+SELECT EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_guest),
+  EXISTS (SELECT FROM user_blocks WHERE blocked_id = :user_id AND user_id = ANY (:subjects::bigint[])),
+  EXISTS (SELECT FROM user_blocks WHERE user_id = :user_id AND blocked_id = ANY (:subjects::bigint[])),
+  EXISTS (SELECT FROM unnest(:subjects::bigint[]) AS id WHERE is_banned(:room_id::bigint, id))
 
 -- name: find_blocked_words
 SELECT blocked_words FROM team_settings

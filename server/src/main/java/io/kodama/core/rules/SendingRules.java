@@ -1,12 +1,14 @@
 package io.kodama.core.rules;
 
 import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.rules.RoomFacts.UserFacts;
 import io.kodama.core.rules.SendingRuleStore.Version;
 import io.kodama.model.Mentions;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
@@ -14,12 +16,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * This process's copy of the sending rules, shared by the WebSocket and HTTP. It holds only rooms
- * that have a rule. Thread-safe; only {@link #start} and the refresh methods block.
+ * that have a rule. Thread-safe; only {@link #start} and the load and refresh methods block.
  *
  * <p>A poll reads one version number and loads only what changed. While the database is
  * unavailable, the last known rules apply. If any room has slow mode, the poll also reads the
@@ -41,7 +45,7 @@ public final class SendingRules {
   private final Map<RoomId, RoomRules> rooms = new ConcurrentHashMap<>();
   private final SlowModeTracker slowMode = new SlowModeTracker();
   private final RecentMessages recent = new RecentMessages();
-  private volatile BlockedWords words = new BlockedWords(List.of());
+  private volatile BlockedWords words = BlockedWords.NONE;
   private volatile List<String> largeGroups = List.of();
   private volatile boolean storeAvailable = true;
   private volatile boolean upgrading;
@@ -62,12 +66,50 @@ public final class SendingRules {
     jobs.poll(JOB, store.database().commits(), this::poll);
   }
 
-  public RoomRules of(RoomId room) {
+  private RoomRules of(RoomId room) {
     return rooms.getOrDefault(room, RoomRules.NONE);
   }
 
-  public boolean hasBlockedWord(String content) {
-    return words.occurIn(content);
+  /** Returns the facts for a member's message or typing indicator, from memory. */
+  public RoomFacts factsForSending(RoomId room, UserId member, boolean archived, boolean webhook) {
+    RoomRules rules = of(room);
+    ActingAs role = rules.admins().contains(member) ? ActingAs.ADMIN : ActingAs.USER;
+    return new RoomFacts(
+        null, archived, rules, webhook ? ActingAs.INCOMING_WEBHOOK : role, UserFacts.NONE, words);
+  }
+
+  /** Returns facts with which only the texts of an action can break a rule. */
+  public RoomFacts factsForTexts() {
+    return new RoomFacts(null, false, RoomRules.NONE, ActingAs.OWNER, UserFacts.NONE, words);
+  }
+
+  /**
+   * Returns the facts for any action. It runs one query if a rule of the action is about users.
+   *
+   * @param room null if the action creates it
+   */
+  public RoomFacts loadFacts(@Nullable Room room, UserId user, ActingAs actor, RoomAction action) {
+    UserFacts users =
+        RoomPolicy.needsUserFacts(action, actor)
+            ? store.findUserFacts(room == null ? null : room.roomId(), user, action.addedUsers())
+            : UserFacts.NONE;
+    if (room == null) {
+      return new RoomFacts(null, false, RoomRules.NONE, actor, users, words);
+    }
+    RoomRules rules =
+        new RoomRules(
+            of(room.roomId()).blocked(),
+            Duration.ofSeconds(room.slowModeSeconds()),
+            room.postsFrom(),
+            Set.of());
+    return new RoomFacts(room.type(), room.archived(), rules, actor, users, words);
+  }
+
+  /** Reads a membership, and counts the member's last stored message for slow mode. */
+  public Optional<SendingRuleStore.Sender> loadSender(RoomId room, UserId user) {
+    Optional<SendingRuleStore.Sender> sender = store.findSender(room, user);
+    sender.map(SendingRuleStore.Sender::lastPost).ifPresent(slowMode::record);
+    return sender;
   }
 
   /** Returns false if a text cannot exceed the mention limit, and so needs no query. */

@@ -1,4 +1,4 @@
-/** The rules for sending messages: blocked direct rooms, blocked words and slow mode. */
+/** The policy for room actions, and the cache of the facts that it needs on the message path. */
 @NullMarked
 package io.kodama.core.rules;
 

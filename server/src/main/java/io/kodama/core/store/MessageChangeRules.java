@@ -65,11 +65,12 @@ public final class MessageChangeRules {
       boolean reacted,
       StoredResponse response,
       int pins) {
+    List<Mention> allowed = request.mayAddMentions() ? mentions : withoutNew(mentions, message);
     Verdict verdict =
         switch (request.change()) {
-          case Change.Edit edit -> edit(message, request, edit, mentions);
-          case Change.BotUpdate update -> applyBotUpdate(message, request, update, mentions);
-          case Change.FinishStream finish -> finishStream(message, request, finish, mentions);
+          case Change.Edit edit -> edit(message, request, edit, allowed);
+          case Change.BotUpdate update -> applyBotUpdate(message, request, update, allowed);
+          case Change.FinishStream finish -> finishStream(message, request, finish, allowed);
           case Change.Vote vote ->
               MessageExtrasRules.vote(message, request.userId(), vote, response);
           case Change.Confirm confirm ->
@@ -94,6 +95,20 @@ public final class MessageChangeRules {
     return verdict instanceof Verdict.Changed changed
         ? MessageExtrasRules.protectResponses(message, request.change(), changed)
         : verdict;
+  }
+
+  /**
+   * Keeps the mentions that the message already has. A thread reply may also name further users.
+   */
+  private static List<Mention> withoutNew(List<Mention> mentions, Message message) {
+    boolean inThread = !message.placement().isShownInRoom();
+    return mentions.stream()
+        .filter(
+            mention ->
+                (inThread && mention.userId() != null)
+                    || message.mentions().stream()
+                        .anyMatch(old -> Objects.equals(old.userId(), mention.userId())))
+        .toList();
   }
 
   private static Verdict updateFile(Message message, Attachment updated) {

@@ -157,6 +157,8 @@ public interface MessageChangeStore {
    * A request to change one message.
    *
    * @param isModerator whether the member may delete other users' messages and close their polls
+   * @param mayAddMentions false if an edit must not notify the room, because the member may not
+   *     post there
    * @param notBefore messages older than this can no longer be edited
    */
   record ChangeRequest(
@@ -165,8 +167,21 @@ public interface MessageChangeStore {
       UserId userId,
       Change change,
       boolean isModerator,
+      boolean mayAddMentions,
       Instant notBefore,
-      Instant now) {}
+      Instant now) {
+    /** Creates a request that may add mentions. */
+    public ChangeRequest(
+        RoomId roomId,
+        long seq,
+        UserId userId,
+        Change change,
+        boolean isModerator,
+        Instant notBefore,
+        Instant now) {
+      this(roomId, seq, userId, change, isModerator, true, notBefore, now);
+    }
+  }
 
   /** The result of a request. */
   sealed interface Outcome {

@@ -18,7 +18,9 @@ import io.kodama.core.rest.BodyStream;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.FileReceiver.Outcome;
 import io.kodama.feature.attachments.FileStore.DeleteResult;
@@ -29,6 +31,7 @@ import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
+import io.kodama.platform.media.FileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -71,7 +74,7 @@ public record FileRoutes(
 
   private ApiResponse upload(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.requireMember(room, request.userId());
+    Membership member = access.requireMember(room, request.userId());
     FileReceiver receiver =
         files.storage().orElseThrow(FileRoutes::storageNotConfigured).receiver();
     BodyStream body = Objects.requireNonNull(request.stream(), "request body stream");
@@ -84,6 +87,9 @@ public record FileRoutes(
     if (name != null && !ApiJson.isText(name)) {
       throw ApiException.invalid("name must be valid text");
     }
+    access
+        .guard()
+        .require(member, new RoomAction.Upload(FileName.of(Objects.requireNonNullElse(name, ""))));
     IncomingFile incoming =
         new IncomingFile(
             room,

@@ -14,6 +14,7 @@ import io.kodama.core.rest.BodyStream;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.feature.attachments.ResumableUploads.Outcome;
 import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
 import io.kodama.feature.attachments.UploadStore.Upload;
@@ -21,6 +22,7 @@ import io.kodama.model.Attachment;
 import io.kodama.model.Ids;
 import io.kodama.model.RoomId;
 import io.kodama.model.UploadId;
+import io.kodama.platform.media.FileName;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
@@ -118,11 +120,14 @@ record ResumableUploadRoutes(
       throw FileRoutes.tooLarge(maxBytes);
     }
     String metadata = Objects.requireNonNullElse(request.headers().get("Upload-Metadata"), "");
-    if (UploadMetadata.parse(metadata).isEmpty()) {
+    UploadMetadata parsed = UploadMetadata.parse(metadata).orElse(null);
+    if (parsed == null) {
       throw ApiException.invalid(
           "Upload-Metadata must be a list of keys with base64 values, at most %d characters long"
               .formatted(UploadMetadata.MAX_LENGTH));
     }
+    access.require(
+        room, request.userId(), new RoomAction.Upload(FileName.of(parsed.fileName().orElse(""))));
     boolean hasBytes = hasChunkContentType(request);
     Outcome created = uploads().create(room, request.userId(), length, metadata);
     if (!(created instanceof Outcome.InProgress(Upload upload))) {

@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomGuard;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.auth.TeamSettingsService;
@@ -19,10 +20,13 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.TimedWaits;
+import io.kodama.core.rules.RoomAction;
+import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Ids;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -89,16 +93,28 @@ public record CallRoutes(
     JoinRequest body = request.body(JoinRequest.class);
     Long callId = parseCallId(body.callId());
     String sessionId = RequestFields.required(body.sessionId(), "session_id");
-    RoomId room = requireRoom(request);
     UserId user = request.userId();
+    Membership member = access.requireMember(request.roomInPath(), user);
     limits.checkCallJoin(user);
     String meetingUrl =
         callId == null && Boolean.TRUE.equals(body.meeting()) ? newMeetingUrl() : null;
-    Join join = new Join(user, requireDevice(user, sessionId), sessionId, callId, meetingUrl);
-    return switch (calls.join(room, join)) {
-      case Join.Joined(Call call) -> ApiResponse.ok(joinedView(call, user));
-      case Join.Rejection rejection -> throw toProblem(rejection);
-    };
+    DeviceId device = requireDevice(user, sessionId);
+    if (callId != null && !access.guard().allows(member, new RoomAction.JoinCall())) {
+      throw toProblem(Join.Rejection.NO_SUCH_CALL); // the same rules end a call
+    }
+    RoomGuard.Permit start =
+        access.guard().prepare(member, new RoomAction.StartCall(), clock.instant());
+    Join join = new Join(user, device, sessionId, callId, meetingUrl, start);
+    try {
+      return switch (calls.join(member.room().roomId(), join)) {
+        case Join.Joined(Call call) -> ApiResponse.ok(joinedView(call, user));
+        case Join.Forbidden(ApiException problem) -> throw problem;
+        case Join.Rejection rejection -> throw toProblem(rejection);
+      };
+    } catch (StoreUnavailableException e) {
+      start.release();
+      throw e;
+    }
   }
 
   private CallView joinedView(Call call, UserId user) {
@@ -175,11 +191,6 @@ public record CallRoutes(
           ApiException.of(
               ApiException.Code.CALL_FULL,
               "The call is full. Try again when a participant has left.");
-      case ARCHIVED -> ApiException.notAllowed("Calls cannot be started in an archived room.");
-      case BLOCKED -> ApiException.notAllowed("You cannot call this user.");
-      case ADMINS_ONLY ->
-          ApiException.notAllowed(
-              "Only the room owner and room admins can start a call in this room.");
     };
   }
 }

@@ -9,7 +9,6 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,20 +37,8 @@ final class CallTransaction {
   private static final Sql INCREMENT_VERSION = Sql.of("increment_version");
   private static final Sql END = Sql.of("end_call");
 
-  /**
-   * The membership of a user who joins.
-   *
-   * @param startRejection why the user may not post, and so may not start a call
-   */
-  private record Member(Instant since, boolean inChannel, Join.@Nullable Rejection startRejection) {
-    static Member read(ResultSet row) throws SQLException {
-      String rejection = row.getString(3);
-      return new Member(
-          SqlValues.instant(row, 1),
-          row.getBoolean(2),
-          rejection == null ? null : Join.Rejection.valueOf(rejection));
-    }
-  }
+  /** The membership of a user who joins. */
+  private record Member(Instant since, boolean inChannel) {}
 
   private final Connection connection;
   private final RoomId room;
@@ -110,7 +97,7 @@ final class CallTransaction {
             .on(connection)
             .set("room_id", room)
             .set("user_id", join.user())
-            .one(Member::read)
+            .one(row -> new Member(SqlValues.instant(row, 1), row.getBoolean(2)))
             .orElse(null);
     if (member == null) {
       return Join.Rejection.NOT_MEMBER;
@@ -120,8 +107,9 @@ final class CallTransaction {
       return Join.Rejection.NO_SUCH_CALL;
     }
     if (call == null) {
-      if (member.startRejection() != null) {
-        return member.startRejection();
+      Optional<Join.Forbidden> forbidden = join.tryStart();
+      if (forbidden.isPresent()) {
+        return forbidden.get();
       }
       call = start(ids.getAsLong(), join, member.inChannel());
     }

@@ -3,11 +3,7 @@
 SELECT pg_advisory_xact_lock(hashtext('calls'), hashint8(:room_id))
 
 -- name: find_caller
--- The conditions for posting are those of the intake.
-SELECT m.joined_at, r.room_type = 'channel',
-  CASE WHEN r.archived_at IS NOT NULL THEN 'ARCHIVED'
-       WHEN is_blocked_pair(r.direct_low, r.direct_high) THEN 'BLOCKED'
-       WHEN r.admins_only AND m.role = 'member' THEN 'ADMINS_ONLY' END
+SELECT m.joined_at, r.room_type = 'channel'
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
 -- name: insert_call

@@ -41,7 +41,7 @@ public record ComplianceFeature(CoreServices core, AttachmentsFeature attachment
     api.add(
         new RetentionRoutes(
             new PostgresRetentionStore(core.database()),
-            stores.rooms(),
+            api.access(),
             core.teamSettings(),
             core.clock()));
     api.add(new LegalHoldRoutes(stores, files, core.clock()));

@@ -12,15 +12,13 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.store.RoomStore;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamConfig.RoomOverridePolicy;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * so can the room owner if the server settings allow that.
  */
 public record RetentionRoutes(
-    RetentionStore store, RoomStore rooms, TeamSettingsService teamSettings, InstantSource clock)
+    RetentionStore store, RoomAccess access, TeamSettingsService teamSettings, InstantSource clock)
     implements Routes {
 
   @Override
@@ -82,6 +80,9 @@ public record RetentionRoutes(
 
   private ApiResponse set(ApiRequest request, OptionalInt days) {
     RoomId room = request.roomInPath();
+    if (!request.requireUser().admin()) {
+      access.require(room, request.userId(), new RoomAction.SetRetention());
+    }
     if (!mayChange(request, room, teamSettings.current())) {
       throw ApiException.notAllowed(
           "You do not have permission to change the retention period of this room.");
@@ -94,14 +95,14 @@ public record RetentionRoutes(
    * Returns whether the caller may change the period. Throws 404 if the caller cannot see the room.
    */
   private boolean mayChange(ApiRequest request, RoomId room, TeamConfig settings) {
-    Optional<Membership> membership = rooms.findMembership(room, request.userId());
     if (request.requireUser().admin()) {
-      if (membership.isEmpty() && rooms.find(room).isEmpty()) {
+      if (access.rooms().find(room).isEmpty()) {
         throw RoomAccess.notFound();
       }
       return true;
     }
-    Role role = membership.map(Membership::role).orElseThrow(RoomAccess::notFound);
-    return role == Role.OWNER && settings.roomRetention() == RoomOverridePolicy.OWNERS;
+    Membership member = access.requireMember(room, request.userId());
+    return access.guard().allows(member, new RoomAction.SetRetention())
+        && settings.roomRetention() == RoomOverridePolicy.OWNERS;
   }
 }

@@ -4,6 +4,8 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
+import io.kodama.core.rules.ActingAs;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.model.Draft;
 import io.kodama.model.MessageText;
@@ -47,7 +49,7 @@ record NoticePoster(
    */
   boolean post(UserId recipient, UUID clientId, HealthNotice notice) {
     UserId sender = stores.database().transact("find the health account", this::sender);
-    if (stores.sendingRules().store().isBlockedPair(sender, recipient)) {
+    if (!stores.guard().allows(null, sender, ActingAs.USER, new RoomAction.OpenDirect(recipient))) {
       return true;
     }
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);

@@ -19,6 +19,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.integrations.bots.BotService;
@@ -26,6 +27,7 @@ import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.BotStore.Command;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.feature.integrations.incoming.IncomingWebhookService;
+import io.kodama.feature.integrations.interactions.BotCalls;
 import io.kodama.feature.integrations.interactions.EphemeralMessageRoutes;
 import io.kodama.feature.integrations.interactions.EphemeralMessageService.Press;
 import io.kodama.feature.integrations.interactions.Interaction;
@@ -107,7 +109,7 @@ public record BotInteractionRoutes(
   }
 
   private ApiResponse runCommand(ApiRequest request) {
-    Room room = requireWritable(access.requireMember(request.roomInPath(), request.userId()));
+    Room room = requireResponder(request).room();
     RunCommandRequest body = request.body(RunCommandRequest.class);
     String name = RequestFields.required(body.name(), "name");
     String text = body.text() == null ? "" : body.text();
@@ -117,7 +119,7 @@ public record BotInteractionRoutes(
     for (Bot bot : bots.listInRoom(room.roomId())) {
       for (Command command : bot.commands()) {
         if (command.name().equalsIgnoreCase(name)) {
-          return ApiResponse.ok(
+          return show(
               services.handlerFor(bot).runCommand(begin(request, room), bot, command, text));
         }
       }
@@ -126,7 +128,7 @@ public record BotInteractionRoutes(
   }
 
   private ApiResponse pressButton(ApiRequest request) {
-    Room room = requireWritable(access.requireMember(request.roomInPath(), request.userId()));
+    Room room = requireResponder(request).room();
     long seq = request.seqInPath();
     String id = request.path().getOrDefault("button_id", "");
     List<Message> found =
@@ -134,7 +136,7 @@ public record BotInteractionRoutes(
     for (Message message : found) {
       for (Button button : message.buttons()) {
         if (button.id().equals(id)) {
-          return ApiResponse.ok(pressButton(request, room, message, button));
+          return show(pressButton(request, room, message, button));
         }
       }
     }
@@ -160,16 +162,15 @@ public record BotInteractionRoutes(
     EphemeralPressRequest body = request.body(EphemeralPressRequest.class);
     String token = RequestFields.required(body.buttonToken(), "button_token");
     String id = RequestFields.required(body.buttonId(), "button_id");
-    Membership member = access.requireMember(request.roomInPath(), request.userId());
-    Room room = requireWritable(member);
+    Membership member = requireResponder(request);
+    Room room = member.room();
     Press press =
         services
             .ephemeral()
             .findPress(member, token, id)
             .orElseThrow(BotInteractionRoutes::buttonNotFound);
     requireAuthorInRoom(room, press.bot().userId());
-    return ApiResponse.ok(
-        services.handlerFor(press.bot()).pressEphemeralButton(begin(request, room), press));
+    return show(services.handlerFor(press.bot()).pressEphemeralButton(begin(request, room), press));
   }
 
   private void requireAuthorInRoom(Room room, UserId author) {
@@ -178,12 +179,17 @@ public record BotInteractionRoutes(
     }
   }
 
-  /** Returns the room unless it is archived. */
-  private static Room requireWritable(Membership membership) {
-    if (membership.room().archived()) {
-      throw ApiException.notAllowed(Reason.ARCHIVED.text());
+  private Membership requireResponder(ApiRequest request) {
+    return access.require(request.roomInPath(), request.userId(), new RoomAction.Respond());
+  }
+
+  private ApiResponse show(Reply reply) {
+    try {
+      access.guard().requireTexts(new RoomAction.ShowEphemeral(reply.text()));
+    } catch (ApiException e) {
+      throw BotCalls.asBotFailure(e);
     }
-    return membership.room();
+    return ApiResponse.ok(reply);
   }
 
   /** Counts an interaction against the caller's rate limit. */

@@ -57,6 +57,7 @@ public final class IntegrationsFeature implements Feature {
     return new WebhookSenderResolver(
         incomingWebhooks(),
         core.stores().rooms(),
+        core.stores().guard(),
         api.roomChanges(),
         api.membershipNotifier(),
         core.clock());

@@ -4,6 +4,7 @@ import io.kodama.core.api.RoomAccess;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.TeamConfig.PermittedUsers;
 import java.time.Duration;
@@ -43,7 +44,7 @@ public record InviteValidator(TeamSettingsService teamSettings, RoomAccess acces
         && !request.requireUser().admin()) {
       throw ApiException.notAllowed("Only administrators can invite users on this server.");
     }
-    rooms.forEach(room -> access.requireAdmin(room, request.userId()));
+    rooms.forEach(room -> access.require(room, request.userId(), new RoomAction.Invite()));
     return rooms;
   }
 

@@ -3,6 +3,7 @@ package io.kodama.feature.linkpreviews;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.rest.Api;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.Outcome;
@@ -92,7 +93,8 @@ record LinkPreviewUpdater(
       if (link.isEmpty() && job.mayFetch() && target.isPresent()) {
         link = loader.load(target.get()).map(preview -> toLink(job, url, preview));
       }
-      link.ifPresent(links::add);
+      link.filter(found -> stores.guard().allowsTexts(new RoomAction.PreviewLink(found)))
+          .ifPresent(links::add);
     }
     if (Thread.interrupted()) {
       // A shutdown aborts downloads. Their failures must not complete the job.

@@ -14,6 +14,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.RemoveMemberResult;
 import io.kodama.feature.moderation.BanStore.Ban;
@@ -49,22 +50,17 @@ public record BanRoutes(
   record BanList(List<Ban> bans) {}
 
   private ApiResponse list(ApiRequest request) {
-    access.requireAdmin(request.roomInPath(), request.userId());
+    access.require(request.roomInPath(), request.userId(), new RoomAction.Administer());
     return ApiResponse.ok(new BanList(bans.list(request.roomInPath(), request.userId())));
   }
 
   private ApiResponse ban(ApiRequest request) {
     RoomId room = request.roomInPath();
-    Membership actor = access.requireAdmin(room, request.userId());
+    Membership actor = access.require(room, request.userId(), new RoomAction.Administer());
     UserId user = request.userInPath();
     access.requireVisible(request.userId(), user);
     Role role = access.rooms().findMembership(room, user).map(Membership::role).orElse(Role.MEMBER);
-    if (role == Role.OWNER) {
-      throw ApiException.notAllowed("The room owner cannot be banned from the room.");
-    }
-    if (role == Role.ADMIN && actor.role() != Role.OWNER) {
-      throw ApiException.notAllowed("Only the room owner can ban a room admin.");
-    }
+    access.guard().require(actor, new RoomAction.RemoveMember(role));
     switch (bans.ban(room, new Ban(user, parseEnd(request)), request.actor(), clock.instant())) {
       case RemoveMemberResult.Left left -> memberships.publishLeft(user, room, left);
       // Ends the subscriptions of a non-member who is watching the channel.
@@ -84,7 +80,7 @@ public record BanRoutes(
   }
 
   private ApiResponse lift(ApiRequest request) {
-    access.requireAdmin(request.roomInPath(), request.userId());
+    access.require(request.roomInPath(), request.userId(), new RoomAction.Administer());
     access.requireVisible(request.userId(), request.userInPath());
     bans.lift(request.roomInPath(), request.userInPath(), request.actor(), clock.instant());
     return ApiResponse.noContent();

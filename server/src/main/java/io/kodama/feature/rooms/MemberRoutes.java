@@ -13,6 +13,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Member;
@@ -109,35 +110,28 @@ public record MemberRoutes(
 
   private ApiResponse put(ApiRequest request) {
     RoomId id = request.roomInPath();
-    Membership actor = access.requireAdmin(id, request.userId());
+    Membership actor = access.require(id, request.userId(), new RoomAction.Administer());
     Role requestedRole = parseRole(request.body(PutMemberRequest.class).role());
     UserId user = request.userInPath();
     Optional<Role> currentRole =
         user.equals(actor.userId())
             ? Optional.of(actor.role())
             : rooms.findMembership(id, user).map(Membership::role);
-    if (currentRole.isEmpty()) {
-      access.requireNonGuest(request.userId());
-    }
     if (currentRole.isPresent() && currentRole.get() == requestedRole) {
-
       return ApiResponse.noContent();
+    }
+    if (requestedRole != Role.MEMBER || currentRole.isPresent()) {
+      access.guard().require(actor, new RoomAction.ChangeRole());
+    }
+    if (currentRole.isEmpty()) {
+      access.guard().require(actor, new RoomAction.AddMember(user));
     }
     if (requestedRole != Role.MEMBER && profiles.getProfile(user).bot()) {
       throw ApiException.notAllowed("A bot cannot be a room owner or room admin.");
     }
     if (requestedRole == Role.OWNER) {
-      if (actor.role() != Role.OWNER) {
-        throw ApiException.notAllowed("Only the room owner can transfer ownership.");
-      }
       roomAdmin.transferOwnership(id, user, request.actor());
       return ApiResponse.noContent();
-    }
-    if (currentRole.isPresent() && currentRole.get() == Role.OWNER) {
-      throw ownerRoleIsFixed();
-    }
-    if (actor.role() != Role.OWNER && (requestedRole == Role.ADMIN || currentRole.isPresent())) {
-      throw ApiException.notAllowed("Only the room owner can add or remove room admins.");
     }
     RoomStore.PutMemberResult result =
         currentRole.isPresent()
@@ -153,8 +147,7 @@ public record MemberRoutes(
   }
 
   private ApiResponse addDirectSource(ApiRequest request) {
-    access.requireAdmin(request.roomInPath(), request.userId());
-    access.requireNonGuest(request.userId());
+    access.require(request.roomInPath(), request.userId(), new RoomAction.SetDirectSource(true));
     if (request.userInPath().equals(request.userId())) {
       throw ApiException.notAllowed(
           "You cannot make your own membership direct. Ask another room admin.");
@@ -164,7 +157,7 @@ public record MemberRoutes(
 
   private ApiResponse removeDirectSource(ApiRequest request) {
     requireRemovable(request);
-    access.requireNonGuest(request.userId());
+    access.require(request.roomInPath(), request.userId(), new RoomAction.SetDirectSource(false));
     return setDirect(request, false);
   }
 
@@ -186,23 +179,16 @@ public record MemberRoutes(
 
   private void requireRemovable(ApiRequest request) {
     RoomId id = request.roomInPath();
-    Membership actor = access.requireNonDirectMember(id, request.userId());
+    Membership actor = access.require(id, request.userId(), new RoomAction.Leave());
     UserId user = request.userInPath();
     if (!user.equals(request.userId())) {
-      if (actor.role() == Role.MEMBER) {
-        throw ApiException.notAllowed("Only the room owner and room admins can remove members.");
-      }
+      access.guard().require(actor, new RoomAction.Administer());
       Role role =
           rooms
               .findMembership(id, user)
               .orElseThrow(() -> ApiException.notFound("room member"))
               .role();
-      if (role == Role.OWNER) {
-        throw ApiException.notAllowed("The room owner cannot be removed from the room.");
-      }
-      if (role == Role.ADMIN && actor.role() != Role.OWNER) {
-        throw ApiException.notAllowed("Only the room owner can remove a room admin from the room.");
-      }
+      access.guard().require(actor, new RoomAction.RemoveMember(role));
     }
   }
 

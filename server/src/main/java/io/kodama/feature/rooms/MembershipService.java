@@ -4,6 +4,8 @@ import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.rules.ActingAs;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.PutMemberResult;
@@ -34,7 +36,10 @@ public record MembershipService(
       }
       return;
     }
-    access.requireChannel(room, user);
+    access
+        .guard()
+        .require(
+            access.requireChannel(room, user), user, ActingAs.USER, new RoomAction.Join(false));
     if (put(room, user, Role.MEMBER, user) == PutMemberResult.BANNED) {
       throw RoomAccess.banned();
     }
@@ -42,7 +47,7 @@ public record MembershipService(
 
   /** Leaves a group or a channel. */
   public void leave(RoomId room, UserId user) {
-    access.requireNonDirectMember(room, user);
+    access.require(room, user, new RoomAction.Leave());
     remove(room, user, user);
   }
 

@@ -2,8 +2,9 @@ package io.kodama.feature.rooms;
 
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomChangePublisher;
-import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rules.ActingAs;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.model.Room;
@@ -23,12 +24,10 @@ public record RoomCreator(
     ApiRateLimits limits,
     LongSupplier ids,
     InstantSource clock) {
-  /**
-   * Creates a group or a channel. The creator, who must not be a guest, owns it. A room that a bot
-   * creates has no owner.
-   */
+  /** Creates a group or a channel. The creator owns it. A room that a bot creates has no owner. */
   public CreateResult create(
       UserId creator, RoomType type, @Nullable String name, List<UserId> members) {
+    stores.guard().require(null, creator, ActingAs.USER, new RoomAction.CreateRoom(name, members));
     limits.checkRoomCreation(creator);
     return publish(
         stores.rooms().create(new NewRoom(newId(), type, name, creator, members, clock.instant())));
@@ -39,10 +38,7 @@ public record RoomCreator(
     if (!stores.visibility().canSee(user, peer)) {
       return new CreateResult.UnknownUsers(List.of(peer));
     }
-    if (stores.sendingRules().store().isBlockedPair(user, peer)) {
-      throw ApiException.notAllowed(
-          "You cannot start this conversation because one user has blocked the other.");
-    }
+    stores.guard().require(null, user, ActingAs.USER, new RoomAction.OpenDirect(peer));
     // Returning an existing direct room does not count against the rate limit.
     Optional<Room> existing = stores.rooms().findDirect(user, peer);
     if (existing.isPresent()) {

@@ -58,9 +58,6 @@ public record RoomRoutes(
   private ApiResponse create(ApiRequest request) {
     CreateRoomRequest body = request.body(CreateRoomRequest.class);
     RoomType type = RequestFields.roomType(body.roomType());
-    if (type != RoomType.DIRECT) {
-      access.requireNonGuest(request.userId());
-    }
     String name = RequestFields.roomName(body.name(), type);
     Set<UserId> members = RequestFields.users(body.memberIds(), "member_ids");
     members.remove(request.userId());

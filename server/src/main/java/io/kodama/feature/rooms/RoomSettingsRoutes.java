@@ -3,6 +3,7 @@ package io.kodama.feature.rooms;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomGuard;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
@@ -11,16 +12,16 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.PostsFrom;
-import io.kodama.model.Role;
-import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the owner and room admins configure, archive and delete a room. */
@@ -52,12 +53,9 @@ public record RoomSettingsRoutes(
 
   private ApiResponse update(ApiRequest request) {
     RoomId id = request.roomInPath();
-    Membership membership = access.requireAdmin(id, request.userId());
+    Membership membership = access.require(id, request.userId(), new RoomAction.Administer());
     UpdateRoomRequest body = request.body(UpdateRoomRequest.class);
     String name = body.name() == null ? null : RequestFields.roomName(body.name());
-    if (body.archived() != null && membership.role() != Role.OWNER) {
-      throw ApiException.notAllowed("Only the room owner can archive or unarchive a room.");
-    }
     EventPublishers publishers =
         body.eventsFrom() == null ? null : RequestFields.eventsFrom(body.eventsFrom());
     Long slowMode = body.slowModeS();
@@ -66,6 +64,7 @@ public record RoomSettingsRoutes(
     }
     String topic = body.topic() == null ? null : RequestFields.topic(body.topic());
     PostsFrom postsFrom = body.postsFrom() == null ? null : parsePostsFrom(body.postsFrom());
+    authorize(membership, body, name, topic);
     if (slowMode != null) {
       roomAdmin.setSlowMode(id, slowMode.intValue(), request.actor());
     }
@@ -88,6 +87,26 @@ public record RoomSettingsRoutes(
         views.of(request.viewer(), access.requireMember(id, request.userId()), topic));
   }
 
+  /** Checks all changes before any is made. Repeating a request that archived the room succeeds. */
+  private void authorize(
+      Membership member, UpdateRoomRequest body, @Nullable String name, @Nullable String topic) {
+    RoomGuard guard = access.guard();
+    if (body.archived() != null) {
+      guard.require(member, new RoomAction.Archive());
+    } else if (body.slowModeS() != null || body.postsFrom() != null || body.eventsFrom() != null) {
+      guard.require(member, new RoomAction.Configure());
+    }
+    boolean unarchives = Boolean.FALSE.equals(body.archived());
+    Consumer<RoomAction> check =
+        unarchives ? guard::requireTexts : action -> guard.require(member, action);
+    if (name != null && !name.equals(member.room().name())) {
+      check.accept(new RoomAction.Describe(name));
+    }
+    if (topic != null && !topic.equals(member.room().topic())) {
+      check.accept(new RoomAction.Describe(topic));
+    }
+  }
+
   private static PostsFrom parsePostsFrom(String text) {
     return switch (text) {
       case "members" -> PostsFrom.MEMBERS;
@@ -102,13 +121,11 @@ public record RoomSettingsRoutes(
    */
   private ApiResponse delete(ApiRequest request) {
     RoomId id = request.roomInPath();
-    if (request.requireUser().admin()) {
-      Room room = rooms.find(id).orElseThrow(RoomAccess::notFound);
-      if (room.type() == RoomType.DIRECT) {
-        access.requireNonDirectMember(id, request.userId());
-      }
-    } else if (access.requireAdmin(id, request.userId()).role() != Role.OWNER) {
-      throw ApiException.notAllowed("Only the room owner can delete a room.");
+    boolean asServerAdmin =
+        request.requireUser().admin()
+            && rooms.find(id).filter(room -> room.type() != RoomType.DIRECT).isPresent();
+    if (!asServerAdmin) {
+      access.require(id, request.userId(), new RoomAction.DeleteRoom());
     }
     roomAdmin.delete(id, request.actor());
     return ApiResponse.noContent();

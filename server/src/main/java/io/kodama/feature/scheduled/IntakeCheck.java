@@ -2,6 +2,7 @@ package io.kodama.feature.scheduled;
 
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.MessageSubmitter;
+import io.kodama.core.api.RoomGuard;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.intake.Intake;
@@ -83,6 +84,7 @@ record IntakeCheck(CoreStores stores, InstantSource clock, MessageTracer traces)
     return switch (outcome) {
       case SubmissionOutcome.Rejected(var reason) ->
           new Rejected(MessageSubmitter.toProblem(reason));
+      case SubmissionOutcome.Forbidden(var rule) -> new Rejected(RoomGuard.toProblem(rule));
       case SubmissionOutcome.SlowMode slow ->
           new Rejected(ApiException.rateLimited(slow.text(), slow.retryAfter()));
       case SubmissionOutcome.Accepted _,
@@ -144,16 +146,13 @@ record IntakeCheck(CoreStores stores, InstantSource clock, MessageTracer traces)
     }
 
     @Override
-    public boolean isExemptFromSlowMode() {
+    public boolean isDryRun() {
       return dryRun;
     }
 
     @Override
     public boolean isMemberOf(RoomId room) {
-      sender = rules.store().findSender(room, userId).orElse(null);
-      if (sender != null && sender.lastPost() != null) {
-        rules.slowMode().record(sender.lastPost());
-      }
+      sender = rules.loadSender(room, userId).orElse(null);
       return sender != null;
     }
 

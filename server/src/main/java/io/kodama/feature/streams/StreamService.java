@@ -1,23 +1,21 @@
 package io.kodama.feature.streams;
 
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.api.MessageSubmitter;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.intake.MessageSubmission;
-import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.live.StreamBuffers;
 import io.kodama.core.live.StreamBuffers.Snapshot;
 import io.kodama.core.live.StreamBuffers.StreamKey;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
-import io.kodama.model.Room;
 import io.kodama.model.SendOptions;
 import io.kodama.platform.config.Rate;
 import java.time.Duration;
@@ -219,9 +217,8 @@ public final class StreamService {
    */
   public void setStatus(Membership bot, @Nullable Long threadSeq, String text) {
     requireBot(bot);
-    requireWritable(bot.room());
+    stores.guard().require(bot, new RoomAction.ShowEphemeral(text));
     api.limits().acquireOrThrow("bot-status:" + bot.userId(), STATUS_RATE);
-    api.messageSubmitter().requireNoBlockedWord(text);
     events.publishStatus(bot, new StreamEvents.Status(text, threadSeq));
     api.roomChanges()
         .publishSignal(new RoomSignal.Typing(bot.room().roomId(), bot.userId(), !text.isEmpty()));
@@ -256,7 +253,8 @@ public final class StreamService {
 
   private void requireOpen(Membership bot, Message message) {
     requireOwnStream(bot, message);
-    requireWritable(bot.room());
+    // StreamText checks each piece together with the text before it.
+    stores.guard().require(bot, new RoomAction.ShowEphemeral(null));
     if (!message.extras().streaming()) {
       throw ended();
     }
@@ -269,15 +267,6 @@ public final class StreamService {
     }
     if (!message.userId().equals(bot.userId()) || message.extras().stream() == null) {
       throw ApiException.notAllowed("This message is not a stream that you started.");
-    }
-  }
-
-  private void requireWritable(Room room) {
-    if (room.archived()) {
-      throw MessageSubmitter.toProblem(Reason.ARCHIVED);
-    }
-    if (stores.sendingRules().of(room.roomId()).blocked()) {
-      throw MessageSubmitter.toProblem(Reason.BLOCKED);
     }
   }
 

@@ -1,11 +1,11 @@
 package io.kodama.feature.streams;
 
-import io.kodama.core.api.MessageSubmitter;
-import io.kodama.core.intake.SubmissionOutcome.Reason;
+import io.kodama.core.api.RoomGuard;
 import io.kodama.core.live.StreamBuffers.Snapshot;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rules.Rule;
 import io.kodama.model.MessageText;
 import io.kodama.model.text.SearchCharacters;
 import java.util.function.Predicate;
@@ -42,7 +42,7 @@ record StreamText(Predicate<String> hasBlockedWord) {
     String after = visiblePart(context + piece);
     requireText(after);
     if (hasBlockedWord.test(after)) {
-      throw MessageSubmitter.toProblem(Reason.BLOCKED_WORD);
+      throw RoomGuard.toProblem(Rule.BLOCKED_WORD);
     }
     int from = Math.min(visiblePart(context).length(), after.length());
     return new Growth(bytes, buffer.length() - context.length() + from, after.substring(from));

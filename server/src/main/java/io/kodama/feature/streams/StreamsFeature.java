@@ -4,6 +4,7 @@ import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.jobs.Job;
@@ -39,7 +40,8 @@ public record StreamsFeature(CoreServices core) implements Feature {
     return new StreamExpiry(
         new StreamStore(core.stores()),
         core.adapters().streams(),
-        new StreamText(rules::hasBlockedWord),
+        new StreamText(
+            text -> !core.stores().guard().allowsTexts(new RoomAction.ShowEphemeral(text))),
         new RoomChangePublisher(core.adapters().delivery(), rules),
         core.config().get(StreamSettings.GROUP),
         core.clock());

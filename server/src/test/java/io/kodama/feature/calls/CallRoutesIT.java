@@ -72,8 +72,7 @@ class CallRoutesIT {
     expect(200, owner.patch(calls.path(""), Map.of("slow_mode_s", 3_600)));
     expect(200, api.admin().patch("/admin/settings", Map.of("blocked_words", List.of("call"))));
     try {
-      ApiFixture.sendMessages(ann, calls.room, 1);
-      calls.join(ann);
+      calls.join(ann); // starts the slow mode interval
       calls.leave(ann);
     } finally {
       api.admin().patch("/admin/settings", Map.of("blocked_words", List.of()));
@@ -233,5 +232,23 @@ class CallRoutesIT {
         .boxed()
         .gather(Gatherers.mapConcurrent(count, request::apply))
         .toList();
+  }
+
+  @Test
+  void shouldCountStartingACallForSlowMode() {
+    calls.owner.patch(calls.path(""), Map.of("slow_mode_s", 21_600));
+    ApiFixture.sendMessages(calls.ann, calls.room, 1);
+    expect(429, calls.tryJoin(calls.ann, Map.of()));
+
+    calls.join(calls.bob);
+    calls.join(calls.bob);
+    calls.join(calls.ann);
+    expect(429, calls.bob.post(calls.path("/messages"), ApiFixture.newMessage("Hello")));
+    calls.leave(calls.ann);
+    calls.leave(calls.bob);
+
+    expect(429, calls.tryJoin(calls.bob, Map.of()));
+    calls.join(calls.owner);
+    calls.leave(calls.owner);
   }
 }

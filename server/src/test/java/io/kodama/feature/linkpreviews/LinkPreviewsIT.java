@@ -82,6 +82,18 @@ class LinkPreviewsIT {
   }
 
   @Test
+  void shouldOmitAPreviewWithABlockedWord() throws Exception {
+    String message = send(site.redirect("/moved", page("plonk").toString()), page("fine"));
+    api.admin().patch("/admin/settings", Map.of("blocked_words", List.of("plonk")));
+    updater.stores().sendingRules().refresh();
+    api.admin().patch("/admin/settings", Map.of("blocked_words", List.of()));
+
+    runJobs();
+
+    assertThat(links(message, "title")).containsExactly("fine");
+  }
+
+  @Test
   void shouldFetchOnlyNewLinksAfterEdit() throws Exception {
     URI kept = page("kept");
     String message = send(page("old"), kept);

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
+import io.kodama.core.rules.RoomAction;
+import io.kodama.core.rules.RoomFacts;
+import io.kodama.core.rules.RoomPolicy;
+import io.kodama.core.rules.Rule;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.model.RoomId;
@@ -62,7 +66,8 @@ class BlocksIT extends ModerationScenario {
     RoomId direct = api.createDirectRoom(ann, ben);
     SendingRules rules = new SendingRules(new SendingRuleStore(api.database));
     rules.refresh();
-    assertThat(rules.of(direct).blocked()).isTrue();
+    RoomFacts facts = rules.factsForSending(direct, ben.userId(), false, false);
+    assertThat(RoomPolicy.decide(new RoomAction.Post("Hello"), facts)).isEqualTo(Rule.BLOCKED_ROOM);
   }
 
   @Test

@@ -1,9 +1,11 @@
 package io.kodama.core.gateway.live;
 
+import io.kodama.core.rules.RoomAction;
+import io.kodama.core.rules.RoomFacts;
+import io.kodama.core.rules.RoomPolicy;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.LiveEventAccess;
 import io.kodama.core.store.RoomStore.RoomUser;
-import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
@@ -79,7 +81,9 @@ public final class LivePermissions {
     if (!isOpen(terms)) {
       return Access.NOT_FOUND;
     }
-    return terms.denied() ? Access.BANNED : Access.YES;
+    return RoomPolicy.allows(new RoomAction.Watch(), RoomFacts.of(terms))
+        ? Access.YES
+        : Access.BANNED;
   }
 
   PermissionResult checkPublish(RoomId room, UserId user) throws InterruptedException {
@@ -101,12 +105,8 @@ public final class LivePermissions {
     if (terms.role() == null) {
       return isOpen(terms) ? Access.NOT_ALLOWED : Access.NOT_FOUND;
     }
-    boolean allowed =
-        switch (terms.from()) {
-          case MEMBERS -> true;
-          case ADMINS -> terms.role() != Role.MEMBER;
-          case BACKEND -> false;
-        };
-    return allowed && !terms.archived() && !terms.denied() ? Access.YES : Access.NOT_ALLOWED;
+    return RoomPolicy.allows(new RoomAction.PublishEvent(terms.from()), RoomFacts.of(terms))
+        ? Access.YES
+        : Access.NOT_ALLOWED;
   }
 }

@@ -4,6 +4,7 @@ import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
+import io.kodama.core.rules.Rule;
 import io.kodama.model.RoomId;
 import io.kodama.platform.telemetry.Metrics.RejectionReason;
 import java.util.Optional;
@@ -14,16 +15,20 @@ public final class GatewayErrors {
 
   private GatewayErrors() {}
 
+  public static ErrorCode code(Rule broken) {
+    return broken == Rule.ARCHIVED || broken == Rule.BLOCKED_WORD
+        ? ErrorCode.BAD_REQUEST
+        : ErrorCode.NOT_ALLOWED;
+  }
+
   public static ErrorCode code(Reason reason) {
     return switch (reason) {
       case NOT_MEMBER -> ErrorCode.NOT_MEMBER;
-      case BLOCKED, ADMINS_ONLY, UPGRADING -> ErrorCode.NOT_ALLOWED;
+      case UPGRADING -> ErrorCode.NOT_ALLOWED;
       case TOO_LONG -> ErrorCode.TOO_LARGE;
       // Must stay BAD_REQUEST: released clients retry a message that is rejected with a code they
       // do not know.
-      case ARCHIVED,
-          BLOCKED_WORD,
-          EMPTY,
+      case EMPTY,
           NOT_TEXT,
           BAD_TYPE,
           RESERVED_TYPE,

@@ -160,7 +160,7 @@ public final class ChangeBatch {
         long rev = revs.merge(request.roomId(), 1L, Long::sum);
         Message state = next.withRev(rev);
         if (content != null) {
-          state = mentionResolver.withGroupMentions(state, content);
+          state = mentionResolver.withGroupMentions(state, content, request.mayAddMentions());
           state = MessageChangeRules.withStreamEnded(state, request.change());
         }
         recordChange(message, state);

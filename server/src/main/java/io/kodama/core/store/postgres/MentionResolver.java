@@ -142,6 +142,11 @@ final class MentionResolver {
    * recipients, except for groups that the message mentioned before an edit.
    */
   Message withGroupMentions(Message message, String text) {
+    return withGroupMentions(message, text, true);
+  }
+
+  /** Unless {@code mayAdd} is set, ignores the groups that the message did not mention before. */
+  Message withGroupMentions(Message message, String text, boolean mayAdd) {
     if (targets.isEmpty() && message.extras().isEmpty()) {
       return message;
     }
@@ -149,7 +154,9 @@ final class MentionResolver {
     message.extras().groupMentions().forEach(mention -> recorded.add(mention.groupId()));
     List<GroupMention> mentions = new ArrayList<>(0);
     for (Match match : match(message.roomId(), message.userId(), text)) {
-      if (match.target() instanceof Group group && group.allowed()) {
+      if (match.target() instanceof Group group
+          && group.allowed()
+          && (mayAdd || recorded.contains(group.id()))) {
         mentions.add(new GroupMention(match.from(), match.to(), group.id()));
         if (recorded.add(group.id())) {
           group

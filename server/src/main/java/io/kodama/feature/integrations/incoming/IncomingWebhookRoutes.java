@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.MessageSubmitter;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomGuard;
 import io.kodama.core.audit.Action;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.rest.ApiException;
@@ -17,9 +18,12 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
+import io.kodama.model.Button;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -138,7 +142,7 @@ public final class IncomingWebhookRoutes implements Routes {
 
   private ApiResponse list(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.requireAdmin(room, request.userId());
+    access.require(room, request.userId(), new RoomAction.Administer());
     return ApiResponse.ok(
         new IncomingWebhookList(
             webhooks.list(room).stream()
@@ -148,10 +152,10 @@ public final class IncomingWebhookRoutes implements Routes {
 
   private ApiResponse create(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.requireAdmin(room, request.userId());
-    access.requireNonGuest(request.userId());
+    access.require(room, request.userId(), new RoomAction.AddWebhook(null));
     CreateWebhookRequest body = request.body(CreateWebhookRequest.class);
     String name = RequestFields.displayName(RequestFields.required(body.name(), "name"));
+    access.guard().requireTexts(new RoomAction.AddWebhook(name));
     String url = body.url();
     CallbackEndpoint callback =
         url == null || url.isEmpty()
@@ -172,7 +176,7 @@ public final class IncomingWebhookRoutes implements Routes {
 
   private ApiResponse delete(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.requireAdmin(room, request.userId());
+    access.require(room, request.userId(), new RoomAction.Administer());
     senders.revoke(request.idInPath("webhook_id"), room, request.actor());
     return ApiResponse.noContent();
   }
@@ -201,10 +205,14 @@ public final class IncomingWebhookRoutes implements Routes {
     if (texts.isEmpty()) {
       throw ApiException.invalid("no_text");
     }
+    List<Button> buttons = webhook.callback() == null ? List.of() : SlackButton.toButtons(payload);
     // Before any part is posted or an account is created.
-    texts.forEach(submitter::requireNoBlockedWord);
+    RoomGuard guard = access.guard();
+    texts.forEach(
+        text -> guard.requireTexts(new RoomAction.Post(text, true, buttons, MessageExtras.NONE)));
+    guard.requireTexts(new RoomAction.OverrideSender(senderName("", payload)));
     int count = texts.size();
-    UserId sender = senders.resolve(webhook, senderName(webhook, payload), texts);
+    UserId sender = senders.resolve(webhook, senderName(webhook.name(), payload), texts);
     List<UUID> clientIds = splitIds.clientIds(webhook.roomId(), sender, body, count);
     for (int part = 0; part < count; part++) {
       boolean isLast = part == count - 1;
@@ -216,7 +224,7 @@ public final class IncomingWebhookRoutes implements Routes {
               texts.get(part),
               Placement.PLAIN,
               List.of(),
-              isLast && webhook.callback() != null ? SlackButton.toButtons(payload) : List.of()),
+              isLast ? buttons : List.of()),
           sender);
     }
     // Some integrations check for exactly this body.
@@ -226,11 +234,11 @@ public final class IncomingWebhookRoutes implements Routes {
   /**
    * Returns the sender name from the payload, or the webhook's name, prefixed with the icon emoji.
    */
-  private static String senderName(IncomingWebhook webhook, JsonNode payload) {
+  private static String senderName(String webhookName, JsonNode payload) {
     String customName = payload.path("username").asText("");
     String icon =
         EmojiNames.findEmoji(payload.path("icon_emoji").asText("").replace(":", "")).orElse("");
-    return (icon + " " + (customName.isBlank() ? webhook.name() : customName)).strip();
+    return (icon + " " + (customName.isBlank() ? webhookName : customName)).strip();
   }
 
   private static ApiException notFound() {

@@ -3,8 +3,11 @@ package io.kodama.feature.integrations.incoming;
 import io.kodama.core.api.MembershipNotifier;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.api.RoomGuard;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rules.ActingAs;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageChangeRules;
 import io.kodama.core.store.RoomStore;
@@ -30,6 +33,7 @@ import java.util.Optional;
 public record WebhookSenderResolver(
     IncomingWebhookService webhooks,
     RoomStore rooms,
+    RoomGuard guard,
     RoomChangePublisher publisher,
     MembershipNotifier membershipNotifier,
     InstantSource clock) {
@@ -52,7 +56,7 @@ public record WebhookSenderResolver(
   private UserId join(IncomingWebhook webhook, String name, List<String> texts) {
     RoomId id = webhook.roomId();
     Room room = rooms.find(id).orElseThrow(RoomAccess::notFound);
-    texts.forEach(text -> requireAcceptable(room, text));
+    texts.forEach(text -> requireAcceptable(webhook, room, text));
     UserId sender =
         webhooks
             .getOrCreateSender(webhook, name)
@@ -69,13 +73,11 @@ public record WebhookSenderResolver(
     return sender;
   }
 
-  private static void requireAcceptable(Room room, String text) {
+  private void requireAcceptable(IncomingWebhook webhook, Room room, String text) {
     if (MessageText.check(null, text) == MessageText.Check.NOT_TEXT) {
       throw ApiException.invalid(Reason.NOT_TEXT.text());
     }
-    if (room.archived()) {
-      throw ApiException.notAllowed(Reason.ARCHIVED.text());
-    }
+    guard.require(room, webhook.madeBy(), ActingAs.INCOMING_WEBHOOK, new RoomAction.Post(text));
     if (room.membersCount() > MessageChangeRules.MAX_MENTIONED_USERS
         && !Mentions.resolve(Mentions.findCandidates(text), EVERYONE).isEmpty()) {
       throw ApiException.notAllowed(Reason.NAMES_TOO_MANY.text());

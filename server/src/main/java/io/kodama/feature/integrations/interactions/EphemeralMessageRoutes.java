@@ -15,7 +15,6 @@ import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.interactions.EphemeralMessageService.Content;
 import io.kodama.model.UserId;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a bot send a message that only one member sees. */
@@ -47,8 +46,7 @@ public record EphemeralMessageRoutes(
     Content content =
         new Content(
             RequestFields.required(body.content(), "content"),
-            RequestFields.buttons(body.buttons()),
-            Map.of());
+            RequestFields.buttons(body.buttons()));
     Membership sender = access.requireMember(request.roomInPath(), request.userId());
     if (bots.find(sender.userId()).isEmpty()) {
       throw ApiException.notAllowed("Only bots can send ephemeral messages.");

@@ -8,7 +8,7 @@ import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.protocol.EphemeralFrame;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
-import io.kodama.core.rules.SendingRules;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
@@ -41,8 +41,17 @@ public final class EphemeralMessageService {
 
   /**
    * @param buttonData text by button ID, which is returned in a {@link Press}
+   * @param source the Slack message from which the content was converted, or null
    */
-  public record Content(String markdown, List<Button> buttons, Map<String, String> buttonData) {}
+  public record Content(
+      String markdown,
+      List<Button> buttons,
+      Map<String, String> buttonData,
+      @Nullable String source) {
+    Content(String markdown, List<Button> buttons) {
+      this(markdown, buttons, Map.of(), null);
+    }
+  }
 
   /** A press of a button on an ephemeral message. */
   public record Press(Bot bot, EphemeralAddress message, Button button, @Nullable String data) {}
@@ -90,7 +99,12 @@ public final class EphemeralMessageService {
   }
 
   public void replace(Membership bot, EphemeralAddress address, Content content) {
-    Reason rejection = check(bot.room(), content.markdown());
+    api.access()
+        .guard()
+        .require(
+            bot,
+            new RoomAction.ShowEphemeral(content.markdown(), content.buttons(), content.source()));
+    Reason rejection = validate(content.markdown());
     if (rejection != null) {
       throw MessageSubmitter.toProblem(rejection);
     }
@@ -98,7 +112,7 @@ public final class EphemeralMessageService {
   }
 
   public void remove(Membership bot, EphemeralAddress address) {
-    publish(bot.userId(), address, new Content("", List.of(), Map.of()));
+    publish(bot.userId(), address, new Content("", List.of()));
   }
 
   /** Returns empty unless the token is valid, was sent to this member and has this button. */
@@ -120,19 +134,12 @@ public final class EphemeralMessageService {
             ticket.bot(), message, new Button(buttonId, label, null), state.data().get(buttonId)));
   }
 
-  private @Nullable Reason check(Room room, String text) {
-    SendingRules rules = core.stores().sendingRules();
-    if (room.archived()) {
-      return Reason.ARCHIVED;
-    }
-    if (rules.of(room.roomId()).blocked()) {
-      return Reason.BLOCKED;
-    }
+  private static @Nullable Reason validate(String text) {
     if (VisibleText.isBlank(text)) {
       return Reason.EMPTY;
     }
     return switch (MessageText.checkLong(text)) {
-      case OK -> rules.hasBlockedWord(text) ? Reason.BLOCKED_WORD : null;
+      case OK -> null;
       case EMPTY -> Reason.EMPTY;
       case TOO_LONG -> Reason.TOO_LONG;
       case NOT_TEXT -> Reason.NOT_TEXT;

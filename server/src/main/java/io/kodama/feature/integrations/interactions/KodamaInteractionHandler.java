@@ -13,6 +13,7 @@ import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.RequestFields.ButtonFields;
+import io.kodama.core.rules.ActingAs;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.user.UserStore.User;
@@ -31,7 +32,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -149,7 +149,7 @@ public record KodamaInteractionHandler(
     BotResponse response = sendPress(bot.callback(), interaction.user(), message, button);
     if (response.message() != null) {
       requireWriteRight(bot);
-      updateMessage(message, response.message());
+      updateMessage(ActingAs.USER, message, response.message());
     }
     return new Reply(response.text());
   }
@@ -162,7 +162,7 @@ public record KodamaInteractionHandler(
       Button button) {
     BotResponse response = sendPress(endpoint, interaction.user(), message, button);
     if (response.message() != null) {
-      updateMessage(message, response.message());
+      updateMessage(ActingAs.INCOMING_WEBHOOK, message, response.message());
     }
     return new Reply(response.text());
   }
@@ -183,9 +183,10 @@ public record KodamaInteractionHandler(
     return callBot(endpoint, user, "button", data);
   }
 
-  private void updateMessage(Message message, MessageUpdate update) {
+  private void updateMessage(ActingAs actor, Message message, MessageUpdate update) {
     try {
-      changes.submit(
+      changes.submitAs(
+          actor,
           access.requireMember(message.roomId(), message.userId()),
           message.seq(),
           new Change.BotUpdate(update.content(), RequestFields.buttons(update.buttons())));
@@ -223,7 +224,7 @@ public record KodamaInteractionHandler(
         ephemeral.remove(bot, press.message());
       } else {
         List<Button> buttons = RequestFields.buttons(update.buttons());
-        ephemeral.replace(bot, press.message(), new Content(update.content(), buttons, Map.of()));
+        ephemeral.replace(bot, press.message(), new Content(update.content(), buttons));
       }
     } catch (ApiException e) {
       throw asBotFailure(e);

@@ -14,6 +14,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.FailedDelivery;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.OutgoingWebhook;
@@ -126,7 +127,7 @@ public record OutgoingWebhookRoutes(
 
   private RoomId requireAdministeredRoom(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.requireAdmin(room, request.userId());
+    access.require(room, request.userId(), new RoomAction.Administer());
     return room;
   }
 
@@ -139,8 +140,8 @@ public record OutgoingWebhookRoutes(
   }
 
   private ApiResponse create(ApiRequest request) {
-    RoomId room = requireAdministeredRoom(request);
-    access.requireNonGuest(request.userId());
+    RoomId room = request.roomInPath();
+    access.require(room, request.userId(), new RoomAction.AddWebhook(null));
     String url =
         RequestFields.url(
             RequestFields.required(request.body(CreateOutgoingWebhookRequest.class).url(), "url"));
@@ -159,8 +160,8 @@ public record OutgoingWebhookRoutes(
   }
 
   private ApiResponse confirm(ApiRequest request) {
-    RoomId room = requireAdministeredRoom(request);
-    access.requireNonGuest(request.userId());
+    RoomId room = request.roomInPath();
+    access.require(room, request.userId(), new RoomAction.AddWebhook(null));
     long id = request.idInPath("listener_id");
     return switch (listeners.confirm(
         id, room, request.userId(), request.actor(), clock.instant())) {

@@ -1,6 +1,9 @@
 package io.kodama.feature.slack.api;
 
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rules.ActingAs;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.Membership;
@@ -54,6 +57,22 @@ public record SlackChannels(
     return findMembership(request, channel)
         .map(Membership::room)
         .orElseGet(() -> requirePublic(request, channel));
+  }
+
+  /** Checks an action for which the bot uses {@link BotGrant#ROOMS}. */
+  public void authorize(SlackRequest request, Room room, RoomAction action) {
+    try {
+      access.guard().require(room, request.userId(), ActingAs.MANAGING_BOT, action);
+    } catch (ApiException problem) {
+      throw SlackException.translateRule(problem);
+    }
+  }
+
+  /** Returns the bot's room in the {@code channel} argument, if it may perform the action there. */
+  public Room requireManaged(SlackRequest request, RoomAction action) {
+    Room room = requireMember(request, request.requiredText("channel")).room();
+    authorize(request, room, action);
+    return room;
   }
 
   /** Opens a direct room, which needs the {@code rooms} right. */

@@ -2,6 +2,7 @@ package io.kodama.feature.slack.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rules.Rule;
 
 /** A rejected call, returned as HTTP 200 with {@code "ok": false}. It has no stack trace. */
 public final class SlackException extends RuntimeException {
@@ -60,6 +61,16 @@ public final class SlackException extends RuntimeException {
           default -> code.wireName();
         };
     return new SlackException(error, detail);
+  }
+
+  /** Gives a broken room rule its own Slack error, if it has one. Other errors are unchanged. */
+  public static RuntimeException translateRule(ApiException problem) {
+    if (problem.detail().equals(Rule.ARCHIVED.text())) {
+      return new SlackException("is_archived");
+    }
+    return problem.detail().equals(Rule.DIRECT_ROOM.text())
+        ? new SlackException("method_not_supported_for_channel_type")
+        : problem;
   }
 
   private static String notFound(String resource) {

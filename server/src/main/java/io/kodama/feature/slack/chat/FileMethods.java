@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.attachments.FileStore;
@@ -50,6 +51,7 @@ public record FileMethods(ChatContext context, StagedUploads uploads) implements
 
   private ObjectNode startUpload(SlackRequest request) {
     String name = FileName.of(request.requiredText("filename"));
+    context.api().access().guard().requireTexts(new RoomAction.Upload(name));
     long length =
         Ids.parse(request.requiredText("length"))
             .orElseThrow(
@@ -110,6 +112,7 @@ public record FileMethods(ChatContext context, StagedUploads uploads) implements
                         "The file was not uploaded, or it exceeded the storage quota."));
     String title = item.path("title").asText("");
     if (!title.isBlank() && !title.equals(file.name())) {
+      context.api().access().guard().requireTexts(new RoomAction.Upload(title));
       store()
           .setTitle(
               file.fileId(), request.userId(), CodePoints.truncate(title, FileName.MAX_LENGTH));

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.BatchedList;
+import io.kodama.core.rules.ActingAs;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.Right;
@@ -17,7 +19,6 @@ import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.feature.slack.chat.ChatContext.Target;
 import io.kodama.feature.slack.messages.SlackMessageJson;
 import io.kodama.model.Message;
-import io.kodama.model.PostsFrom;
 import io.kodama.model.Room;
 import io.kodama.model.RoomType;
 import java.time.Instant;
@@ -45,17 +46,20 @@ public record PinMethods(ChatContext context) implements SlackMethods {
     if (isPinned == add) {
       throw new SlackException(add ? "already_pinned" : "no_pin");
     }
+    Room room = target.member().room();
+    context
+        .channels()
+        .authorize(request, room, add ? new RoomAction.Pin(false) : new RoomAction.Unpin());
+    if (room.type() == RoomType.CHANNEL) {
+      // Pinning in a channel needs a room admin, which a bot never is.
+      request.requireGrant(BotGrant.ROOMS);
+    }
     try {
-      Room room = target.member().room();
-      if (room.type() == RoomType.CHANNEL
-          && room.postsFrom() != PostsFrom.ADMINS
-          && !room.archived()) {
-        // Pinning in a channel needs a room admin, which a bot never is.
-        request.requireGrant(BotGrant.ROOMS);
-        context.api().messageChanges().pinAsManager(target.member(), target.message().seq(), add);
-      } else {
-        context.messages().change(target.member(), target.message(), new Change.Pin(add));
-      }
+      context
+          .api()
+          .messageChanges()
+          .submitAs(
+              ActingAs.MANAGING_BOT, target.member(), target.message().seq(), new Change.Pin(add));
     } catch (ApiException problem) {
       throw problem.code() == ApiException.Code.INVALID
           ? new SlackException("too_many_pins", problem.detail())

@@ -10,53 +10,20 @@ import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackRequest;
-import io.kodama.model.PostsFrom;
-import io.kodama.model.Room;
 import io.kodama.model.RoomId;
-import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the {@code rooms} right allows.
+ * Parses the arguments of the methods that manage rooms, and finds owners for new rooms.
  *
- * <p>A bot manages the rooms of which it is a member, except direct rooms and announcement rooms.
- * It never owns one. The first user that is invited to a room that a bot created becomes its owner.
+ * <p>A bot never owns a room. The first user that is invited to a room that a bot created becomes
+ * its owner.
  */
 record BotRooms(
     SlackChannels channels, ConversationStore store, RoomAccess access, RoomAdminService admin) {
-  /** Returns the room in the {@code channel} argument, if the bot may manage it. */
-  Room requireManaged(SlackRequest request) {
-    Room room = channels.requireMember(request, request.requiredText("channel")).room();
-    access.requireNonGuest(request.userId());
-    requireNonDirect(room);
-    if (room.postsFrom() == PostsFrom.ADMINS) {
-      throw ApiException.notAllowed(
-          "Only the owner and room admins can manage an announcement room.");
-    }
-    return room;
-  }
-
-  /** Like {@link #requireManaged}, but also rejects an archived room. */
-  Room requireEditable(SlackRequest request) {
-    Room room = requireManaged(request);
-    requireActive(room);
-    return room;
-  }
-
-  static void requireNonDirect(Room room) {
-    if (room.type() == RoomType.DIRECT) {
-      throw new SlackException("method_not_supported_for_channel_type");
-    }
-  }
-
-  static void requireActive(Room room) {
-    if (room.archived()) {
-      throw new SlackException("is_archived");
-    }
-  }
 
   /**
    * Returns the {@code name} argument, unless another room that the bot can see has that name.

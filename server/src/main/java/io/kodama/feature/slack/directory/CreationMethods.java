@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rules.ActingAs;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.user.ProfileStore.UserProfile;
@@ -37,7 +39,15 @@ record CreationMethods(SlackChannels channels, ConversationStore store, BotRooms
   }
 
   private ObjectNode create(SlackRequest request) {
-    channels.access().requireNonGuest(request.userId());
+    // Before the name is looked up, which would reveal channels to a guest.
+    channels
+        .access()
+        .guard()
+        .require(
+            null,
+            request.userId(),
+            ActingAs.MANAGING_BOT,
+            new RoomAction.CreateRoom(null, List.of()));
     RoomType type = request.flag("is_private") ? RoomType.GROUP : RoomType.CHANNEL;
     RoomId room = createRoom(request, type, botRooms.requireFreeName(request, null), List.of());
     return store.require(request.userId(), room).toResponse(request);
@@ -73,7 +83,6 @@ record CreationMethods(SlackChannels channels, ConversationStore store, BotRooms
           .toResponse(request);
     }
     request.requireGrant(BotGrant.ROOMS);
-    channels.access().requireNonGuest(bot);
     RoomId room = createRoom(request, RoomType.GROUP, null, others);
     users.forEach(user -> botRooms.offerOwnership(request, room, user));
     return store.require(bot, room).toResponse(request);

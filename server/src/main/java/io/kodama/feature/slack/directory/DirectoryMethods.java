@@ -33,7 +33,7 @@ public record DirectoryMethods(
             new ConversationMethods(channels, store, core.stores().rooms()),
             new CreationMethods(channels, store, botRooms),
             new MembershipMethods(channels, store, botRooms, rooms.memberships(api)),
-            new SettingsMethods(store, botRooms, admin))
+            new SettingsMethods(channels, store, botRooms, admin))
         .flatMap(group -> group.methods().stream())
         .toList();
   }

@@ -2,6 +2,8 @@ package io.kodama.feature.slack.directory;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.audit.Action;
+import io.kodama.core.rules.ActingAs;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Right;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.feature.integrations.bots.BotGrant;
@@ -42,8 +44,7 @@ record MembershipMethods(
   }
 
   private ObjectNode join(SlackRequest request) {
-    Conversation before = requireChannel(request);
-    BotRooms.requireActive(before.room());
+    Conversation before = requireChannel(request, new RoomAction.Join(true));
     if (before.joined()) {
       return before.toResponse(request).put("warning", "already_in_channel");
     }
@@ -52,7 +53,7 @@ record MembershipMethods(
   }
 
   private ObjectNode leave(SlackRequest request) {
-    Conversation conversation = requireChannel(request);
+    Conversation conversation = requireChannel(request, new RoomAction.Leave());
     if (!conversation.joined()) {
       return SlackJson.ok().put("not_in_channel", true);
     }
@@ -60,16 +61,19 @@ record MembershipMethods(
     return SlackJson.ok();
   }
 
-  private Conversation requireChannel(SlackRequest request) {
+  private Conversation requireChannel(SlackRequest request, RoomAction action) {
     Room room = channels.requireVisible(request, request.requiredText("channel"));
-    BotRooms.requireNonDirect(room);
+    channels.authorize(request, room, action);
     return store.require(request.userId(), room.roomId());
   }
 
-  /** An unknown user fails the whole call. A banned user fails it after the others were added. */
+  /**
+   * An unknown user fails the whole call. A ban or a block fails it after the others were added.
+   */
   private ObjectNode invite(SlackRequest request) {
     UserId bot = request.userId();
-    RoomId room = botRooms.requireEditable(request).roomId();
+    Room managed = channels.requireManaged(request, new RoomAction.Invite());
+    RoomId room = managed.roomId();
     List<UserProfile> users = botRooms.requireUsers(request, MAX_INVITED_USERS);
     List<UserId> ids = users.stream().map(user -> user.user().userId()).toList();
     if (ids.isEmpty() || ids.contains(bot)) {
@@ -86,6 +90,13 @@ record MembershipMethods(
       if (members.contains(id)) {
         continue;
       }
+      if (!channels
+          .access()
+          .guard()
+          .allows(managed, bot, ActingAs.MANAGING_BOT, new RoomAction.AddMember(id))) {
+        rejected.add(SlackIds.user(id));
+        continue;
+      }
       switch (memberships.put(room, id, Role.MEMBER, bot)) {
         case ADDED -> botRooms.offerOwnership(request, room, user);
         case BANNED, UNKNOWN_USER -> rejected.add(SlackIds.user(id));
@@ -95,7 +106,7 @@ record MembershipMethods(
     if (!rejected.isEmpty()) {
       throw new SlackException(
           "cant_invite",
-          "These users are banned from the room and were not added: "
+          "These users are banned from the room or have blocked the bot, and were not added: "
               + String.join(", ", rejected));
     }
     return store.require(bot, room).toResponse(request);

@@ -3,8 +3,10 @@ package io.kodama.feature.slack.directory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.audit.Action;
 import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.rooms.RoomAdminService;
+import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.api.SlackMethod;
@@ -16,7 +18,8 @@ import java.util.List;
 import java.util.Objects;
 
 /** Renames, describes and archives rooms. */
-record SettingsMethods(ConversationStore store, BotRooms botRooms, RoomAdminService admin)
+record SettingsMethods(
+    SlackChannels channels, ConversationStore store, BotRooms botRooms, RoomAdminService admin)
     implements SlackMethods {
   @Override
   public List<SlackMethod> methods() {
@@ -36,20 +39,20 @@ record SettingsMethods(ConversationStore store, BotRooms botRooms, RoomAdminServ
   }
 
   private ObjectNode rename(SlackRequest request) {
-    Room room = botRooms.requireEditable(request);
+    Room room = requireDescribable(request, "name");
     admin.rename(room.roomId(), botRooms.requireFreeName(request, room.name()), request.userId());
     return store.require(request.userId(), room.roomId()).toResponse(request);
   }
 
   private ObjectNode setTopic(SlackRequest request) {
-    RoomId room = botRooms.requireEditable(request).roomId();
+    RoomId room = requireDescribable(request, "topic").roomId();
     admin.setTopic(room, description(request, "topic"));
     return store.require(request.userId(), room).toResponse(request);
   }
 
   /** Kodama shows only a topic, so the purpose serves as the topic until another one is set. */
   private ObjectNode setPurpose(SlackRequest request) {
-    Room room = botRooms.requireEditable(request);
+    Room room = requireDescribable(request, "purpose");
     RoomId id = room.roomId();
     String purpose = description(request, "purpose");
     if (room.topic().isEmpty()
@@ -58,6 +61,11 @@ record SettingsMethods(ConversationStore store, BotRooms botRooms, RoomAdminServ
     }
     store.setPurpose(id, purpose);
     return store.require(request.userId(), id).toResponse(request);
+  }
+
+  private Room requireDescribable(SlackRequest request, String argument) {
+    String text = Objects.requireNonNullElse(request.text(argument), "");
+    return channels.requireManaged(request, new RoomAction.Describe(text));
   }
 
   private static String description(SlackRequest request, String name) {
@@ -73,7 +81,7 @@ record SettingsMethods(ConversationStore store, BotRooms botRooms, RoomAdminServ
   }
 
   private ObjectNode setArchived(SlackRequest request, boolean archived) {
-    Room room = botRooms.requireManaged(request);
+    Room room = channels.requireManaged(request, new RoomAction.Archive());
     if (room.archived() == archived) {
       throw new SlackException(archived ? "already_archived" : "not_archived");
     }

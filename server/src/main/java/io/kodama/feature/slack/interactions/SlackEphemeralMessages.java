@@ -52,15 +52,15 @@ record SlackEphemeralMessages(
   }
 
   EphemeralAddress send(Membership bot, UserId user, JsonNode message) {
-    if (bot.room().archived()) {
-      throw new SlackException("is_archived");
-    }
+
     Content content = parse(bot.userId(), message);
     Message root = messages.findThreadRoot(bot.room(), message.path("thread_ts").asText(""));
     try {
       return service.send(bot, user, root == null ? null : root.seq(), content);
     } catch (ApiException e) {
-      throw e.code() == Code.NOT_FOUND ? new SlackException("user_not_in_channel") : e;
+      throw e.code() == Code.NOT_FOUND
+          ? new SlackException("user_not_in_channel")
+          : SlackException.translateRule(e);
     }
   }
 
@@ -79,7 +79,7 @@ record SlackEphemeralMessages(
         SlackButton.findAll(message).stream()
             .filter(button -> shown.contains(button.id()))
             .collect(Collectors.toMap(SlackButton::id, button -> ButtonAction.of(button).encode()));
-    return new Content(content.markdown(), content.buttons(), actions);
+    return new Content(content.markdown(), content.buttons(), actions, content.source());
   }
 
   /** Returns the message's {@code ts}. As in Slack, no method accepts it. */

@@ -156,7 +156,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
     try {
       return api.messageChanges().submit(member, message.seq(), change);
     } catch (ApiException problem) {
-      throw translate(member, problem);
+      throw SlackException.translateRule(problem);
     }
   }
 
@@ -177,14 +177,8 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
     } catch (ApiException problem) {
       throw problem.code() == ApiException.Code.BUSY
           ? ApiException.rateLimited(RETRY_AFTER)
-          : translate(member, problem);
+          : SlackException.translateRule(problem);
     }
-  }
-
-  private static RuntimeException translate(Membership member, ApiException problem) {
-    return problem.code() == ApiException.Code.NOT_ALLOWED && member.room().archived()
-        ? new SlackException("is_archived")
-        : problem;
   }
 
   private static void requireAuthor(Membership member, Message message, String error) {

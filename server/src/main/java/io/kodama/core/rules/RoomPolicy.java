@@ -1,0 +1,162 @@
+package io.kodama.core.rules;
+
+import static io.kodama.core.rules.Rule.ADMINS_ONLY;
+import static io.kodama.core.rules.Rule.ANNOUNCEMENT;
+import static io.kodama.core.rules.Rule.ARCHIVED;
+import static io.kodama.core.rules.Rule.BANNED;
+import static io.kodama.core.rules.Rule.BLOCKED_ROOM;
+import static io.kodama.core.rules.Rule.BLOCKED_USER;
+import static io.kodama.core.rules.Rule.BLOCKED_WORD;
+import static io.kodama.core.rules.Rule.CHANNEL_PINS;
+import static io.kodama.core.rules.Rule.DIRECT_ROOM;
+import static io.kodama.core.rules.Rule.EVENT_PUBLISHERS;
+import static io.kodama.core.rules.Rule.GUEST;
+import static io.kodama.core.rules.Rule.OWNER_ONLY;
+import static io.kodama.core.rules.Rule.OWNER_PROTECTED;
+import static io.kodama.core.rules.Rule.SLOW_MODE;
+
+import io.kodama.model.Role;
+import io.kodama.model.RoomType;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a {@link RoomAction} is allowed, for every entry point. Pure and non-blocking.
+ * docs/reference/room-rules.md shows the rules as a table.
+ *
+ * <p>The stores enforce only what needs the room's row lock: the state and author of a message, the
+ * number of users that a mention addresses, and a ban that races with a join.
+ */
+public final class RoomPolicy {
+  private static final List<Rule> POSTING =
+      List.of(ARCHIVED, BLOCKED_ROOM, ANNOUNCEMENT, BLOCKED_WORD, SLOW_MODE);
+  private static final List<Rule> REPLYING =
+      List.of(ARCHIVED, BLOCKED_ROOM, BLOCKED_WORD, SLOW_MODE);
+
+  private RoomPolicy() {}
+
+  /**
+   * Returns the first rule that forbids an action, or null. An allowed action must still wait for
+   * {@link #slowMode}.
+   */
+  public static @Nullable Rule decide(RoomAction action, RoomFacts facts) {
+    for (Rule rule : rulesFor(action)) {
+      if (forbids(rule, action, facts)) {
+        return rule;
+      }
+    }
+    return null;
+  }
+
+  public static boolean allows(RoomAction action, RoomFacts facts) {
+    return decide(action, facts) == null;
+  }
+
+  /** Returns the minimum time between the actor's last post and an action, or zero. */
+  public static Duration slowMode(RoomAction action, RoomFacts facts) {
+    Duration interval = facts.rules().slowMode();
+    return interval.isZero() || postsFreely(facts) || !rulesFor(action).contains(SLOW_MODE)
+        ? Duration.ZERO
+        : interval;
+  }
+
+  static boolean needsUserFacts(RoomAction action, ActingAs actor) {
+    List<Rule> rules = rulesFor(action);
+    return actor == ActingAs.MANAGING_BOT
+        || rules.contains(GUEST)
+        || rules.contains(BLOCKED_USER)
+        || rules.contains(BANNED);
+  }
+
+  static List<Rule> rulesFor(RoomAction action) {
+    return switch (action) {
+      case RoomAction.Post post -> post.inRoom() ? POSTING : REPLYING;
+      case RoomAction.StartCall() -> List.of(ARCHIVED, BLOCKED_ROOM, ANNOUNCEMENT, SLOW_MODE);
+      case RoomAction.Edit _, RoomAction.ShowEphemeral _, RoomAction.Upload _, RoomAction.React _ ->
+          List.of(ARCHIVED, BLOCKED_ROOM, BLOCKED_WORD);
+      case RoomAction.Respond(), RoomAction.Typing(), RoomAction.JoinCall() ->
+          List.of(ARCHIVED, BLOCKED_ROOM);
+      case RoomAction.PreviewLink _, RoomAction.OverrideSender _ -> List.of(BLOCKED_WORD);
+      case RoomAction.Retract() -> List.of(ARCHIVED);
+      case RoomAction.Pin(boolean promotes) ->
+          promotes
+              ? List.of(ARCHIVED, CHANNEL_PINS, BLOCKED_ROOM, ANNOUNCEMENT)
+              : List.of(ARCHIVED, CHANNEL_PINS, BLOCKED_ROOM);
+      case RoomAction.Unpin() -> List.of(ARCHIVED, CHANNEL_PINS, ANNOUNCEMENT);
+      case RoomAction.PublishEvent _ -> List.of(EVENT_PUBLISHERS, ARCHIVED, BLOCKED_ROOM);
+      case RoomAction.Watch() -> List.of(BANNED);
+      case RoomAction.OpenDirect _ -> List.of(BLOCKED_USER);
+      case RoomAction.CreateRoom _ -> List.of(GUEST, BLOCKED_USER, BLOCKED_WORD);
+      case RoomAction.Join(boolean asBot) ->
+          asBot ? List.of(DIRECT_ROOM, ARCHIVED, BANNED) : List.of(BANNED);
+      case RoomAction.Leave() -> List.of(DIRECT_ROOM);
+      case RoomAction.AddMember _ ->
+          List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, ARCHIVED, BLOCKED_USER, BANNED);
+      case RoomAction.Invite() -> List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, ARCHIVED);
+      case RoomAction.RemoveMember(Role role) ->
+          switch (role) {
+            case MEMBER -> List.of(DIRECT_ROOM, ADMINS_ONLY);
+            case ADMIN -> List.of(DIRECT_ROOM, OWNER_ONLY);
+            case OWNER -> List.of(OWNER_PROTECTED);
+          };
+      case RoomAction.SetDirectSource(boolean on) ->
+          on ? List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST) : List.of(DIRECT_ROOM, GUEST);
+      case RoomAction.Describe _ -> List.of(DIRECT_ROOM, ADMINS_ONLY, ARCHIVED, BLOCKED_WORD);
+      case RoomAction.Configure(), RoomAction.Moderate() ->
+          List.of(DIRECT_ROOM, ADMINS_ONLY, ARCHIVED);
+      case RoomAction.AddWebhook _ ->
+          List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, ARCHIVED, BLOCKED_WORD);
+      case RoomAction.Administer() -> List.of(DIRECT_ROOM, ADMINS_ONLY);
+      case RoomAction.ChangeRole(),
+          RoomAction.SetRetention(),
+          RoomAction.Archive(),
+          RoomAction.DeleteRoom() ->
+          List.of(DIRECT_ROOM, OWNER_ONLY);
+    };
+  }
+
+  private static boolean forbids(Rule rule, RoomAction action, RoomFacts facts) {
+    return switch (rule) {
+      case DIRECT_ROOM -> facts.type() == RoomType.DIRECT;
+      case ADMINS_ONLY -> !facts.isAdmin() && !botManages(facts);
+      case OWNER_ONLY -> facts.actor() != ActingAs.OWNER && !botManages(facts);
+      case OWNER_PROTECTED -> true;
+      case EVENT_PUBLISHERS ->
+          !(action instanceof RoomAction.PublishEvent event && publishes(event, facts));
+      case GUEST -> facts.users().guest();
+      case ARCHIVED -> facts.archived();
+      case CHANNEL_PINS ->
+          facts.actor() == ActingAs.MANAGING_BOT
+              ? facts.isAnnouncementRoom()
+              : facts.type() == RoomType.CHANNEL && !facts.isAdmin();
+      case BLOCKED_ROOM -> facts.rules().blocked();
+      case BLOCKED_USER ->
+          facts.users().blocked()
+              || (facts.users().blocking() && action instanceof RoomAction.OpenDirect);
+      case BANNED -> facts.users().banned();
+      case ANNOUNCEMENT -> facts.isAnnouncementRoom() && !postsFreely(facts);
+      case BLOCKED_WORD ->
+          !facts.words().isEmpty() && action.texts().anyMatch(facts.words()::occurIn);
+      case SLOW_MODE -> false; // it only delays the action
+    };
+  }
+
+  private static boolean postsFreely(RoomFacts facts) {
+    return facts.isAdmin() || facts.actor() == ActingAs.INCOMING_WEBHOOK;
+  }
+
+  private static boolean botManages(RoomFacts facts) {
+    return facts.actor() == ActingAs.MANAGING_BOT
+        && !facts.isAnnouncementRoom()
+        && !facts.users().guest();
+  }
+
+  private static boolean publishes(RoomAction.PublishEvent event, RoomFacts facts) {
+    return switch (event.publishers()) {
+      case MEMBERS -> true;
+      case ADMINS -> facts.isAdmin();
+      case BACKEND -> false;
+    };
+  }
+}

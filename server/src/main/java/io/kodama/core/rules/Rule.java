@@ -1,0 +1,31 @@
+package io.kodama.core.rules;
+
+/** A rule that can forbid a {@link RoomAction}, in the order of evaluation. */
+public enum Rule {
+  DIRECT_ROOM("Direct rooms cannot be changed."),
+  ADMINS_ONLY("Only the room owner and room admins can do this."),
+  OWNER_ONLY("Only the room owner can do this."),
+  OWNER_PROTECTED("The room owner cannot be removed or banned from the room."),
+  EVENT_PUBLISHERS("You are not allowed to publish live events in this room."),
+  GUEST("Guests cannot do this. Ask a member of the team."),
+  ARCHIVED("The room is archived and read-only."),
+  CHANNEL_PINS("Only the room owner and room admins can pin or unpin messages here."),
+  BLOCKED_ROOM("This conversation is read-only because one user has blocked the other."),
+  BLOCKED_USER(
+      "You cannot add this user to a conversation because one of you has blocked the other."),
+  BANNED("The user is banned from this room. A room admin can lift the ban."),
+  ANNOUNCEMENT("Only room admins can post in this room. You can reply in a thread."),
+  BLOCKED_WORD("The text contains a blocked word. Remove it and try again."),
+  SLOW_MODE("Slow mode is on in this room.");
+
+  private final String text;
+
+  Rule(String text) {
+    this.text = text;
+  }
+
+  /** Returns the error message. Released web apps recognize the words "blocked" and "word". */
+  public String text() {
+    return text;
+  }
+}
