@@ -46,44 +46,45 @@ export default function AdminPage({
   }
   return (
     <Page title={t(isNarrow ? "admin.open" : "admin.title")} actionsSlot={actionsSlot}>
-      <CurrentHealthProblems />
-      <SegmentedControl<Tab>
-        compact
-        label={t("admin.part")}
-        value={part}
-        options={[
-          { value: "people", label: t("footer.people") },
-          { value: "groups", label: t("groups.title") },
-          { value: "rooms", label: t("adminRooms.title") },
-          { value: "reports", label: t("reports.title") },
-          { value: "directory", label: t("directory.title") },
-          { value: "calls", label: t("adminCalls.title") },
-          { value: "settings", label: t("settings.title") },
-          { value: "log", label: t("audit.title") },
-        ]}
-        onChange={setPart}
-      />
-      <div className="mt-4">
-        {part === "people" && <UserList />}
-        {part === "rooms" && <AdminRoomList />}
-        {part === "settings" && (
-          <div className="space-y-5">
-            {maintenanceSlot}
-            <TeamSettings />
-            <Bots />
-            <LegalHolds />
-            <ImportChat />
-            <ExportChat />
-          </div>
-        )}
-        {part === "log" && <AuditLog />}
-        <Suspense fallback={<Loading />}>
-          {part === "groups" && <GroupList />}
-          {part === "reports" && <ReportQueue />}
-          {part === "directory" && <DirectoryPage />}
-          {part === "calls" && <CallsPage />}
-        </Suspense>
-      </div>
+      <CurrentHealthProblems>
+        <SegmentedControl<Tab>
+          compact
+          label={t("admin.part")}
+          value={part}
+          options={[
+            { value: "people", label: t("footer.people") },
+            { value: "groups", label: t("groups.title") },
+            { value: "rooms", label: t("adminRooms.title") },
+            { value: "reports", label: t("reports.title") },
+            { value: "directory", label: t("directory.title") },
+            { value: "calls", label: t("adminCalls.title") },
+            { value: "settings", label: t("settings.title") },
+            { value: "log", label: t("audit.title") },
+          ]}
+          onChange={setPart}
+        />
+        <div className="mt-4">
+          {part === "people" && <UserList />}
+          {part === "rooms" && <AdminRoomList />}
+          {part === "settings" && (
+            <div className="space-y-5">
+              {maintenanceSlot}
+              <TeamSettings />
+              <Bots />
+              <LegalHolds />
+              <ImportChat />
+              <ExportChat />
+            </div>
+          )}
+          {part === "log" && <AuditLog />}
+          <Suspense fallback={<Loading />}>
+            {part === "groups" && <GroupList />}
+            {part === "reports" && <ReportQueue />}
+            {part === "directory" && <DirectoryPage />}
+            {part === "calls" && <CallsPage />}
+          </Suspense>
+        </div>
+      </CurrentHealthProblems>
     </Page>
   );
 }
