@@ -1396,6 +1396,9 @@ components:
       description: |
         A copy of the forwarded message. The copy and its files belong to the new room, so edits, deletion and retention of the source
         do not affect them. `user_id`, `room_id` and `seq` are present only if the source is a channel.
+
+        `content` is the source's text, followed by its poll options as a list and by any text that it forwarded as a quote. It is cut
+        at 32,768 bytes. If the source is a forward that adds nothing, this is a copy of the message that it forwarded.
       required: [timestamp, content]
       properties:
         timestamp: {$ref: "#/components/schemas/Timestamp"}

@@ -90,6 +90,16 @@ public record Message(
         : Stream.concat(files.stream(), forwarded.files().stream()).toList();
   }
 
+  /** Returns what the author wrote: "" if the content only repeats file names or forwarded text. */
+  public String ownText() {
+    return messageType.equals(FILE_TYPE) ? "" : extras.ownText(content);
+  }
+
+  /** Returns true if it has own or forwarded files, but no text. */
+  public boolean isFilesOnly() {
+    return ownText().isEmpty() && extras.forwardedText().isEmpty() && !allFiles().isEmpty();
+  }
+
   public boolean isDeleted() {
     return messageType.equals(DELETED_TYPE);
   }
@@ -120,19 +130,10 @@ public record Message(
     return messageType.equals(FILE_TYPE) ? MessageText.DEFAULT_TYPE : messageType;
   }
 
-  /**
-   * Returns a copy for display, with only the start of the text and without a forwarded message.
-   */
-  public Message excerpt(int maxCodePoints) {
-    return with(
-            messageType,
-            CodePoints.truncate(content, maxCodePoints),
-            placement,
-            mentions.stream().filter(mention -> mention.to() <= maxCodePoints).toList(),
-            files,
-            buttons,
-            revision)
-        .with(extras.withForwarded(null));
+  /** Returns a copy without text, mentions and extras. */
+  public Message metadata() {
+    return with(messageType, "", placement, List.of(), files, buttons, revision)
+        .with(MessageExtras.NONE);
   }
 
   /** Returns the message's identity, position and state, with this text as its only content. */

@@ -1,7 +1,10 @@
 package io.kodama.model;
 
+import static java.util.stream.Collectors.joining;
+
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +76,17 @@ public record MessageExtras(
   /** Returns the content, or "" if it only repeats the forwarded text, which mentions nobody. */
   public String ownText(String content) {
     return forwarded != null && forwarded.content().equals(content) ? "" : content;
+  }
+
+  /** Returns the forwarded text, or "" if there is none or it only repeats the file names. */
+  public String forwardedText() {
+    if (forwarded == null) {
+      return "";
+    }
+    List<Attachment> files = forwarded.files();
+    boolean isFilesOnly =
+        !files.isEmpty() && forwarded.content().equals(Attachment.fallbackContent(files));
+    return isFilesOnly ? "" : forwarded.content();
   }
 
   public MessageExtras withGroupMentions(List<GroupMention> mentions) {
@@ -156,20 +170,51 @@ public record MessageExtras(
       @Nullable Long seq) {
 
     /**
-     * Copies a message. The files that it has forwarded itself are included, as far as they fit.
+     * Copies everything that a reader of the source sees, as far as it fits in a message. If the
+     * source only forwards another message, the copy is attributed to that one.
      */
     public static Forwarded of(Message source, boolean fromChannel) {
-      List<Attachment> files =
-          source.allFiles().stream().limit(Attachment.MAX_PER_MESSAGE).toList();
+      Forwarded copy = source.extras().forwarded();
+      if (copy == null
+          || !source.ownText().isEmpty()
+          || !source.files().isEmpty()
+          || source.extras().poll() != null) {
+        List<Attachment> files =
+            source.allFiles().stream().limit(Attachment.MAX_PER_MESSAGE).toList();
+        String text = fullText(source);
+        copy =
+            new Forwarded(
+                source.timestamp(),
+                text.isEmpty() ? Attachment.fallbackContent(files) : text,
+                files,
+                source.userId(),
+                source.roomId(),
+                source.seq());
+      }
       return fromChannel
-          ? new Forwarded(
-              source.timestamp(),
-              source.content(),
-              files,
-              source.userId(),
-              source.roomId(),
-              source.seq())
-          : new Forwarded(source.timestamp(), source.content(), files, null, null, null);
+          ? copy
+          : new Forwarded(copy.timestamp, copy.content, copy.files, null, null, null);
+    }
+
+    /**
+     * Returns the text, the poll options as a list, and a quote of the forwarded text and of the
+     * names of the files that do not fit. The quote names no author or room.
+     */
+    private static String fullText(Message source) {
+      Poll poll = source.extras().poll();
+      Stream<String> options =
+          poll == null
+              ? Stream.empty()
+              : poll.options().stream().map(option -> "- " + option.text());
+      Stream<String> omittedFiles =
+          source.allFiles().stream().skip(Attachment.MAX_PER_MESSAGE).map(Attachment::name);
+      Stream<String> quote =
+          Stream.concat(source.extras().forwardedText().lines(), omittedFiles)
+              .map(line -> "> " + line);
+      return MessageText.truncateLong(
+          Stream.of(source.ownText(), options.collect(joining("\n")), quote.collect(joining("\n")))
+              .filter(part -> !part.isEmpty())
+              .collect(joining("\n\n")));
     }
 
     public Forwarded withFiles(List<Attachment> copies) {

@@ -1,5 +1,9 @@
 package io.kodama.model;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +49,18 @@ public final class MessageText {
    */
   public static Check checkLong(String content) {
     return check(content, true);
+  }
+
+  /** Shortens text to {@link #MAX_OTHER_BYTES}, and marks a cut with an ellipsis. */
+  static String truncateLong(String text) {
+    if (checkLong(text) != Check.TOO_LONG) {
+      return text;
+    }
+    CharBuffer rest = CharBuffer.wrap(text);
+    UTF_8
+        .newEncoder()
+        .encode(rest, ByteBuffer.allocate(MAX_OTHER_BYTES - "…".getBytes(UTF_8).length), true);
+    return text.substring(0, rest.position()) + "…";
   }
 
   private static Check check(String content, boolean mayBeLong) {

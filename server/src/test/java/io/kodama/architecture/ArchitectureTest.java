@@ -129,6 +129,23 @@ class ArchitectureTest {
   }
 
   @Test
+  void shouldWriteNotificationsFromTheSummary() {
+    Set<String> rawTexts = Set.of("content", "ownText", "forwardedText");
+    assertThat(
+            CLASSES.stream()
+                .filter(type -> module(type).equals("feature.notifications"))
+                .filter(
+                    type -> !type.getSimpleName().equals("ResolvedMentions")) // selects recipients
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(
+                    access -> access.getTargetOwner().getName().startsWith(BASE + "model.Message"))
+                .filter(access -> rawTexts.contains(access.getName()))
+                .map(JavaAccess::getDescription))
+        .as("Use MessageSummaries instead of the raw text")
+        .isEmpty();
+  }
+
+  @Test
   void shouldKeepStepsIndependent() {
     assertNoDependency(
         (from, to) ->

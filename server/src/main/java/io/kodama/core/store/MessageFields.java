@@ -18,7 +18,7 @@ public enum MessageFields {
     return switch (this) {
       case ALL -> message;
       case CLIENT -> message.with(message.extras().withSource(null));
-      case METADATA -> message.excerpt(0).with(MessageExtras.NONE);
+      case METADATA -> message.metadata();
     };
   }
 }

@@ -137,6 +137,14 @@ public record UserStore(ChatDatabase database) {
         .toMap(row -> row.getString(6), row -> UserStore.readUser(row));
   }
 
+  /** Returns the users by normalized username, and omits unknown names. */
+  public Map<String, User> findByUsernames(Collection<String> names) {
+    return database
+        .query(FIND_USERS_BY_NAMES)
+        .setTexts("username_keys", names, SqlValues::nameKey)
+        .toMap(row -> row.getString(6), row -> readUser(row));
+  }
+
   public Optional<User> find(UserId id) {
     return findAll(List.of(id)).stream().findFirst();
   }

@@ -2,7 +2,7 @@ package io.kodama.feature.notifications;
 
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.user.UserStore;
-import io.kodama.feature.notifications.push.DisplayNames;
+import io.kodama.feature.notifications.push.MessageSummaries;
 import io.kodama.feature.notifications.push.PushConfig;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.store.CallPushStore;
@@ -91,11 +91,12 @@ record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig con
 
   private PushNotification reminder(
       DirectPush push, Message message, NotificationTexts texts, Duration lifetime) {
-    DisplayNames names = DisplayNames.load(List.of(message), users);
-    String content =
+    MessageSummaries summaries =
+        MessageSummaries.load(List.of(message), List.of(push.userId()), users);
+    String summary =
         config.includesContent(push.subscription().kind())
-            ? NotificationTexts.quotableContent(message.messageType(), names.content(message))
-            : null;
+            ? summaries.of(message, push.userId(), push.subscription().language())
+            : "";
     return new PushNotification(
         push.userId(),
         push.deviceId(),
@@ -103,7 +104,7 @@ record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig con
         message.seq(),
         1,
         texts.reminderTitle(),
-        texts.body(1, names.author(message), content),
+        texts.body(1, summaries.author(message), message, summary),
         true,
         lifetime,
         null,

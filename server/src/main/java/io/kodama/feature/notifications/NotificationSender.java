@@ -3,7 +3,7 @@ package io.kodama.feature.notifications;
 import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.store.Range;
 import io.kodama.core.user.UserStore;
-import io.kodama.feature.notifications.push.DisplayNames;
+import io.kodama.feature.notifications.push.MessageSummaries;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
@@ -227,15 +227,18 @@ final class NotificationSender {
   private Collection<LeaseResult> deliver(
       List<OutgoingNotification> outgoing, Queue<PushLog.Attempt> attempts)
       throws InterruptedException {
-    DisplayNames names =
-        DisplayNames.load(outgoing.stream().map(next -> next.digest().newest()).toList(), users);
+    MessageSummaries summaries =
+        MessageSummaries.load(
+            outgoing.stream().map(next -> next.digest().newest()).toList(),
+            outgoing.stream().map(next -> next.notice().lease().userId()).toList(),
+            users);
     Map<UserId, Integer> badges = badges(outgoing);
     Map<UserId, Map<RoomId, Integer>> unread = unread(outgoing);
     List<Callable<LeaseResult>> calls = new ArrayList<>(outgoing.size());
     for (OutgoingNotification next : outgoing) {
       PushNotification notification =
           next.render(
-              names,
+              summaries,
               unread.getOrDefault(next.notice().lease().userId(), Map.of()),
               badges.get(next.notice().lease().userId()),
               rules,

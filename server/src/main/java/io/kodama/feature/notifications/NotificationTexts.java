@@ -2,7 +2,7 @@ package io.kodama.feature.notifications;
 
 import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.model.CodePoints;
-import io.kodama.model.MessageText;
+import io.kodama.model.Message;
 import org.jspecify.annotations.Nullable;
 
 /** The notification texts of each language. */
@@ -43,6 +43,22 @@ enum NotificationTexts {
   }
 
   /**
+   * Describes the newest of {@code count} messages.
+   *
+   * @param sender its author; null in a direct room, where the title shows it
+   * @param summary its summary; empty if it may not be included
+   */
+  String body(int count, @Nullable String sender, Message newest, String summary) {
+    if (newest.extras().isMissedCall()) {
+      return body(count, sender, callStopped(StopReason.MISSED));
+    }
+    if (summary.isEmpty() && newest.isFilesOnly()) {
+      return body(count, null, filesSent(sender, newest.allFiles().size()));
+    }
+    return body(count, sender, summary.isEmpty() ? null : summary);
+  }
+
+  /**
    * @param sender the author of the newest message; null in a direct room, where the title shows it
    * @param content the message text; null if it may not be included
    */
@@ -56,6 +72,14 @@ enum NotificationTexts {
       return count == 1 ? one : many.formatted(count);
     }
     return count == 1 ? newest : manyWithNewest.formatted(count, newest);
+  }
+
+  private String filesSent(@Nullable String sender, int count) {
+    if (this == JA) {
+      return (sender == null ? "" : sender + "さんが") + "ファイルを送信しました";
+    }
+    return (sender == null ? "Sent " : sender + " sent ")
+        + (count > 1 ? count + " files" : "a file");
   }
 
   String reminderTitle() {
@@ -85,11 +109,6 @@ enum NotificationTexts {
   /** Returns the summary of new messages in several rooms. */
   String total(int messages, int rooms) {
     return total.formatted(messages, rooms);
-  }
-
-  /** Returns the content that may be quoted. Only text messages are human-readable. */
-  static @Nullable String quotableContent(String messageType, String content) {
-    return messageType.equals(MessageText.DEFAULT_TYPE) ? content : null;
   }
 
   private static String quote(String content) {

@@ -1,8 +1,7 @@
 package io.kodama.feature.notifications;
 
-import io.kodama.feature.notifications.push.DisplayNames;
+import io.kodama.feature.notifications.push.MessageSummaries;
 import io.kodama.feature.notifications.push.PushNotification;
-import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -23,27 +22,23 @@ record OutgoingNotification(
   /**
    * Renders the notification.
    *
-   * @param names the display names of the newest message's sender and of the users it mentions
+   * @param summaries loaded for the newest message and the recipient
    * @param unread the user's unread counts by room; empty to omit other rooms
    * @param rules the rules of the push service
    */
   PushNotification render(
-      DisplayNames names,
+      MessageSummaries summaries,
       Map<RoomId, Integer> unread,
       @Nullable Integer badge,
       NotificationSender.Rules rules,
       Instant now) {
-    NotificationTexts texts = NotificationTexts.of(notice.subscription().language());
+    String language = notice.subscription().language();
+    NotificationTexts texts = NotificationTexts.of(language);
     Message newest = digest.newest();
-    String senderName = names.author(newest);
+    String senderName = summaries.author(newest);
     String roomName = notice.direct() ? null : notice.roomName();
-    String content =
-        rules.includesContent()
-            ? NotificationTexts.quotableContent(newest.messageType(), names.content(newest))
-            : null;
-    if (newest.extras().isMissedCall()) {
-      content = texts.callStopped(StopReason.MISSED);
-    }
+    String summary =
+        rules.includesContent() ? summaries.of(newest, notice.lease().userId(), language) : "";
     Duration age = Duration.between(newest.timestamp(), now);
     Duration timeToLive = rules.expiry().minus(age);
     return new PushNotification(
@@ -53,7 +48,7 @@ record OutgoingNotification(
         newest.seq(),
         digest.count(),
         roomName == null ? senderName : roomName,
-        texts.body(digest.count(), roomName == null ? null : senderName, content),
+        texts.body(digest.count(), roomName == null ? null : senderName, newest, summary),
         notice.direct() || mentioned,
         timeToLive.compareTo(Duration.ofSeconds(1)) < 0 ? Duration.ofSeconds(1) : timeToLive,
         total(unread, texts),

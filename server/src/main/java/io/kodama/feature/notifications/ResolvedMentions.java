@@ -24,7 +24,7 @@ record ResolvedMentions(Map<MessageId, Set<String>> names) {
     Set<MentionName> possible = new HashSet<>();
     for (Message message : messages) {
       List<List<String>> inMessage =
-          Mentions.findCandidates(message.extras().ownText(message.content())).stream()
+          Mentions.findCandidates(message.ownText()).stream()
               .filter(candidate -> !isGroupMention(message, candidate))
               .map(candidate -> candidate.names().stream().map(Mentions.Name::text).toList())
               .toList();

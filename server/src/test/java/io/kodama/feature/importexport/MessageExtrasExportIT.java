@@ -149,6 +149,13 @@ class MessageExtrasExportIT {
   }
 
   @Test
+void shouldShowMentionsWithDisplayNamesInHtml() throws Exception {
+ team.send(room, ann, "text", "🌲 ask **@ben**");
+
+ assertThat(TestZips.read(team.export(OutputFormat.HTML, Scope.ROOMS)).toString()).contains("🌲 ask <strong>@名 b</strong>");
+}
+
+@Test
   void shouldOmitAnonymousVotersAndLinkImages() throws Exception {
     for (OutputFormat format : OutputFormat.values()) {
       assertThat(TestZips.read(team.export(format, Scope.ROOMS)).toString())

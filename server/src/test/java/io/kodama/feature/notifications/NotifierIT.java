@@ -351,7 +351,7 @@ class NotifierIT {
 
     assertThat(displayName).isNotEqualTo(name(mentioned));
     assertThat(awaitNotifications(mentioned, 1).body())
-        .isEqualTo("🌲 @%s `@%s`".formatted(displayName, name(mentioned)));
+        .isEqualTo("🌲 @%s @%s".formatted(displayName, name(mentioned)));
   }
 
   private static Set<String> mentionedNames(RoomId room, UserId writer, String text) {

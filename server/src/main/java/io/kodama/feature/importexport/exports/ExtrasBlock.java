@@ -93,7 +93,7 @@ record ExtrasBlock(String title, String body, List<String> items) {
     return "> " + String.join("\n> ", lines);
   }
 
-  private static String escapeMarkdown(String text) {
+  static String escapeMarkdown(String text) {
     return MARKUP.matcher(text).replaceAll("\\\\$0").replace('\n', ' ').replace('\r', ' ');
   }
 

@@ -4,6 +4,7 @@ import static io.kodama.feature.importexport.exports.SafeMarkdown.escaped;
 
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.model.Attachment;
+import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
 import io.kodama.model.Room;
@@ -111,8 +112,7 @@ final class HtmlExportWriter implements ExportWriter {
     page.append(
         switch (message.messageType()) {
           case Message.FILE_TYPE -> "";
-          case MessageText.DEFAULT_TYPE ->
-              markdown.render(message.extras().ownText(message.content()), logName);
+          case MessageText.DEFAULT_TYPE -> markdown.render(withDisplayNames(message), logName);
           default -> SafeMarkdown.preformatted(message.content());
         });
     for (ExtrasBlock block : ExtrasBlock.of(exported, exportedUsers)) {
@@ -141,6 +141,21 @@ final class HtmlExportWriter implements ExportWriter {
       appendArticle(reply);
     }
     page.append("</article>\n");
+  }
+
+  /** Returns the author's Markdown with mentions as the room shows them. */
+  private String withDisplayNames(Message message) {
+    int[] text = message.ownText().codePoints().toArray();
+    StringBuilder shown = new StringBuilder();
+    int end = 0;
+    for (Mention mention : message.mentions()) {
+      if (mention.userId() != null && end <= mention.from() && mention.to() <= text.length) {
+        shown.append(new String(text, end, mention.from() - end)).append('@');
+        shown.append(ExtrasBlock.escapeMarkdown(exportedUsers.get(mention.userId()).displayName()));
+        end = mention.to();
+      }
+    }
+    return shown.append(new String(text, end, text.length - end)).toString();
   }
 
   private String displayNames(List<UserId> users) {

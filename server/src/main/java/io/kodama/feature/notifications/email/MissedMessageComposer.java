@@ -5,14 +5,16 @@ import static io.kodama.platform.mail.EmailText.defuseLinks;
 import io.kodama.core.rest.Api;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.notifications.email.MissedMessageQueue.MissedMessage;
-import io.kodama.feature.notifications.push.DisplayNames;
+import io.kodama.feature.notifications.email.MissedMessageQueue.RecipientLease;
+import io.kodama.feature.notifications.push.MessageSummaries;
 import io.kodama.model.CodePoints;
 import io.kodama.model.Message;
-import io.kodama.model.MessageText;
 import io.kodama.platform.mail.Email;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -26,50 +28,64 @@ public record MissedMessageComposer(
   private static final int MAX_QUOTE_LENGTH = 300;
 
   /**
-   * Returns enough of a message for its quote, in which white space and mentions can get shorter.
+   * @param read returns the whole message, or empty if it has been deleted meanwhile
    */
-  static Message excerpt(Message message) {
-    return message.excerpt(2 * MAX_QUOTE_LENGTH);
-  }
-
   Email compose(
-      String address, String language, String unsubscribeToken, List<MissedMessage> missed) {
+      RecipientLease recipient,
+      String address,
+      String language,
+      List<MissedMessage> missed,
+      Function<Message, Optional<Message>> read) {
     MissedMessageTexts texts = MissedMessageTexts.of(language);
     List<MissedMessage> listed =
         missed.stream()
             .sorted(Comparator.comparing(next -> next.message().messageId()))
             .limit(MAX_LISTED)
+            .map(
+                next ->
+                    new MissedMessage(
+                        next.entry(),
+                        read.apply(next.message()).orElseGet(next.message()::deleted)))
             .toList();
-    DisplayNames names =
-        DisplayNames.load(listed.stream().map(MissedMessage::message).toList(), users);
+    MessageSummaries summaries =
+        MessageSummaries.load(
+            listed.stream().map(MissedMessage::message).toList(), List.of(recipient.user()), users);
     List<String> paragraphs = new ArrayList<>();
-    listed.forEach(next -> paragraphs.add(paragraph(next, names, texts)));
+    for (MissedMessage next : listed) {
+      Message message = next.message();
+      boolean isQuoted = includesText && !message.extras().isMissedCall();
+      String summary = isQuoted ? summaries.of(message, recipient.user(), language) : "";
+      paragraphs.add(paragraph(next, plain(summaries.author(message)), summary, texts));
+    }
     if (missed.size() > listed.size()) {
       paragraphs.add(
           texts.more().formatted(missed.size() - listed.size()) + "\n" + publicUrl + "/");
     }
     String unsubscribeUrl =
-        publicUrl + Api.BASE + EmailNotificationRoutes.UNSUBSCRIBE_PATH + unsubscribeToken;
+        publicUrl
+            + Api.BASE
+            + EmailNotificationRoutes.UNSUBSCRIBE_PATH
+            + recipient.unsubscribeToken();
     paragraphs.add("-- \n" + texts.footer() + "\n" + unsubscribeUrl + "\n");
     String team = plain(teamName.get());
     String subject =
         missed.size() == 1
-            ? texts.subjectOne().formatted(team, plain(names.author(listed.getFirst().message())))
+            ? texts
+                .subjectOne()
+                .formatted(team, plain(summaries.author(listed.getFirst().message())))
             : texts.subjectMany().formatted(team, missed.size());
     return new Email(address, team, subject, String.join("\n\n", paragraphs), unsubscribeUrl);
   }
 
-  private String paragraph(MissedMessage missed, DisplayNames names, MissedMessageTexts texts) {
+  private String paragraph(
+      MissedMessage missed, String author, String summary, MissedMessageTexts texts) {
     Message message = missed.message();
-    String author = plain(names.author(message));
+
     String room = missed.entry().roomName();
-    String from = message.extras().isMissedCall() ? texts.missedCall() : texts.from();
+    String from = texts.directHeading(message);
     String heading =
         room == null ? from.formatted(author) : texts.fromInRoom().formatted(author, plain(room));
-    String quote =
-        includesText && message.messageType().equals(MessageText.DEFAULT_TYPE)
-            ? "> " + plain(names.content(message)) + "\n"
-            : "";
+    String quote = summary.isEmpty() ? "" : "> " + plain(summary) + "\n";
     String thread = missed.threadSeq() == null ? "" : "/thread/" + missed.threadSeq();
     return "%s\n%s%s/r/%s%s/%s"
         .formatted(heading, quote, publicUrl, message.roomId(), thread, message.seq());

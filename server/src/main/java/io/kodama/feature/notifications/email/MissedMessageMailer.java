@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -175,8 +176,7 @@ public record MissedMessageMailer(
           lease, entries.stream().filter(entry -> !entry.dueAt().isAfter(now)).toList(), now);
       return null;
     }
-    Email email =
-        composer.compose(address, preferences.language(), lease.unsubscribeToken(), missed);
+    Email email = composer.compose(lease, address, preferences.language(), missed, this::readWhole);
     MailTransport.Outcome outcome = transport.send(email);
     switch (outcome) {
       case MailTransport.Outcome.Accepted() -> {
@@ -201,7 +201,13 @@ public record MissedMessageMailer(
     return outcome;
   }
 
-  /** Returns the current state of the entries' messages, without deleted and silent ones. */
+  private Optional<Message> readWhole(Message message) {
+    Range range = new Range(message.roomId(), message.seq() - 1, message.seq());
+    return new PendingNotificationStore(database)
+        .findNewestMessages(List.of(range), 1).getOrDefault(range, List.of()).stream().findFirst();
+  }
+
+  /** Returns the metadata of the entries' messages, without deleted and silent ones. */
   private List<MissedMessage> load(List<Entry> entries) {
     PendingNotificationStore store = new PendingNotificationStore(database);
     List<Range> ranges = entries.stream().map(Entry::range).distinct().toList();
@@ -213,7 +219,7 @@ public record MissedMessageMailer(
           .result()
           .forEach(
               (range, found) ->
-                  messages.put(range, found.stream().map(MissedMessageComposer::excerpt).toList()));
+                  messages.put(range, found.stream().map(Message::metadata).toList()));
     }
     Map<MessageId, MissedMessage> missed = new HashMap<>();
     for (Entry entry : entries) {

@@ -1,5 +1,7 @@
 package io.kodama.feature.notifications.email;
 
+import io.kodama.model.Message;
+
 /** The texts of the email and of the unsubscribe page in one language. */
 record MissedMessageTexts(
     String subjectOne,
@@ -7,6 +9,7 @@ record MissedMessageTexts(
     String from,
     String fromInRoom,
     String missedCall,
+    String file,
     String more,
     String footer,
     String question,
@@ -19,6 +22,7 @@ record MissedMessageTexts(
           "%s sent you a message:",
           "%s mentioned you in %s:",
           "Missed call from %s:",
+          "%s sent you a file:",
           "And %d more:",
           "To stop email about missed mentions and direct messages, open this link:",
           "Stop email about missed mentions and direct messages?",
@@ -31,6 +35,7 @@ record MissedMessageTexts(
           "%sさんからのメッセージ:",
           "%sさんが「%s」であなたをメンションしました:",
           "%sさんからの不在着信:",
+          "%sさんからのファイル:",
           "ほか%d件:",
           "未読のメンションとダイレクトメッセージのメール通知を停止するには、次のリンクを開いてください。",
           "未読のメンションとダイレクトメッセージのメール通知を停止しますか？",
@@ -39,5 +44,13 @@ record MissedMessageTexts(
 
   static MissedMessageTexts of(String language) {
     return language.equals("ja") ? JA : EN;
+  }
+
+  /** Returns the format of the line above a direct message. */
+  String directHeading(Message message) {
+    if (message.extras().isMissedCall()) {
+      return missedCall;
+    }
+    return message.isFilesOnly() ? file : from;
   }
 }

@@ -139,7 +139,7 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
             .toJson(message)
             .put("channel", SlackIds.channel(room))
             .put("event_ts", ts(message));
-    if (!message.files().isEmpty()) {
+    if (!message.allFiles().isEmpty()) {
       json.put("subtype", "file_share");
     }
     // A message that got replies before its delivery must not look like a reply itself.

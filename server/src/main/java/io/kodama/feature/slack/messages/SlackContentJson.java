@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Writes the {@code text}, {@code blocks} and {@code attachments} of a stored message. */
 final class SlackContentJson {
@@ -47,24 +48,39 @@ final class SlackContentJson {
       ArrayNode elements = blocks.addObject().put("type", "actions").putArray("elements");
       message.buttons().forEach(button -> writeButton(elements.addObject(), button));
     }
-    MessageExtras.Forwarded forwarded = message.extras().forwarded();
-    if (forwarded != null) {
-      json.putArray("attachments")
-          .addObject()
-          .put("is_share", true)
-          .put("text", MarkdownConverter.toMrkdwn(forwarded.content(), List.of()));
+    return json;
+  }
+
+  /** Slack has no fields for a forward or a poll, so they become attachments. */
+  private static ObjectNode withExtras(ObjectNode json, MessageExtras extras) {
+    if (extras.forwarded() != null) {
+      addAttachment(json, extras.forwarded().content()).put("is_share", true);
+    }
+    if (extras.poll() != null) {
+      addAttachment(
+              json,
+              extras.poll().options().stream()
+                  .map(option -> "• " + option.text())
+                  .collect(Collectors.joining("\n")))
+          .put("title", "Poll");
     }
     return json;
   }
 
+  private static ObjectNode addAttachment(ObjectNode json, String markdown) {
+    return json.withArrayProperty("attachments")
+        .addObject()
+        .put("text", MarkdownConverter.toMrkdwn(markdown, List.of()));
+  }
+
   /**
-   * Like {@link #of}, but keeps the values as text, because a tree can need 50 times as much
-   * memory.
+   * Like {@link #of}, with the forward and the poll, which an update cannot change. Keeps the
+   * values as text, because a tree can need 50 times as much memory.
    */
   static ObjectNode unparsed(Message message) {
     String source = message.extras().source();
-    if (source == null) {
-      return of(message);
+    if (source == null || message.extras().forwarded() != null || message.extras().poll() != null) {
+      return withExtras(of(message), message.extras());
     }
     ObjectNode json = SlackJson.object().put("text", "");
     try (JsonParser parser = Json.JSON.createParser(source.toCharArray())) {

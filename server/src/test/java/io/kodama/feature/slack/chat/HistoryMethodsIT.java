@@ -111,4 +111,12 @@ class HistoryMethodsIT extends ChatFixture {
 
     assertThat(texts(ok(REPLIES, "ts", root))).containsExactly("", "a", "b");
   }
+
+@Test
+void shouldListPollOptionsAsAnAttachment() {
+ Map<String, Object> poll = Map.of("options", List.of("**Soba**", "Curry"));
+ ann.post("/rooms/" + room + "/messages", Map.of("client_id", UUID.randomUUID(), "content", "Lunch?", "poll", poll));
+
+ assertThat(newest().at("/attachments/0/text").asText()).isEqualTo("• *Soba*\n• Curry");
+}
 }

@@ -1,0 +1,219 @@
+package io.kodama.model.summary;
+
+import io.kodama.model.text.CharClasses;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the delimiters of emphasis, like the web app's {@code markdown/emphasis.ts}. A delimiter
+ * counts only at a word boundary, so formulas, file names and emoticons keep their characters.
+ */
+final class EmphasisScanner {
+
+  /** Masks a link, code or an escaped character. */
+  static final char PLACEHOLDER = '\uFFFC';
+
+  private static final int MAX_OPEN = 32;
+  private static final int MAX_IDENTIFIER_LENGTH = 64;
+
+  /** Matches adjacent delimiters as group 1, a blank line, or an opening parenthesis. */
+  private static final Pattern TOKEN = Pattern.compile("([*_~]++)|\n[ \t]*+\n|\\(");
+
+  private static final Pattern RUN = Pattern.compile("\\*++|_++|~++");
+  private static final Pattern IDENTIFIER = Pattern.compile("[a-z][a-z0-9_]*+|[A-Z][A-Z0-9_]*+");
+
+  private static final String SYMBOLS = "\\p{IsExtended_Pictographic}\"'" + PLACEHOLDER;
+  private static final String SEPARATORS = CharClasses.SPACE + SYMBOLS + "|\\p{Pd}.,;:!?…、。，．！？：；・";
+  private static final String WORD_EDGES = SYMBOLS + "\\p{L}\\p{N}\\p{Sc}+#";
+
+  private static final Predicate<String> WORD = anyOf("\\p{L}\\p{N}\\p{M}" + PLACEHOLDER);
+  private static final Predicate<String> LETTER = anyOf("\\p{L}");
+  private static final Predicate<String> DIGIT = anyOf("\\p{N}");
+  private static final Predicate<String> SPACE = anyOf(CharClasses.SPACE);
+  private static final Predicate<String> UNSPACED = anyOf(CharClasses.UNSPACED);
+  private static final Predicate<String> EMOTICON = anyOf("ﾞﾟ");
+  private static final Predicate<String> BEFORE = anyOf(SEPARATORS + "\\p{Ps}\\p{Pi}」』）】》〉");
+  private static final Predicate<String> AFTER = anyOf(SEPARATORS + "\\p{Pe}\\p{Pf}「『（【《〈");
+  private static final Predicate<String> FIRST = anyOf(WORD_EDGES + "\\p{Ps}\\p{Pi}@\\-−±¿¡");
+  private static final Predicate<String> LAST =
+      anyOf(WORD_EDGES + "\\p{M}\\p{Pe}\\p{Pf}.!?…。！？:：%％");
+
+  /** The character before adjacent delimiters, and the two after them. */
+  private record Neighbors(String before, String after, String next) {}
+
+  /** A run of equal delimiters. */
+  private record Run(char mark, int from, int length, Neighbors around) {
+
+    boolean isStrong() {
+      return mark == '*' && length > 1;
+    }
+
+    boolean opens() {
+      String before = around.before;
+      String after = around.after;
+      if (!FIRST.test(after) || EMOTICON.test(after)) {
+        return false;
+      }
+      if (isStrong()) {
+        return BEFORE.test(before) || UNSPACED.test(before + after);
+      }
+      boolean followsBlank = SPACE.test(before) || before.equals("|");
+      boolean isFace = "(（".contains(before) && UNSPACED.test(after);
+      boolean isFootnote =
+          mark == '*'
+              && DIGIT.test(after)
+              && !WORD.test(around.next)
+              && !"%％.,".contains(around.next);
+      return BEFORE.test(before)
+          && ((mark != '_' && followsBlank) || WORD.test(after))
+          && !isFace
+          && !isFootnote;
+    }
+
+    boolean closes() {
+      String after = around.after;
+      if (!LAST.test(around.before) || EMOTICON.test(around.before)) {
+        return false;
+      }
+      boolean wordContinues =
+          ".-:".contains(after) && WORD.test(around.next) && !UNSPACED.test(around.next);
+      if (AFTER.test(after) && !wordContinues) {
+        return true;
+      }
+      return isStrong()
+          ? UNSPACED.test(around.before + after) || LETTER.test(after)
+          : mark != '_' && UNSPACED.test(after) && !DIGIT.test(after);
+    }
+  }
+
+  private final String text;
+  private final BitSet delimiters = new BitSet();
+  private final List<Run> open = new ArrayList<>();
+  private int lastBlankLine = -1;
+  private int lastParenthesis = -1;
+
+  private EmphasisScanner(String text) {
+    this.text = text;
+  }
+
+  /** Returns the offsets of the delimiters that have a partner. */
+  static BitSet scan(String text) {
+    return new EmphasisScanner(text).scan();
+  }
+
+  private BitSet scan() {
+    Matcher token = TOKEN.matcher(text);
+    Matcher run = RUN.matcher(text);
+    while (token.find()) {
+      if (token.start(1) >= 0) {
+        Neighbors around = neighbors(token.start(), token.end());
+        run.region(token.start(), token.end());
+        while (run.find()) {
+          add(new Run(text.charAt(run.start()), run.start(), run.end() - run.start(), around));
+        }
+      } else if (text.charAt(token.start()) == '(') {
+        lastParenthesis = token.start();
+      } else {
+        lastBlankLine = token.start();
+      }
+    }
+    return delimiters;
+  }
+
+  private void add(Run run) {
+    if (run.mark == '~' ? run.length != 2 : run.length > 3) {
+      return;
+    }
+    if (!open.isEmpty() && isIdentifier(open.getLast(), run)) {
+      open.removeLast();
+      return;
+    }
+    if (run.closes()) {
+      close(run);
+    }
+    if (unused(run) == run.length && run.opens()) {
+      open.add(run);
+      if (open.size() > MAX_OPEN) {
+        open.removeFirst();
+      }
+    }
+  }
+
+  /** Uses up the closer from its start, and each opener from its end. */
+  private void close(Run closer) {
+    for (int at = open.size() - 1; at >= 0 && unused(closer) > 0; at--) {
+      Run opener = open.get(at);
+      while (matches(opener, closer)) {
+        int size = Math.min(Math.min(unused(opener), unused(closer)), 2);
+        int to = opener.from + unused(opener);
+        int from = closer.from + closer.length - unused(closer);
+        delimiters.set(to - size, to);
+        delimiters.set(from, from + size);
+        open.subList(unused(opener) > 0 ? at + 1 : at, open.size()).clear();
+      }
+    }
+  }
+
+  private int unused(Run run) {
+    return run.length - delimiters.get(run.from, run.from + run.length).cardinality();
+  }
+
+  /** Recognizes names such as {@code __main__} and {@code __init__.py}. */
+  private boolean isIdentifier(Run opener, Run run) {
+    int from = opener.from + opener.length;
+    if (opener.mark != run.mark
+        || opener.length != run.length
+        || run.from - from >= MAX_IDENTIFIER_LENGTH) {
+      return false;
+    }
+    String name = text.substring(from, run.from);
+    return run.closes()
+        ? run.mark == '_' && run.length == 2 && IDENTIFIER.matcher(name).matches()
+        : !SPACE.test(name);
+  }
+
+  private boolean matches(Run opener, Run closer) {
+    if (opener.mark != closer.mark) {
+      return false;
+    }
+    int opening = unused(opener);
+    int closing = unused(closer);
+    if (Math.min(opening, closing) == 0 || (opening != closing && Math.max(opening, closing) < 3)) {
+      return false;
+    }
+    return opener.isStrong()
+        ? !isExponent(opener, closer)
+        : opener.mark == '~' || lastBlankLine < opener.from;
+  }
+
+  /** Recognizes formulas such as {@code 縦**2 + 横**2} and {@code f(**a)**b}. */
+  private boolean isExponent(Run opener, Run closer) {
+    Neighbors start = opener.around;
+    Neighbors end = closer.around;
+    return (end.before.equals(")") && lastParenthesis < opener.from)
+        || (WORD.test(start.before) && DIGIT.test(start.after) && DIGIT.test(end.after))
+        || (WORD.test(end.after)
+            && !UNSPACED.test(end.before + end.after)
+            && !BEFORE.test(start.before));
+  }
+
+  /** Skips an emoji's variation selector. The ends of the text count as spaces. */
+  private Neighbors neighbors(int from, int to) {
+    int end = from > 0 && text.charAt(from - 1) == '\uFE0F' ? from - 1 : from;
+    String before = end == 0 ? " " : Character.toString(text.codePointBefore(end));
+    String after = characterAt(to);
+    return new Neighbors(before, after, characterAt(to + after.length()));
+  }
+
+  private String characterAt(int at) {
+    return at < text.length() ? Character.toString(text.codePointAt(at)) : " ";
+  }
+
+  private static Predicate<String> anyOf(String characters) {
+    return Pattern.compile("[" + characters + "]").asPredicate();
+  }
+}

@@ -1,0 +1,107 @@
+package io.kodama.model.summary;
+
+import static java.util.stream.Collectors.joining;
+
+import io.kodama.model.Attachment;
+import io.kodama.model.Mention;
+import io.kodama.model.Mentions;
+import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageText;
+import io.kodama.model.Poll;
+import io.kodama.model.UserId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Describes a message in one line of plain text: its text, poll, forwarded text and file names. The
+ * web app's {@code content/summary.ts} implements the same rules, and {@code
+ * docs/wire/summary.json} holds both to the same results. Thread-safe.
+ *
+ * @param displayNames the mentioned users that the reader may see
+ * @param usersByName the users for {@link #usernamesIn}
+ */
+public record MessageSummary(
+    Map<UserId, String> displayNames, Map<String, Optional<UserId>> usersByName) {
+
+  /** Bounds the lookup for one message. A notification has room for far fewer names. */
+  private static final int MAX_USERNAMES = 500;
+
+  private record Labels(
+      String poll,
+      String forwarded,
+      String file,
+      String files,
+      String missedCall,
+      String endedCall,
+      String writing,
+      String deleted) {}
+
+  private static final Labels EN =
+      new Labels(
+          "Poll",
+          "Forwarded",
+          "File",
+          "Files",
+          "Missed call",
+          "Call ended",
+          "Writing…",
+          "Message deleted");
+  private static final Labels JA =
+      new Labels("投票", "転送", "ファイル", "ファイル", "不在着信", "通話終了", "作成中…", "メッセージは削除されました");
+
+  /** Returns the possible usernames in the texts for which a message stores no mentions. */
+  public static List<String> usernamesIn(Message message) {
+    return Stream.concat(pollOptions(message), Stream.of(message.extras().forwardedText()))
+        .flatMap(text -> Mentions.findCandidates(text).stream())
+        .flatMap(candidate -> candidate.names().stream().map(Mentions.Name::text))
+        .filter(name -> !name.equals(Mentions.ALL))
+        .limit(MAX_USERNAMES)
+        .toList();
+  }
+
+  /** Returns the summary. It omits the content of an application's own type, and may be empty. */
+  public String of(Message message, String language) {
+    Labels labels = language.equals("ja") ? JA : EN;
+    MessageExtras extras = message.extras();
+    if (message.isDeleted()) {
+      return labels.deleted;
+    }
+    if (extras.call() != null) {
+      return extras.isMissedCall() ? labels.missedCall : labels.endedCall;
+    }
+    if (extras.streaming()) {
+      return labels.writing;
+    }
+    String text =
+        MessageText.isText(message.messageType())
+            ? PlainText.of(message.ownText(), message.mentions(), displayNames)
+            : "";
+    String options = pollOptions(message).map(this::plain).collect(joining(" / "));
+    List<String> files = message.allFiles().stream().map(Attachment::name).toList();
+    return join(
+        options.isEmpty() ? text : labelled(labels.poll, join(text, options)),
+        labelled(labels.forwarded, plain(extras.forwardedText())),
+        labelled(files.size() == 1 ? labels.file : labels.files, String.join(", ", files)));
+  }
+
+  private String plain(String markdown) {
+    List<Mention> mentions = Mentions.resolve(Mentions.findCandidates(markdown), usersByName);
+    return PlainText.of(markdown, mentions, displayNames);
+  }
+
+  private static Stream<String> pollOptions(Message message) {
+    Poll poll = message.extras().poll();
+    return poll == null ? Stream.empty() : poll.options().stream().map(Poll.Option::text);
+  }
+
+  private static String labelled(String label, String text) {
+    return text.isEmpty() ? "" : label + ": " + text;
+  }
+
+  private static String join(String... parts) {
+    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(joining(" · "));
+  }
+}

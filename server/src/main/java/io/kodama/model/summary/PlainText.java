@@ -1,0 +1,75 @@
+package io.kodama.model.summary;
+
+import io.kodama.model.Mention;
+import io.kodama.model.UserId;
+import io.kodama.model.text.CharClasses;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Removes the Markdown syntax that the web app hides. A CommonMark parser would remove more: it
+ * turns {@code 2*3*4} into "234". Takes linear time and does not recurse. Thread-safe.
+ */
+final class PlainText {
+
+  private static final Pattern SPACES = Pattern.compile("[" + CharClasses.SPACE + "]++");
+  private static final Pattern BACKSLASHES =
+      Pattern.compile("(?<!\\\\)\\\\++(?=[*_~`\\[\\]()>+\\-.])");
+  private static final Pattern AFTER_DRIVE_LETTER = Pattern.compile("(?<=(?<![A-Za-z])[A-Za-z]:)");
+
+  private PlainText() {}
+
+  /** Returns the text on one line. A mention of a user without a display name stays as typed. */
+  static String of(String markdown, List<Mention> mentions, Map<UserId, String> displayNames) {
+    String source = markdown.replace("\r\n", " \n").replace('\r', '\n'); // keeps the offsets
+    SyntaxScanner syntax = new SyntaxScanner(source, findEscapes(source));
+    Map<Integer, Mention> named = new HashMap<>();
+    for (Mention mention : mentions) {
+      if (mention.userId() != null && displayNames.containsKey(mention.userId())) {
+        named.put(mention.from(), mention);
+      }
+    }
+    StringBuilder text = new StringBuilder();
+    int codePoints = 0;
+    int mentionEnd = 0;
+    for (int at = 0; at < source.length(); at++) {
+      char shown = syntax.shownAt(at);
+      Mention mention = shown == '@' || shown == '＠' ? named.get(codePoints) : null;
+      if (mention != null) {
+        text.append('@').append(displayNames.get(mention.userId()));
+        mentionEnd = mention.to();
+      } else if (codePoints >= mentionEnd && shown != SyntaxScanner.HIDDEN) {
+        text.append(shown);
+      }
+      codePoints += Character.isHighSurrogate(source.charAt(at)) ? 0 : 1;
+    }
+    return SPACES.matcher(text).replaceAll(" ").strip();
+  }
+
+  /** Finds the backslashes before syntax that would otherwise have applied. */
+  private static BitSet findEscapes(String source) {
+    BitSet escapes = new BitSet();
+    Matcher run = BACKSLASHES.matcher(source);
+    if (!run.find()) {
+      return escapes;
+    }
+    SyntaxScanner unescaped = new SyntaxScanner(run.replaceAll(""), new BitSet());
+    Matcher path = AFTER_DRIVE_LETTER.matcher(source).useTransparentBounds(true);
+    int removed = 0;
+    run.reset();
+    while (run.find()) {
+      int length = run.end() - run.start();
+      if (length % 2 == 1
+          && unescaped.isSyntax(run.start() - removed)
+          && !path.region(run.start(), run.end()).lookingAt()) {
+        escapes.set(run.end() - 1);
+      }
+      removed += length;
+    }
+    return escapes;
+  }
+}
