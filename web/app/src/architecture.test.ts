@@ -17,13 +17,14 @@ const SHARED: Dependencies = {
   markdown: ["i18n", "ui"],
   requests: ["i18n", "ui"],
   chat: ["browser", "i18n", "requests", "ui"],
+  content: ["chat", "i18n", "markdown"],
 };
 
 /** The features, each with the features that it may import. A feature may import every shared folder. */
 const FEATURES: Dependencies = {
   admin: ["compliance", "emoji", "importexport", "integrations", "notifications", "users"],
   attachments: ["drafts"],
-  calls: ["messages", "notifications"],
+  calls: ["messages",  "notifications"],
   compliance: [],
   composer: [
     "attachments",

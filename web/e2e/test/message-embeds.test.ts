@@ -144,3 +144,25 @@ test("only the author can tick a checklist", async () => {
   await page.getByRole("checkbox").last().click();
   await other.getByRole("checkbox", { checked: true, disabled: true }).nth(1).waitFor();
 });
+
+test("topics, poll options, forwards and quotes read like a message", async () => {
+  const source = await group("Gate");
+  await source.send(`The **gate code** changes on Friday, ask @${mei.username}`);
+  await source.send("FYI", { forward: { roomId: source.roomId, seq: 1 } });
+  const { roomId, path, send } = await group("Rota", [ken]);
+  await ann.api.updateRoom(roomId, { topic: "**Rota:** https://example.com/rota" });
+  await send("Please note", { forward: { roomId: source.roomId, seq: 2 } });
+  await send("Where?", {
+    quoteSeq: 1,
+    poll: { options: ["**Soba** ([menu](https://example.com/menu))", "Curry"] },
+  });
+  const page = await open(ken, path);
+  await page.locator("main header").getByRole("link", { name: "example.com/rota" }).waitFor();
+  await page.locator("blockquote blockquote").getByText("@Mei", { exact: true }).waitFor();
+  await page
+    .getByText("Please note · Forwarded: FYI The gate code changes on Friday, ask @Mei")
+    .waitFor();
+  await button(page, "Soba (menu), 0 votes").waitFor();
+  await page.getByRole("link", { name: "menu", exact: true }).waitFor();
+  await checkScreen(page, "rendered-texts");
+});

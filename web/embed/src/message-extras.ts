@@ -1,22 +1,25 @@
-import type { Confirmations, Forwarded, LinkPreview, Message, Poll } from "@kodama/client";
-import { element, externalLink, linkify } from "./dom";
+import type { Confirmations, Forwarded, LinkPreview, Message, Poll, User } from "@kodama/client";
+import { fileNames, forwardedText } from "../../app/src/content/parts";
+import { element, externalLink } from "./dom";
+import { textView } from "./text";
 import { LANGUAGE, texts } from "./texts";
 
 const DATE = new Intl.DateTimeFormat(LANGUAGE, { dateStyle: "medium", timeStyle: "short" });
 
 export interface ExtrasContext {
   readonly selfId: string;
-  nameOf(userId: string): string | undefined;
+  readonly users: ReadonlyMap<string, User>;
   /** Selects or deselects one option of the message's poll. */
   onVote(message: Message, option: number): void;
   onConfirm(message: Message, isConfirmed: boolean): void;
 }
 
-/** Renders the forward, poll, link previews and confirmations below a message's text. */
+/** Renders the forward, file names, poll, link previews and confirmations below a message's text. */
 export function messageExtras(message: Message, context: ExtrasContext): HTMLElement[] {
   const { forwarded, poll, links = [], confirmations } = message;
   return [
     forwarded && forwardedView(forwarded, context),
+    ...fileViews(message),
     poll && pollView(message, poll, context),
     ...links
       .filter(({ url }) => /^https?:/i.test(url))
@@ -25,23 +28,31 @@ export function messageExtras(message: Message, context: ExtrasContext): HTMLEle
   ].filter((view) => view !== undefined);
 }
 
-function forwardedView({ userId, timestamp, content }: Forwarded, context: ExtrasContext) {
+function forwardedView(forwarded: Forwarded, context: ExtrasContext) {
+  const { userId, timestamp } = forwarded;
   const source = [
     texts.forwarded,
-    userId && context.nameOf(userId),
+    userId && context.users.get(userId)?.displayName,
     DATE.format(new Date(timestamp)),
   ];
   return element(
     "blockquote",
     { className: "card" },
     caption(source),
-    element("p", { dir: "auto" }, ...linkify(content)),
+    textView(forwardedText({ forwarded }), context.users),
+    ...fileViews(forwarded),
   );
 }
 
+function fileViews(owner: Message | Forwarded): HTMLElement[] {
+  return fileNames(owner).map((name) => element("p", { dir: "auto" }, name));
+}
+
 function pollView(message: Message, poll: Poll, context: ExtrasContext) {
-  const options = poll.options.map(({ text, count, mine = false }, index) =>
-    element(
+  const options = poll.options.flatMap(({ text: source, count, mine = false }, index) => {
+    const view = textView(source, context.users);
+    const text = view.textContent;
+    const button = element(
       "button",
       {
         id: `vote-${message.seq}-${index}`,
@@ -52,15 +63,21 @@ function pollView(message: Message, poll: Poll, context: ExtrasContext) {
       },
       element("bdi", {}, text),
       `${count}`,
-    ),
-  );
+    );
+    // A button cannot contain links, so they follow it.
+    return [button, ...view.querySelectorAll("a")];
+  });
   const rules = caption([
     poll.closed ? texts.pollClosed : poll.multiple ? texts.chooseSeveral : texts.chooseOne,
     poll.anonymous ? texts.anonymous : texts.votersVisible,
   ]);
   return element(
     "div",
-    { className: "poll", role: "group", ariaLabel: message.content },
+    {
+      className: "poll",
+      role: "group",
+      ariaLabel: textView(message.content, context.users).textContent,
+    },
     ...options,
     rules,
   );

@@ -1,13 +1,14 @@
-import type { CallSummary, Message, OutboxEntry, User } from "@kodama/client";
-import { element, linkify } from "./dom";
+import type { CallSummary, Message, OutboxEntry } from "@kodama/client";
+import { ownText } from "../../app/src/content/parts";
+import { element } from "./dom";
 import { type ExtrasContext, messageExtras } from "./message-extras";
+import { textView } from "./text";
 import { LANGUAGE, texts } from "./texts";
 
 const TIME = new Intl.DateTimeFormat(LANGUAGE, { hour: "2-digit", minute: "2-digit" });
 
 /** The state and the actions of the room that its list items use. */
 export interface ItemContext extends ExtrasContext {
-  readonly users: ReadonlyMap<string, User>;
   isCollapsed(message: Message): boolean;
   onShow(message: Message): void;
   onModerate(message: Message, author: string): void;
@@ -31,7 +32,7 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
     element("time", {}, time),
   );
   const content = isPending ? message.content : displayedText(message);
-  const text = element("p", { dir: "auto" }, ...linkify(content));
+  const text = textView(content, context.users, isPending ? undefined : (message.mentions ?? []));
   const item = element("li", {}, header, text);
   item.classList.toggle("own", userId === context.selfId);
   if (isPending) {
@@ -71,8 +72,7 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
     }
   }
   if (!isPending && !context.isCollapsed(message)) {
-    // A forward without a comment repeats the forwarded text as its content.
-    if (message.content === message.forwarded?.content && !message.poll) {
+    if (content === "") {
       text.remove();
     }
     item.append(...messageExtras(message, context));
@@ -109,7 +109,9 @@ export function describeRejection({ refusal, createdAtMs }: OutboxEntry): string
 }
 
 /** Translates the texts that the server writes, and marks an incomplete answer. */
-function displayedText({ call, content, streaming, interrupted }: Message): string {
+function displayedText(message: Message): string {
+  const { call, streaming, interrupted, poll } = message;
+  const content = poll ? message.content : ownText(message);
   if (call) {
     return describeCall(call);
   }

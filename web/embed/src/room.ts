@@ -115,7 +115,6 @@ function itemContext(client: KodamaClient, update: () => void): ItemContext {
   return {
     selfId: client.userId,
     users,
-    nameOf: (userId) => users.get(userId)?.displayName,
     ...responseHandlers(client.api.changes, (isStored) => showNotice(isStored ? "" : texts.failed)),
     isCollapsed: ({ userId, seq }) => blocked.has(userId) && !revealed.has(seq),
     onShow: (message) => {

@@ -101,49 +101,40 @@ function asTyped(source: string): ParsedText {
   };
 }
 
+/** Parses a text for a place that has no room for blocks. */
+export function parseInline(source: string, mentions: readonly Mention[]): readonly Inline[] {
+  const blocks = withMentions(parse(source), source, mentions);
+  return parser?.flatten(blocks) ?? (blocks[0]?.kind === "paragraph" ? blocks[0].children : []);
+}
+
+/** Returns the mentions of known users in a text for which the server lists none. */
+export function mentionsByUsername(
+  source: string,
+  users: ReadonlyMap<unknown, User> | undefined,
+): readonly Mention[] {
+  return (users && parser?.findMentions(source, users.values())) ?? [];
+}
+
 /** Returns the text on one line, without formatting and with the display names of mentioned users. */
 export function plainText(
   source: string,
-  mentions: readonly Mention[] = [],
+  mentions?: readonly Mention[],
   users?: ReadonlyMap<string | null, User>,
 ): string {
-  const ofBlocks = (blocks: readonly Block[]): string => blocks.map(ofBlock).join(" ");
-  const ofBlock = (block: Block): string => {
-    switch (block.kind) {
-      case "paragraph":
-        return ofInline(block.children);
-      case "code":
-        return block.text;
-      case "quote":
-        return ofBlocks(block.children);
-      case "list":
-        return block.items
-          .map(
-            ({ marker, task, children }) =>
-              `${task ? (task.checked ? "☑" : "☐") : marker} ${ofBlocks(children)}`,
-          )
-          .join(" ");
-      case "table":
-        return block.rows.flat().map(ofInline).join(" ");
+  const textOf = (node: Inline): string => {
+    const user = node.kind === "name" && users?.get(node.userId);
+    if (user) {
+      return `@${user.displayName}`;
     }
+    return "text" in node
+      ? node.text
+      : "children" in node
+        ? node.children.map(textOf).join("")
+        : " ";
   };
-  const ofInline = (nodes: readonly Inline[]): string =>
-    nodes
-      .map((node) => {
-        const user = node.kind === "name" && users?.get(node.userId);
-        if (user) {
-          return `@${user.displayName}`;
-        }
-        return "text" in node ? node.text : "children" in node ? ofInline(node.children) : " ";
-      })
-      .join("");
-  return ofBlocks(withMentions(parse(source), source, mentions))
+  return parseInline(source, mentions ?? mentionsByUsername(source, users))
+    .map(textOf)
+    .join("")
     .replace(/\s+/g, " ")
     .trim();
-}
-
-/** Like `plainText`, and renders again once the parser has loaded. */
-export function usePlainText(...args: Parameters<typeof plainText>): string {
-  useParser();
-  return plainText(...args);
 }

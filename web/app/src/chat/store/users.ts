@@ -18,6 +18,7 @@ export class UserCache {
   /** The requested users whose profile may have changed during a disconnect. */
   #stale = new Set<string>();
   readonly #queue: string[] = [];
+  readonly #requestedNames = new Set<string>();
 
   constructor(api: Pick<KodamaApi, "users" | "findUsers">, store: ChatStore) {
     this.#api = api;
@@ -64,6 +65,14 @@ export class UserCache {
       queueMicrotask(() => this.#fetchQueued());
     }
     this.#queue.push(userId);
+  }
+
+  /** Fetches the users that match a name, once. */
+  requestByName(name: string): void {
+    if (!this.#requestedNames.has(name)) {
+      this.#requestedNames.add(name);
+      this.find(name).catch(() => this.#requestedNames.delete(name));
+    }
   }
 
   /** Invalidates the users that were fetched on demand, after a reconnect. */

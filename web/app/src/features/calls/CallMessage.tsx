@@ -2,11 +2,11 @@ import type { CallSummary, Message, Room } from "@kodama/client";
 import { Phone, PhoneMissed } from "lucide-react";
 import { useChat, useChatState } from "../../chat/context";
 import { useUsers } from "../../chat/store/useUsers";
+import { useSummary } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 import { AvatarStack } from "../../ui/AvatarStack";
 import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
-import { callLabel } from "../messages/preview";
 import { useRoomCall } from "./CallButton";
 import { formatClock } from "./clock";
 import { requestCall } from "./store";
@@ -20,7 +20,7 @@ export default function CallMessage({
   readonly id: string;
   readonly message: Message;
 }) {
-  const t = useT();
+  const label = useSummary(message);
   const { userId } = useChat().client;
   const room = useChatState(({ rooms }) => rooms.get(message.roomId));
   const { call } = message;
@@ -34,7 +34,7 @@ export default function CallMessage({
           aria-hidden="true"
           className={cx("shrink-0", isMissed ? "text-danger" : "text-ink-soft")}
         />
-        <span>{callLabel(message, userId, t)}</span>
+        <span>{label}</span>
       </p>
       {call && !call.missed && <Summary call={call} />}
       {isMissed && room && <CallBackButton room={room} />}

@@ -1,5 +1,6 @@
 import type { Room, RoomCommand } from "@kodama/client";
 import { type Ref, type RefObject, useImperativeHandle, useLayoutEffect, useRef } from "react";
+import { usePlainText } from "../../content/useSummary";
 import { type Translate, useLanguage, useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
@@ -210,6 +211,7 @@ function CommandOption({
 }: {
   readonly command: RoomCommand;
 }) {
+  const text = usePlainText(description);
   return (
     <span className="min-w-0 py-1">
       <span translate="no" className="flex gap-1.5">
@@ -217,7 +219,7 @@ function CommandOption({
         {hint !== undefined && <span className="truncate text-ink-faint">{hint}</span>}
       </span>
       {description !== undefined && (
-        <span className="block truncate text-fine text-ink-faint">{description}</span>
+        <span className="block truncate text-fine text-ink-faint">{text}</span>
       )}
     </span>
   );

@@ -1,9 +1,9 @@
 import type { Message } from "@kodama/client";
 import { useName } from "../../chat/store/names";
+import { usePreview } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 import { userColor } from "../../ui/userColor";
 import { AccountBadge } from "../users/UserBadges";
-import { usePreview } from "./preview";
 
 /** A one-line summary of a message, with its author's name in the author's colour. */
 export function Excerpt({ message }: { readonly message: Message | null }) {
@@ -18,7 +18,7 @@ export function Excerpt({ message }: { readonly message: Message | null }) {
       <Name userId={message.userId} />
       <AccountBadge userId={message.userId} />
       <span dir="auto" className={isDeleted ? "truncate text-ink-faint" : "truncate text-ink-soft"}>
-        {isDeleted ? t("message.deleted") : text}
+        {text}
       </span>
     </span>
   );

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { Route } from "../../browser/router";
 import { useChatState } from "../../chat/context";
 import { roomTitle, useName } from "../../chat/store/names";
+import { usePreview } from "../../content/useSummary";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
@@ -11,7 +12,6 @@ import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
 import { AccountBadge } from "../users/UserBadges";
 import { routeOf } from "./navigation";
-import { usePreview } from "./preview";
 
 /**
  * A message in a cross-room list, with its author, room and time. Clicking it opens the message in
@@ -75,7 +75,7 @@ export function MessageListItem({
             isDeleted && "text-ink-faint",
           )}
         >
-          {isDeleted ? t("message.deleted") : text}
+          {text}
         </Link>
         {note !== undefined && (
           <p

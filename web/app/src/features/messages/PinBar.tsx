@@ -3,9 +3,9 @@ import { Pin } from "lucide-react";
 import { useState } from "react";
 import { navigate } from "../../browser/router";
 import { useName } from "../../chat/store/names";
+import { usePreview } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 import { routeOf } from "./navigation";
-import { usePreview } from "./preview";
 import { usePins } from "./usePins";
 
 /**

@@ -24,6 +24,7 @@ import {
 import type { ReactNode } from "react";
 import { navigate, pathOf } from "../../browser/router";
 import type { Chat } from "../../chat/chat";
+import { fullText } from "../../content/parts";
 import { currentTranslator } from "../../i18n/i18n";
 import { copyToClipboard } from "../../ui/clipboard";
 import { startEdit } from "../drafts/editing";
@@ -175,7 +176,7 @@ export function messageActions(
       name: "copy",
       label: "message.copyText",
       icon: <Copy size={17} aria-hidden="true" />,
-      run: () => showToast(chat, message.content, "message.copied"),
+      run: () => showToast(chat, fullText(message), "message.copied"),
     },
     {
       name: "copyLink",

@@ -1,6 +1,7 @@
 import type { Message } from "@kodama/client";
 import { useState } from "react";
 import { useChat } from "../../chat/context";
+import { useSummary } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 import { FormDialog } from "../../requests/FormDialog";
 import { TextAreaField } from "../../ui/TextAreaField";
@@ -18,6 +19,7 @@ export default function ReportDialog({
 }) {
   const t = useT();
   const chat = useChat();
+  const summary = useSummary(message);
   const [typed, setTyped] = useState("");
   const reason = typed.trim();
   const excess = [...reason].length - MAX_REASON;
@@ -38,7 +40,7 @@ export default function ReportDialog({
         dir="auto"
         className="line-clamp-3 border-l-3 border-line-strong pl-3 text-sm wrap-anywhere text-ink-soft"
       >
-        {message.content}
+        {summary}
       </blockquote>
       <TextAreaField
         data-autofocus

@@ -3,6 +3,7 @@ import { Hash, Plus } from "lucide-react";
 import { useCallback, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useChat } from "../../chat/context";
+import { InlineText } from "../../content/InlineText";
 import { useT } from "../../i18n/i18n";
 import { describeError } from "../../requests/errors";
 import { useAction } from "../../requests/useAction";
@@ -85,10 +86,9 @@ export default function BrowseChannelsDialog({
                       {channel.topic && (
                         <span
                           dir="auto"
-                          title={channel.topic}
                           className="line-clamp-2 text-fine wrap-anywhere text-ink-soft"
                         >
-                          {channel.topic}
+                          <InlineText text={channel.topic} />
                         </span>
                       )}
                       <span className="block text-xs text-ink-faint">

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useWidth } from "../../browser/page";
 import { useChat, useIsGuest } from "../../chat/context";
 import { useRoomName } from "../../chat/store/names";
+import { InlineText } from "../../content/InlineText";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button, IconButton } from "../../ui/Button";
@@ -83,7 +84,7 @@ export default function RoomDetails({
         {room.peer && <UserProfile user={room.peer} />}
         {room.topic && (
           <p dir="auto" className="px-5 pb-2 wrap-anywhere text-ink-soft">
-            {room.topic}
+            <InlineText text={room.topic} />
           </p>
         )}
         <MeetingButton room={room} />

@@ -5,6 +5,7 @@ import type { Route } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { isMuted } from "../../chat/store/muted";
 import { nameOf, useName, useOnline, useRoomName } from "../../chat/store/names";
+import { usePreview } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { AvatarStack } from "../../ui/AvatarStack";
@@ -13,7 +14,6 @@ import { Link } from "../../ui/Link";
 import { LIST_ITEM } from "../../ui/listNavigation";
 import { userColor } from "../../ui/userColor";
 import { draftsOf } from "../drafts/plugin";
-import { usePreview } from "../messages/preview";
 import { StatusBadge } from "../users/UserBadges";
 
 /** In larger rooms, previews do not load their author: every member's app would ask at once. */
@@ -250,14 +250,11 @@ function Unread({ count, rail }: { readonly count: number; readonly rail: boolea
 
 /** A preview of the last message, shown on phones. */
 function Preview({ room }: { readonly room: Room }) {
-  const t = useT();
   const message = room.lastMessage;
-  const plain = usePreview(message);
+  const text = usePreview(message);
   if (message === undefined) {
     return null;
   }
-  const isDeleted = message.messageType === "deleted";
-  const text = isDeleted ? t("message.deleted") : plain;
   return (
     <span className="block truncate pb-1 text-fine leading-snug font-normal text-ink-soft md:hidden">
       {room.roomType === "direct" ? (

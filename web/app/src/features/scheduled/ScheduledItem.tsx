@@ -1,12 +1,14 @@
-import type { Room, ScheduledMessage } from "@kodama/client";
+import type { MessageRef, Room, ScheduledMessage } from "@kodama/client";
 import { useId } from "react";
 import { useChatState } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
+import { useCachedMessage } from "../../chat/store/useCachedMessage";
+import { usePlainText } from "../../content/useSummary";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
-import { usePlainText } from "../../markdown/parse";
 import { Button } from "../../ui/Button";
 import { Link } from "../../ui/Link";
+import { Excerpt } from "../messages/Excerpt";
 import type { Action } from "./ScheduledDialog";
 
 const ACTIONS = [
@@ -28,11 +30,13 @@ export function ScheduledItem({
   const { roomId, content, sendAt, threadSeq, fileIds = [], confirm, state, reason } = message;
   const room = useChatState(({ rooms }) => rooms.get(roomId));
   const text = usePlainText(content);
+  const options = usePlainText(message.poll?.options.join(" / "));
   const details = [
     dates.dateTime(new Date(sendAt)),
     threadSeq && t("thread.title"),
     fileIds.length > 0 && t("scheduled.files", { count: fileIds.length }),
     message.poll && t("poll.title"),
+    message.forward && t("forward.label"),
     confirm && t("composer.confirm"),
   ];
   return (
@@ -42,8 +46,9 @@ export function ScheduledItem({
         <span className="text-fine text-ink-soft">{details.filter(Boolean).join(" · ")}</span>
       </p>
       <p id={textId} dir="auto" className="line-clamp-3 text-body wrap-anywhere">
-        {text}
+        {options ? `${text} · ${options}` : text}
       </p>
+      {message.forward && <ForwardSource {...message.forward} />}
       {state === "failed" && (
         <p className="text-fine text-danger">{`${t("message.refused")} · ${t(reasonKey(reason))}`}</p>
       )}
@@ -62,6 +67,12 @@ export function ScheduledItem({
       </div>
     </article>
   );
+}
+
+/** The message is copied only when it is due, so this shows its current state. */
+function ForwardSource({ roomId, seq }: MessageRef) {
+  const source = useCachedMessage(roomId, seq);
+  return <p className="flex text-fine">{source !== undefined && <Excerpt message={source} />}</p>;
 }
 
 function RoomLink({ room }: { readonly room: Room }) {

@@ -4,6 +4,8 @@ import { memo, useMemo } from "react";
 import { useStore } from "zustand";
 import { useChat, useChatState, useIsBlocked } from "../../chat/context";
 import { useName, useRoomTitle } from "../../chat/store/names";
+import { fileNames, forwardedText, ownText } from "../../content/parts";
+import { useSummary } from "../../content/useSummary";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
@@ -15,7 +17,12 @@ import { userColor } from "../../ui/userColor";
 import { routeOf } from "../messages/navigation";
 import { AccountBadge } from "../users/UserBadges";
 import { useDisplayNames } from "./displayNames";
-import { type Fragment, highlightedName, highlightedSnippet } from "./highlight";
+import {
+  type Fragment,
+  highlightedName,
+  highlightedSnippet,
+  highlightedSummary,
+} from "./highlight";
 import { searchOf } from "./plugin";
 
 /** A search result: author, room, time, and a snippet with the matches highlighted. */
@@ -24,9 +31,10 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
   const dates = useDates();
   const today = useToday();
   const search = searchOf(useChat());
-  const { roomId, userId, messageId, timestamp, messageType, threadSeq, files } = message;
+  const { roomId, userId, messageId, timestamp, messageType, threadSeq, forwarded } = message;
   const name = useName(userId);
   const isBlocked = useIsBlocked(userId);
+  const hidesForward = useIsBlocked(forwarded?.userId);
   const room = useChatState((state) => state.rooms.get(roomId));
   const isHidden = isBlocked && !room?.peer;
   const at = new Date(timestamp);
@@ -35,7 +43,7 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
   const names =
     messageType === "file"
       ? []
-      : (files ?? []).flatMap(({ name: file }, i) => [
+      : fileNames(message, hidesForward ? undefined : forwarded).flatMap((file, i) => [
           ...(i === 0 ? [] : [{ text: ", ", isMatch: false }]),
           ...highlightedName(file, found),
         ]);
@@ -75,7 +83,13 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
         {isHidden ? (
           <span className="text-ink-faint">{t("message.blocked")}</span>
         ) : (
-          <HitText message={message} />
+          <>
+            {(messageType === "file" ||
+              (ownText(message) && !message.call && !message.streaming)) && (
+              <HitText message={message} />
+            )}
+            <HitExtras message={message} query={found} />
+          </>
         )}
         {!isHidden && names.length > 0 && (
           <span translate="no" className="flex items-center gap-1.5 text-fine text-ink-faint">
@@ -110,6 +124,26 @@ function HitText({ message }: { readonly message: SearchResult }) {
     >
       <Highlighted pieces={pieces} />
     </span>
+  );
+}
+
+/** Shows the summary without the author's text and the files, which have their own lines. */
+function HitExtras({ message, query }: { readonly message: SearchResult; readonly query: string }) {
+  const extras = useMemo(() => {
+    const forwarded = message.forwarded && {
+      ...message.forwarded,
+      content: forwardedText(message),
+      files: [],
+    };
+    return { ...message, content: "", files: [], ...(forwarded && { forwarded }) };
+  }, [message]);
+  const summary = useSummary(extras);
+  return (
+    summary && (
+      <span dir="auto" className="line-clamp-3 text-body wrap-anywhere">
+        <Highlighted pieces={highlightedSummary(summary, query)} />
+      </span>
+    )
   );
 }
 

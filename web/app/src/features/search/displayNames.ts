@@ -1,7 +1,7 @@
 import type { SearchResult } from "@kodama/client";
 import { useMemo } from "react";
+import { useMentionedUsers } from "../../content/useMentionedUsers";
 import { plainTextTest, useParser } from "../../markdown/parse";
-import { useMentionedUsers } from "../messages/preview";
 
 type Found = Pick<SearchResult, "content" | "mentions" | "matches">;
 

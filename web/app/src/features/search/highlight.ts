@@ -32,7 +32,15 @@ export function highlightedSnippet(
   const offsetOf = (char: number) => ends[Math.min(char, ends.length) - 1] ?? 0;
   const found = matches.map(([from, to]) => ({ from: offsetOf(from), to: offsetOf(to) }));
   const text = typed.join("");
-  const pieces = joined(text, read(text).shown, found);
+  return snippetOf(joined(text, read(text).shown, found));
+}
+
+/** Like `highlightedSnippet`, for plain text in which the server reports no matches. */
+export function highlightedSummary(summary: string, query: string): readonly Fragment[] {
+  return snippetOf(highlightedName(summary.slice(0, MAX_SCANNED_LENGTH), query));
+}
+
+function snippetOf(pieces: readonly Fragment[]): readonly Fragment[] {
   return pieces.map((piece, at) => ({ ...piece, text: shortened(piece, at, pieces.length) }));
 }
 

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from "react";
 import { setPreferences, usePreferences } from "../../browser/preferences";
 import { navigate } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
+import { usePlainText } from "../../content/useSummary";
 import { type Language, useLanguage, useT } from "../../i18n/i18n";
 import { ConfirmDialog } from "../../requests/ConfirmDialog";
 import { type Theme, useTheme } from "../../theme/theme";
@@ -38,7 +39,9 @@ export default function SettingsPage({
     "profile" | "status" | "security" | "qr" | "assistants" | "keys" | "blocked" | null
   >(null);
   const close = () => setDialog(null);
-  const statusText = [self.status?.emoji, self.status?.text].filter(Boolean).join(" ");
+  const statusText = usePlainText(
+    [self.status?.emoji, self.status?.text].filter(Boolean).join(" "),
+  );
   return (
     <Page title={t("settings.title")}>
       <div className="flex flex-wrap items-center gap-4 pt-1">

@@ -1,9 +1,7 @@
 import type { Message, TimelineView } from "@kodama/client";
 import { useEffect, useRef, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { plainText } from "../../markdown/parse";
-import { callLabel } from "../messages/preview";
+import { usePlainText, useSummary } from "../../content/useSummary";
 
 /** After a burst, only this many of the latest messages are announced. */
 const MAX_ANNOUNCEMENTS = 5;
@@ -24,9 +22,7 @@ export function Announcer({
   readonly rootSeq?: number;
   readonly view: TimelineView;
 }) {
-  const t = useT();
   const { client, store } = useChat();
-  const users = useChatState((state) => state.users);
   const announcements = useChatState((state) => state.commandResponses.get(roomId ?? ""));
   const [spoken, setSpoken] = useState<readonly Message[]>([]);
   /** The latest `seq` that was initially loaded or announced. Null until the room has loaded. */
@@ -53,20 +49,26 @@ export function Announcer({
       setSpoken((known) => [...known, ...fresh].slice(-MAX_ANNOUNCEMENTS));
     }
   }, [status, messages, hasAfter, client, store]);
-  const textOf = (message: Message) =>
-    callLabel(message, client.userId, t) ?? plainText(message.content, message.mentions, users);
+
   return (
     <div aria-live="polite" aria-relevant="additions" className="sr-only">
       {spoken.map((message) => (
-        <p
-          key={message.seq}
-        >{`${users.get(message.userId)?.displayName ?? ""}: ${textOf(message)}`}</p>
+        <SpokenMessage key={message.seq} message={message} />
       ))}
       {announcements
         ?.filter(({ threadSeq }) => threadSeq === rootSeq)
         .map(({ number, text }) => (
-          <p key={`${number} ${text}`}>{plainText(text)}</p>
+          <SpokenText key={`${number} ${text}`} text={text} />
         ))}
     </div>
   );
+}
+
+function SpokenMessage({ message }: { readonly message: Message }) {
+  const name = useChatState(({ users }) => users.get(message.userId)?.displayName ?? "");
+  return <p>{`${name}: ${useSummary(message)}`}</p>;
+}
+
+function SpokenText({ text }: { readonly text: string }) {
+  return <p>{usePlainText(text)}</p>;
 }

@@ -4,6 +4,7 @@ import { useWidth } from "../../browser/page";
 import { navigate, previousRoute, useRoute } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { roomSearchTerm, useOnline, useRoomName } from "../../chat/store/names";
+import { InlineText } from "../../content/InlineText";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
@@ -58,7 +59,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
           ) : (
             <span>{isNarrow || room.topic ? members : `${kind} · ${members}`}</span>
           )}
-          {room.topic ? <span title={room.topic}>{` · ${room.topic}`}</span> : null}
+          {room.topic && <Detail text={room.topic} />}
         </p>
       </div>
       <CallButton room={room} />
@@ -122,8 +123,19 @@ function MemberAvatars({ room }: { readonly room: Room }) {
 function PeerStatus({ status }: { readonly status: UserStatus | undefined }) {
   return (
     status && (
-      <span translate="no">{` · ${[status.emoji, status.text].filter(Boolean).join(" ")}`}</span>
+      <span translate="no">
+        <Detail text={[status.emoji, status.text].filter(Boolean).join(" ")} />
+      </span>
     )
+  );
+}
+
+function Detail({ text }: { readonly text: string }) {
+  return (
+    <>
+      <span>{" · "}</span>
+      <InlineText text={text} />
+    </>
   );
 }
 

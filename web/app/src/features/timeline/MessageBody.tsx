@@ -1,8 +1,8 @@
 import type { Mention } from "@kodama/client";
+import { useMentionedUsers } from "../../content/useMentionedUsers";
 import { Markdown } from "../../markdown/Markdown";
 import { useParser } from "../../markdown/parse";
 import { cx } from "../../ui/classes";
-import { useMentionedUsers } from "../messages/preview";
 import { useBubbleSizer } from "./bubbleSizer";
 
 /** The rendered text of a message. */

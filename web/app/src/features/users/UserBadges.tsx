@@ -1,11 +1,12 @@
 import type { User } from "@kodama/client";
 import { useChatState } from "../../chat/context";
+import { usePlainText } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 
 /** Shows a user's account badge, and the status emoji with its text as tooltip and accessible label. */
 export function StatusBadge({ userId }: { readonly userId: string }) {
   const { status, deactivated } = useChatState((state) => state.users.get(userId)) ?? {};
-  const label = status?.text ?? status?.emoji;
+  const label = usePlainText(status?.text ?? status?.emoji);
   return (
     <>
       <AccountBadge userId={userId} />

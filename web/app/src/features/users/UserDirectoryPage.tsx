@@ -5,6 +5,7 @@ import { navigate } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { byName } from "../../chat/store/members";
 import { useOnline } from "../../chat/store/names";
+import { usePlainText } from "../../content/useSummary";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
 import { describeError } from "../../requests/errors";
@@ -89,7 +90,7 @@ function UserItem({ user, onChoose }: { readonly user: User; readonly onChoose: 
   const isSelf = useChatState((state) => state.self.userId === user.userId);
   const online = useOnline(user.userId);
   const status = useChatState((state) => state.users.get(user.userId)?.status ?? user.status);
-  const statusText = [status?.emoji, status?.text].filter(Boolean).join(" ");
+  const statusText = usePlainText([status?.emoji, status?.text].filter(Boolean).join(" "));
   return (
     <button
       {...LIST_ITEM}

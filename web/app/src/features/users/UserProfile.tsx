@@ -1,5 +1,6 @@
 import type { User } from "@kodama/client";
 import { useOnline } from "../../chat/store/names";
+import { InlineText } from "../../content/InlineText";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
@@ -46,9 +47,13 @@ export function UserProfile({ user }: { readonly user: User }) {
           <>
             <dt>{t("person.now")}</dt>
             <dd className="wrap-anywhere">
-              {until === undefined
-                ? statusText
-                : t("person.until", { doing: statusText, when: dates.brief(until, now) })}
+              <InlineText
+                text={
+                  until === undefined
+                    ? statusText
+                    : t("person.until", { doing: statusText, when: dates.brief(until, now) })
+                }
+              />
             </dd>
           </>
         )}

@@ -1,3 +1,4 @@
+import { InlineText } from "../../../content/InlineText";
 import type { MessageReport, ReportState } from "@kodama/client";
 import { useCallback, useId, useRef, useState } from "react";
 import { navigate } from "../../../browser/router";
@@ -132,7 +133,7 @@ function ReportItem({
           />
         </p>
         <p dir="auto" className="text-sm whitespace-pre-wrap wrap-anywhere">
-          {report.reason}
+          <InlineText text={report.reason} />
         </p>
       </div>
       <div className="flex flex-wrap gap-1">

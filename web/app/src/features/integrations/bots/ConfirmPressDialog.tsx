@@ -1,8 +1,8 @@
 import type { ButtonConfirmation } from "@kodama/client";
 import { useId, useLayoutEffect } from "react";
 import { createStore, useStore } from "zustand";
+import { BlockText } from "../../../content/BlockText";
 import { useT } from "../../../i18n/i18n";
-import { Markdown } from "../../../markdown/Markdown";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 
@@ -38,7 +38,7 @@ export default function ConfirmPressDialog({
       {text && (
         <DialogBody isText>
           <div data-prose className="text-body wrap-anywhere text-ink">
-            <Markdown source={text} />
+            <BlockText text={text} />
           </div>
         </DialogBody>
       )}

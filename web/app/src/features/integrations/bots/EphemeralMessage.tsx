@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
+import { BlockText } from "../../../content/BlockText";
 import { useT } from "../../../i18n/i18n";
-import { Markdown } from "../../../markdown/Markdown";
 import { IconButton } from "../../../ui/Button";
 
 /** An ephemeral bot response that only this user sees, until they dismiss it or leave the page. */
@@ -20,7 +20,7 @@ export function EphemeralMessage({
       <div className="min-w-0 flex-1 pb-0.5">
         <p className="text-xs leading-5 text-ink-faint">{t("bots.onlyYou")}</p>
         <div data-prose className="text-body wrap-anywhere text-ink">
-          <Markdown source={text} />
+          <BlockText text={text} />
         </div>
         {children}
       </div>

@@ -61,5 +61,8 @@ export const texts = {
   "forward.action": "Forward",
   "links.remove": "Remove link previews",
   "reminder.open": "Remind me",
+  "poll.title": "Poll",
+  "forward.label": "Forwarded",
+  "message.files": { one: "File", other: "Files" },
   "message.writing": "Writing…",
 } as const;

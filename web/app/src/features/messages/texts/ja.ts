@@ -64,5 +64,8 @@ export const texts: Translated<typeof english> = {
   "forward.action": "転送",
   "links.remove": "リンクのプレビューを削除",
   "reminder.open": "リマインド",
+  "poll.title": "投票",
+  "forward.label": "転送",
+  "message.files": { other: "ファイル" },
   "message.writing": "作成中…",
 };

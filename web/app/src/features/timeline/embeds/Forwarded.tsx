@@ -2,8 +2,9 @@ import type { Message } from "@kodama/client";
 import { Forward } from "lucide-react";
 import { useState } from "react";
 import { useChatState, useIsBlocked } from "../../../chat/context";
+import { BlockText } from "../../../content/BlockText";
+import { forwardedText } from "../../../content/parts";
 import { useT } from "../../../i18n/i18n";
-import { Markdown } from "../../../markdown/Markdown";
 import { Link } from "../../../ui/Link";
 import Attachments from "../../attachments/Attachments";
 import { CollapsedMessage } from "../CollapsedMessage";
@@ -19,13 +20,12 @@ export default function Forwarded({
   readonly forwarded: NonNullable<Message["forwarded"]>;
 }) {
   const t = useT();
-  const { content, files, userId, roomId, seq, timestamp } = forwarded;
+  const { files, userId, roomId, seq, timestamp } = forwarded;
   const [isRevealed, setRevealed] = useState(false);
   const isCollapsed = useIsBlocked(userId) && !isRevealed;
   // A guest cannot open other channels.
   const canOpen = useChatState(({ self, rooms }) => !self.guest || rooms.has(roomId ?? ""));
-  // A message with only attachments has their names as its content.
-  const hasText = content !== files?.map(({ name }) => name).join("\n");
+  const text = forwardedText({ forwarded });
   const sourceSlot = <Attribution userId={userId} roomId={roomId} timestamp={timestamp} />;
   return (
     <blockquote className="my-1 w-fit max-w-full rounded-lg border border-line bg-raise px-3 py-2">
@@ -48,9 +48,9 @@ export default function Forwarded({
         <CollapsedMessage id={id} onShow={() => setRevealed(true)} />
       ) : (
         <div id={id}>
-          {hasText && (
+          {text && (
             <div data-prose className="text-body wrap-anywhere">
-              <Markdown source={content} />
+              <BlockText text={text} />
             </div>
           )}
           {files && <Attachments files={files} />}

@@ -1,10 +1,10 @@
 import type { MessageRef } from "@kodama/client";
 import { useCachedMessage } from "../../../chat/store/useCachedMessage";
+import { usePreview } from "../../../content/useSummary";
 import { useT } from "../../../i18n/i18n";
 import { cx } from "../../../ui/classes";
 import { Link } from "../../../ui/Link";
 import { routeOf } from "../../messages/navigation";
-import { usePreview } from "../../messages/preview";
 import { Attribution } from "./Attribution";
 
 /** The height is the same in every state, so that the response does not move the list. */

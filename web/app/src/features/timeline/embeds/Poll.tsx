@@ -2,7 +2,11 @@ import type { Message, PollOption, Poll as PollState } from "@kodama/client";
 import { Circle, CircleCheck, Square, SquareCheck } from "lucide-react";
 import { useChat } from "../../../chat/context";
 import { useUsers } from "../../../chat/store/useUsers";
+import { usePlainText } from "../../../content/useSummary";
 import { useT } from "../../../i18n/i18n";
+import { renderInline } from "../../../markdown/inline";
+import { parseInline } from "../../../markdown/parse";
+import type { Inline } from "../../../markdown/tree";
 import { AvatarStack } from "../../../ui/AvatarStack";
 import { cx } from "../../../ui/classes";
 import { useReactorNames } from "../../messages/Reactions";
@@ -76,41 +80,57 @@ function Option({
   readonly onToggle: (() => void) | undefined;
 }) {
   const t = useT();
-  const { text, count, mine = false, userIds = NO_USERS } = option;
+  const { count, mine = false, userIds = NO_USERS } = option;
+  const text = usePlainText(option.text);
+  // A button cannot contain links, so they follow it.
+  const links = linksIn(parseInline(option.text, []));
   const users = useUsers(userIds);
   const names = useReactorNames({ count, mine }, users);
   const [Unchecked, Checked] = poll.multiple ? [Square, SquareCheck] : [Circle, CircleCheck];
   const Icon = mine ? Checked : Unchecked;
   return (
-    <button
-      type="button"
-      aria-pressed={mine}
-      aria-disabled={!onToggle}
-      title={poll.anonymous ? undefined : names}
-      onClick={onToggle}
-      className={cx(
-        "relative isolate flex min-h-11 items-center gap-2.5 overflow-hidden rounded-lg border bg-raise px-2.5 py-1 text-start text-sm md:min-h-9",
-        mine ? "border-ink" : "border-line",
-        onToggle ? "hover:border-ink-faint" : "cursor-default",
+    <>
+      <button
+        type="button"
+        aria-pressed={mine}
+        aria-disabled={!onToggle}
+        title={poll.anonymous ? undefined : names}
+        onClick={onToggle}
+        className={cx(
+          "relative isolate flex min-h-11 items-center gap-2.5 overflow-hidden rounded-lg border bg-raise px-2.5 py-1 text-start text-sm md:min-h-9",
+          mine ? "border-ink" : "border-line",
+          onToggle ? "hover:border-ink-faint" : "cursor-default",
+        )}
+      >
+        <span
+          className="absolute inset-y-0 left-0 -z-1 bg-press"
+          style={{ width: `${share * 100}%` }}
+        />
+        <Icon
+          size={16}
+          aria-hidden="true"
+          className={cx("shrink-0", !mine && (onToggle ? "text-ink-faint" : "invisible"))}
+        />
+        <span className="sr-only select-none">{t("poll.option", { text, count })}</span>
+        <bdi aria-hidden="true" className="min-w-0 flex-1 wrap-anywhere">
+          {text}
+        </bdi>
+        <AvatarStack users={users} />
+        <span aria-hidden="true" className="tabular text-fine text-ink-soft">
+          {count}
+        </span>
+      </button>
+      {links.length > 0 && (
+        <p data-prose className="flex flex-wrap gap-x-3 ps-9 text-fine leading-6 wrap-anywhere text-accent-text">
+          {links.map(renderInline)}
+        </p>
       )}
-    >
-      <span
-        className="absolute inset-y-0 left-0 -z-1 bg-press"
-        style={{ width: `${share * 100}%` }}
-      />
-      <Icon
-        size={16}
-        aria-hidden="true"
-        className={cx("shrink-0", !mine && (onToggle ? "text-ink-faint" : "invisible"))}
-      />
-      <span className="sr-only select-none">{t("poll.option", { text, count })}</span>
-      <bdi aria-hidden="true" className="min-w-0 flex-1 wrap-anywhere">
-        {text}
-      </bdi>
-      <AvatarStack users={users} />
-      <span aria-hidden="true" className="tabular text-fine text-ink-soft">
-        {count}
-      </span>
-    </button>
+    </>
+  );
+}
+
+function linksIn(nodes: readonly Inline[]): readonly Inline[] {
+  return nodes.flatMap((node) =>
+    node.kind === "link" ? [node] : "children" in node ? linksIn(node.children) : [],
   );
 }

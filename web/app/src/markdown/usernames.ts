@@ -1,0 +1,59 @@
+import type { Mention, User } from "@kodama/client";
+import { tokenize } from "./tokenize";
+
+const CANDIDATE = /(?<![A-Za-z0-9])[@＠]([\p{L}\p{N}\p{M}._-]{1,64})/gu;
+/** The parts after which a name can end: not inside an ASCII word, and not before a mark. */
+const NAME_PART = /(?:\w+|.)\p{M}*/gu;
+/** The maximum number of users that one text makes the app search for. */
+const MAX_UNKNOWN = 10;
+
+interface Candidate {
+  /** The position of the `@`, in code points. */
+  readonly from: number;
+  /** The possible names, shortest first. */
+  readonly names: readonly string[];
+}
+
+/** Finds the mentions of these users by their usernames. As on the server, the longest name wins. */
+export function findMentions(text: string, users: Iterable<User>): readonly Mention[] {
+  const candidates = candidatesIn(text);
+  if (candidates.length === 0) {
+    return [];
+  }
+  const ids = new Map(Array.from(users, ({ username, userId }) => [keyOf(username), userId]));
+  return candidates.flatMap(({ from, names }) => {
+    const name = names.findLast((next) => ids.has(keyOf(next)));
+    const userId = name && ids.get(keyOf(name));
+    return name && userId ? [{ from, to: from + 1 + [...name].length, userId }] : [];
+  });
+}
+
+/** Returns search terms for the mentions that name none of these users. */
+export function unknownUsernames(text: string, users: Iterable<User>): readonly string[] {
+  const known = new Set(findMentions(text, users).map(({ from }) => from));
+  const terms = candidatesIn(text)
+    .filter(({ from }) => !known.has(from))
+    // Japanese follows a name without a space, so only the start of the name is certain.
+    .flatMap(({ names }) => /^[\w.-]*[a-z0-9]|^..?/u.exec(keyOf(names.at(-1) ?? "")) ?? [])
+    .filter((term) => term !== "all" && term !== "here");
+  return [...new Set(terms)].slice(0, MAX_UNKNOWN);
+}
+
+function candidatesIn(text: string): readonly Candidate[] {
+  const matches = [...text.matchAll(CANDIDATE)];
+  const literal = matches.length > 0 ? tokenize(text) : [];
+  let from = 0;
+  let counted = 0;
+  return matches
+    .filter(({ index }) => !literal.some((span) => span.from <= index && index < span.to))
+    .map(({ index, 1: typed = "" }) => {
+      from += [...text.slice(counted, index)].length;
+      counted = index;
+      const parts = typed.matchAll(NAME_PART);
+      return { from, names: Array.from(parts, (part) => typed.slice(0, part.index) + part[0]) };
+    });
+}
+
+function keyOf(username: string): string {
+  return username.normalize("NFKC").toLowerCase();
+}
