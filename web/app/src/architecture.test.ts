@@ -24,7 +24,7 @@ const SHARED: Dependencies = {
 const FEATURES: Dependencies = {
   admin: ["compliance", "emoji", "importexport", "integrations", "notifications", "users"],
   attachments: ["drafts"],
-  calls: ["messages",  "notifications"],
+  calls: ["messages", "notifications"],
   compliance: [],
   composer: [
     "attachments",
@@ -46,16 +46,7 @@ const FEATURES: Dependencies = {
   messages: ["drafts", "emoji", "moderation", "notifications", "users"],
   moderation: ["users"],
   notifications: ["users"],
-  rooms: [
-    "attachments",
-    "calls",
-    "compliance",
-    "drafts",
-    "integrations",
-    "messages",
-    "moderation",
-    "users",
-  ],
+  rooms: ["attachments", "calls", "compliance", "drafts", "integrations", "moderation", "users"],
   saved: ["messages"],
   scheduled: ["drafts", "messages"],
   search: ["messages", "users"],

@@ -48,14 +48,18 @@ test("two users chat in a widget embedded in another application", async () => {
   await Promise.all([seller.page.goto("/seller"), customer.page.goto("/customer")]);
   const room = seller.page.frameLocator("iframe.kodama-room");
 
-  await room.getByRole("textbox").fill("It has shipped <b>today</b>: [track it](https://example.com/4711)");
+  await room
+    .getByRole("textbox")
+    .fill("It has shipped <b>today</b>: [track it](https://example.com/4711)");
   await seller.page.keyboard.press("Enter");
   await customer.page.getByText("It has shipped <b>today</b>").waitFor();
   await customer.page.getByLabel("Message").fill("ありがとうございます");
   await customer.page.keyboard.press("Enter");
   await room.getByText("ありがとうございます").waitFor();
 
-  expect(await room.getByRole("link", { name: "track it" }).getAttribute("href")).toBe("https://example.com/4711");
+  expect(await room.getByRole("link", { name: "track it" }).getAttribute("href")).toBe(
+    "https://example.com/4711",
+  );
   const style = await room.locator("body").evaluate((body) => {
     const { color, backgroundColor, fontFamily } = getComputedStyle(body);
     return { color, backgroundColor, fontFamily };

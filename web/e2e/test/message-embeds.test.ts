@@ -4,7 +4,14 @@ import type { NewMessage } from "@kodama/client";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
-import { button, chooseForMessage, closeDialog, message } from "../src/browser.js";
+import {
+  button,
+  chooseForMessage,
+  closeDialog,
+  message,
+  openSearch,
+  searchField,
+} from "../src/browser.js";
 import { makeRemindersDue } from "../src/database.js";
 import { skipIfMissing } from "../src/executables.js";
 import { checkScreen, expectLoaded } from "../src/screens.js";
@@ -146,7 +153,7 @@ test("only the author can tick a checklist", async () => {
 });
 
 test("topics, poll options, forwards and quotes read like a message", async () => {
-  const source = await group("Gate");
+  const source = await group("Entrance");
   await source.send(`The **gate code** changes on Friday, ask @${mei.username}`);
   await source.send("FYI", { forward: { roomId: source.roomId, seq: 1 } });
   const { roomId, path, send } = await group("Rota", [ken]);
@@ -165,4 +172,14 @@ test("topics, poll options, forwards and quotes read like a message", async () =
   await button(page, "Soba (menu), 0 votes").waitFor();
   await page.getByRole("link", { name: "menu", exact: true }).waitFor();
   await checkScreen(page, "rendered-texts");
+
+  await expect.poll(async () => (await ken.api.search("gate")).messages).toHaveLength(3);
+  await openSearch(page);
+  await searchField(page).fill("gate");
+  await page.keyboard.press("Enter");
+  await page
+    .locator("[data-message]", { hasText: "Please note" })
+    .locator("mark", { hasText: "gate" })
+    .waitFor();
+  await checkScreen(page, "forwarded-search");
 });

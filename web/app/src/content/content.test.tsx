@@ -41,7 +41,7 @@ test("removes the same syntax as the server from generated texts", () => {
   const texts = Array.from({ length: count }, () =>
     Array.from({ length: 1 + next(24) }, () => pieces[next(pieces.length)]).join(""),
   );
-  
+
   const units = texts.flatMap((text) => `${plainText(text)}\n`.split(""));
   expect(units.reduce((hash, unit) => (hash * 31 + unit.charCodeAt(0)) | 0, 0)).toBe(checksum);
 });
@@ -54,10 +54,11 @@ test("copied text includes the poll and the forwarded text", () => {
   expect(fullText(message(1, { content: forwarded.content, forwarded }))).toBe(forwarded.content);
 });
 
-function Preview() { return <p>{usePreview(message(1, { userId: SELF, content: "FYI", forwarded }))}</p>; }
+function Preview() {
+  return <p>{usePreview(message(1, { userId: SELF, content: "FYI", forwarded }))}</p>;
+}
 
 test("a preview hides the forwarded text of a blocked user", () => {
-  
   showInChat(<Preview />, {}, { blocked: new Set([OTHER]) });
   expect(document.body).toHaveTextContent("FYI · Forwarded: Message from a blocked user");
 });

@@ -1,9 +1,9 @@
-import { InlineText } from "../../../content/InlineText";
 import type { MessageReport, ReportState } from "@kodama/client";
 import { useCallback, useId, useRef, useState } from "react";
 import { navigate } from "../../../browser/router";
 import { useChat, useChatState } from "../../../chat/context";
 import { useName } from "../../../chat/store/names";
+import { InlineText } from "../../../content/InlineText";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { isolateName, Sentence } from "../../../i18n/Sentence";

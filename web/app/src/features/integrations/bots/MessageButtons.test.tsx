@@ -2,9 +2,10 @@ import { type BotResponse, type BotsApi, ProblemError } from "@kodama/client";
 import { act, render, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
-import { message } from "../../../../test/values";
+import { member, message, SELF } from "../../../../test/values";
 import type { Chat } from "../../../chat/chat";
 import { ChatProvider } from "../../../chat/context";
+import { createChatStore } from "../../../chat/store/store";
 import { useLanguage } from "../../../i18n/i18n";
 import MessageButtons from "./MessageButtons";
 
@@ -15,7 +16,11 @@ const question = message(1, {
   ],
 });
 const press = vi.fn<BotsApi["press"]>();
-const newChat = () => ({ client: { api: { bots: { press } } } }) as unknown as Chat;
+const newChat = () =>
+  ({
+    client: { api: { bots: { press } } },
+    store: createChatStore(member(SELF)),
+  }) as unknown as Chat;
 
 /** Renders the message and returns a function that re-renders it with a changed one. */
 function show() {

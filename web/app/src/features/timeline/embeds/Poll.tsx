@@ -121,7 +121,10 @@ function Option({
         </span>
       </button>
       {links.length > 0 && (
-        <p data-prose className="flex flex-wrap gap-x-3 ps-9 text-fine leading-6 wrap-anywhere text-accent-text">
+        <p
+          data-prose
+          className="flex flex-wrap gap-x-3 ps-9 text-fine leading-6 wrap-anywhere text-accent-text"
+        >
           {links.map(renderInline)}
         </p>
       )}

@@ -149,13 +149,14 @@ class MessageExtrasExportIT {
   }
 
   @Test
-void shouldShowMentionsWithDisplayNamesInHtml() throws Exception {
- team.send(room, ann, "text", "🌲 ask **@ben**");
+  void shouldShowMentionsWithDisplayNamesInHtml() throws Exception {
+    team.send(room, ann, "text", "🌲 ask **@ben**");
 
- assertThat(TestZips.read(team.export(OutputFormat.HTML, Scope.ROOMS)).toString()).contains("🌲 ask <strong>@名 b</strong>");
-}
+    assertThat(TestZips.read(team.export(OutputFormat.HTML, Scope.ROOMS)).toString())
+        .contains("🌲 ask <strong>@名 b</strong>");
+  }
 
-@Test
+  @Test
   void shouldOmitAnonymousVotersAndLinkImages() throws Exception {
     for (OutputFormat format : OutputFormat.values()) {
       assertThat(TestZips.read(team.export(format, Scope.ROOMS)).toString())

@@ -122,7 +122,6 @@ class MessageSummaryTest {
       summaries.append(plain(text.toString())).append('\n');
     }
 
-    
     assertThat(summaries.toString().hashCode()).isEqualTo(GENERATED.get("checksum").intValue());
   }
 

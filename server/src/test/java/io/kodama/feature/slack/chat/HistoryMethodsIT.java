@@ -8,6 +8,7 @@ import io.kodama.model.Draft;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -112,11 +113,13 @@ class HistoryMethodsIT extends ChatFixture {
     assertThat(texts(ok(REPLIES, "ts", root))).containsExactly("", "a", "b");
   }
 
-@Test
-void shouldListPollOptionsAsAnAttachment() {
- Map<String, Object> poll = Map.of("options", List.of("**Soba**", "Curry"));
- ann.post("/rooms/" + room + "/messages", Map.of("client_id", UUID.randomUUID(), "content", "Lunch?", "poll", poll));
+  @Test
+  void shouldListPollOptionsAsAnAttachment() {
+    Map<String, Object> poll = Map.of("options", List.of("**Soba**", "Curry"));
+    ann.post(
+        "/rooms/" + room + "/messages",
+        Map.of("client_id", UUID.randomUUID(), "content", "Lunch?", "poll", poll));
 
- assertThat(newest().at("/attachments/0/text").asText()).isEqualTo("• *Soba*\n• Curry");
-}
+    assertThat(newest().at("/attachments/0/text").asText()).isEqualTo("• *Soba*\n• Curry");
+  }
 }
