@@ -65,8 +65,8 @@ final class RemoteStoreConnector {
     return Optional.of(connected);
   }
 
-  private static RemoteMessageStoreProvider.ConnectedStore connect(
-      CassandraConfig config, Duration timeout) throws StartupException {
+  static RemoteMessageStoreProvider.ConnectedStore connect(CassandraConfig config, Duration timeout)
+      throws StartupException {
     RemoteMessageStoreProvider service = loadService();
     Backoff backoff =
         new Backoff(Duration.ofMillis(200), Duration.ofSeconds(1), RandomGenerator.getDefault());

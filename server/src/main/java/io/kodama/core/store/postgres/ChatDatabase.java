@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The chat database: a connection pool, the optional external message store, and the background
  * cleanup. Thread-safe.
  */
-public final class ChatDatabase extends Database {
+public class ChatDatabase extends Database {
   /** The timeout for calls to the external store while a transaction holds locks. */
   static final Duration REMOTE_TIMEOUT_IN_TRANSACTION =
       SessionSettings.IDLE_IN_TRANSACTION_TIMEOUT.minusSeconds(1);

@@ -74,7 +74,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
    * each call of a contract test.
    */
   public static StoreFixture withRemote(RemoteMessageStore remote) {
-    StoreFixture store = new StoreFixture();
+    StoreFixture store = new StoreFixture(TestPostgres.withoutRemote());
     store.database.useRemoteStore(remote, true, Duration.ZERO);
     return store;
   }

@@ -1,6 +1,8 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.app.TestCassandraKeyspaces;
 import io.kodama.core.store.MemoryRemoteMessageStore;
+import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
 import io.kodama.platform.db.embedded.PostgresDirectory;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.flywaydb.core.Flyway;
 
 /**
@@ -117,14 +120,22 @@ public final class TestPostgres {
   }
 
   /**
-   * Creates a migrated database, which the caller closes. With {@code -Dkodama.test.remote}, it
-   * stores messages in an external message store, so that every test runs in that mode.
+   * Creates a migrated database, which the caller closes. With {@code -Dkodama.test.remote=memory}
+   * or {@code =cassandra}, it keeps its messages in that external store.
    */
   public static ChatDatabase migrated() {
-    ChatDatabase database = withoutRemote();
-    if (System.getProperty("kodama.test.remote") != null) {
-      database.useRemoteStore(new MemoryRemoteMessageStore(), true, Duration.ZERO);
-    }
+    return switch (System.getProperty("kodama.test.remote")) {
+      case null -> withoutRemote();
+      case "memory" -> offloadingTo(new MemoryRemoteMessageStore());
+      case "cassandra" -> offloadingTo(TestCassandraKeyspaces.create());
+      default ->
+          throw new IllegalArgumentException("kodama.test.remote must be memory or cassandra");
+    };
+  }
+
+  static ChatDatabase offloadingTo(RemoteMessageStore store) {
+    ChatDatabase database = open(OffloadingDatabase::new);
+    database.useRemoteStore(store, true, Duration.ZERO);
     return database;
   }
 
@@ -141,10 +152,14 @@ public final class TestPostgres {
   }
 
   /** Returns a migrated database that never uses a remote store. */
-  static ChatDatabase withoutRemote() {
+  public static ChatDatabase withoutRemote() {
+    return open(ChatDatabase::new);
+  }
+
+  private static ChatDatabase open(Function<DbConfig, ChatDatabase> constructor) {
     dropClosed();
     String name = nextName();
-    ChatDatabase database = new ChatDatabase(create(name, Template.NAME));
+    ChatDatabase database = constructor.apply(create(name, Template.NAME));
     OPENED.put(name, database);
 
     return database;
