@@ -20,7 +20,7 @@ create_scratch_directory() {
 
 temporary_directory() { # temporary_directory STEP: clusters, fault injection and benchmarks use the disk
   case $1 in
-    server-integration* | server-system* | browser-journeys* | browser-system*) echo "$scratch" ;;
+    server-integration* | server-remote* | server-system* | browser-journeys* | browser-system*) echo "$scratch" ;;
     *) echo "${TMPDIR:-/tmp}" ;;
   esac
 }
@@ -113,6 +113,11 @@ java_tests() { # java_tests STEP MAVEN_ARGUMENT…
 }
 
 server_tests() { java_tests "$@" -pl server -am -DskipTests -DskipServerTests=false; }
+
+remote_store_tests() { # remote_store_tests STEP memory|cassandra: the features' tests, with the messages in that external store
+  server_tests "$1" "-Dkodama.test.remote=$2" '-Dtests.classes=**/feature/**/*IT.java' \
+    '-Dtests.excluded=long | cluster | postgres-only' "-Dsurefire.excludesFile=$PWD/scripts/testing/postgres-only.txt"
+}
 
 web_tests() { # web_tests STEP VITEST_ARGUMENT…
   cd web && TMPDIR=$(temporary_directory "$1") node_modules/.bin/vitest run "--outputFile.junit=target/surefire-reports/TEST-$1.xml" "${@:2}"

@@ -1,6 +1,5 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.app.DatabaseStartup;
 import io.kodama.app.TestServers;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.rules.SendingRuleStore;
@@ -58,7 +57,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -89,9 +87,7 @@ final class TestTeam implements AutoCloseable {
   TestTeam(Path parent) throws IOException, StartupException {
     folder = Files.createTempDirectory(parent, "team");
     config = TestServers.config(folder, Map.of());
-    stores =
-        DatabaseStartup.open(
-            TestPostgres.databaseWithSchema(), Duration.ofSeconds(30), TestTeam::id);
+    stores = CoreStores.on(TestPostgres.migrated(), TestTeam::id);
     blobStore =
         new SharedBlobStore(
             BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files(),

@@ -1,5 +1,9 @@
 package io.kodama.feature.streams;
 
+import io.kodama.platform.db.Sql;
+
+import io.kodama.core.store.MessagePosition;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -54,6 +58,18 @@ class StreamsIT {
     expireAfter(IDLE.multipliedBy(2));
   }
 
+  private void backdateStream(int minutes) {
+    Sql update =
+        Sql.parse(
+            "UPDATE messages SET accepted_at = now() - :minutes * interval '1 min' WHERE room_id = :room");
+    api.database
+        .messages()
+        .withLocal(
+            new MessagePosition(room, 1),
+            "backdate",
+            connection -> update.on(connection).set("minutes", minutes).set("room", room).update());
+  }
+
   private void execute(String sql) {
     api.database.autocommit(
         "test",
@@ -77,6 +93,7 @@ class StreamsIT {
   }
 
   @Test
+  @Tag("postgres-only") // moving the message takes further transactions
   void shouldWriteTwoTransactionsFor2000Pieces() {
     execute(
         """
@@ -142,7 +159,7 @@ class StreamsIT {
   void shouldTreatTheFinalTextAsTheMessageDespiteTheEditWindow() {
     api.admin().patch("/admin/settings", Map.of("edit_window_s", 60, "link_previews", true));
     await().until(() -> !ann.get("/search?q=Writing").json().findValues("content").isEmpty());
-    execute("UPDATE messages SET accepted_at = now() - interval '5 min' WHERE room_id = " + room);
+    backdateStream(5);
     stream.append(0, "@" + ann.username() + " camphor https://tree.example");
 
     JsonNode message = stream.finish().json();
@@ -224,7 +241,7 @@ class StreamsIT {
 
   @Test
   void shouldEndAStreamThatLastsTooLong() {
-    execute("UPDATE messages SET accepted_at = now() - interval '31 min' WHERE room_id = " + room);
+    backdateStream(31);
 
     assertThat(stream.append(0, "late")).isEqualTo("closed");
     assertThat(stream.text()).isEqualTo(StreamText.NO_TEXT);

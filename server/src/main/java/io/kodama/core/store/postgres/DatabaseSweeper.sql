@@ -22,7 +22,7 @@ DELETE FROM deleted_rooms WHERE room_id = :room_id
 DELETE FROM codes WHERE expires_at < :time
 
 -- name: delete_finished_forwards
--- The age limit covers those that a worker has rejected, or that have already moved to the external store.
+-- The age limit covers those that a worker has rejected.
 DELETE FROM queued_forwards q WHERE queued_at < now() - interval '2 days'
   OR (SELECT true FROM messages m WHERE m.room_id = q.room_id AND m.user_id = q.user_id AND m.client_id = q.client_id)
 

@@ -49,23 +49,28 @@ WHERE r.room_id = x.room_id
 UPDATE message_changes c SET sent_by = m.user_id, sent_at = m.accepted_at
 FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT user_id, accepted_at FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
-WHERE c.room_id = d.room_id AND c.seq = d.seq AND c.sent_by IS NULL AND (c.thread_seq IS NOT NULL OR c.files IS NOT NULL
+WHERE c.room_id = d.room_id AND c.seq = d.seq AND c.sent_by IS NULL
+  AND (c.thread_seq IS NOT NULL OR c.files IS NOT NULL OR c.extras -> 'streaming' IS NOT NULL
   OR c.extras -> 'forwarded' IS NOT NULL)
 
 -- name: delete_details
 -- Retains the rows that threads, file lists, unread counts and streams need to find or count a message, and those whose
--- deletion removes votes, confirmations or forwarded files (V61).
+-- deletion removes votes, confirmations or forwarded files (V61). An outgoing webhook that has not received a change yet
+-- needs its time.
 DELETE FROM message_changes c USING unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT expired_seq FROM rooms WHERE room_id = d.room_id LIMIT 1) r
 WHERE c.room_id = d.room_id AND c.seq = d.seq AND num_nonnulls(c.thread_seq, c.replies, c.files, c.skipped, c.shown_seq) = 0
-  AND c.extras -> 'streaming' IS NULL
+  AND coalesce(c.extras -> 'streaming', c.extras -> 'stream_end') IS NULL
+  AND NOT EXISTS (SELECT FROM listeners l WHERE l.room_id = c.room_id AND l.done_rev < c.rev AND c.seq > r.expired_seq)
   AND c.quiet IS NOT TRUE AND NOT has_sent_extras(c.extras) AND (NOT c.deleted OR c.seq <= r.expired_seq)
 
 -- name: delete_moved_messages
 WITH d AS (SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)),
   reactions_gone AS (DELETE FROM reactions r USING d WHERE r.room_id = d.room_id AND r.seq = d.seq),
   departed AS (DELETE FROM remote_departures x USING d WHERE x.room_id = d.room_id AND x.seq = d.seq),
-  moved AS (DELETE FROM messages m USING d WHERE m.room_id = d.room_id AND m.seq = d.seq RETURNING m.room_id, m.user_id)
+  moved AS (DELETE FROM messages m USING d WHERE m.room_id = d.room_id AND m.seq = d.seq RETURNING m.room_id, m.user_id, m.client_id),
+  forwarded AS (
+    DELETE FROM queued_forwards q USING moved m WHERE (q.room_id, q.user_id, q.client_id) = (m.room_id, m.user_id, m.client_id))
 INSERT INTO remote_authors (room_id, user_id) SELECT DISTINCT room_id, user_id FROM moved ON CONFLICT DO NOTHING
 
 -- name: postpone_offload

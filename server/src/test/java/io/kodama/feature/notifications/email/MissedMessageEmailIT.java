@@ -224,11 +224,10 @@ class MissedMessageEmailIT {
   void shouldSkipBacklogAndImportedMessages() throws Exception {
     enabledSince = Instant.parse(ann.get(send(direct, "backlog")).text("timestamp")).plusMillis(1);
     await().until(() -> Instant.now().isAfter(enabledSince));
-    send(direct, "imported");
+    String clientId = ann.get(send(direct, "imported")).text("client_id");
     api.database
-        .query(
-            Sql.parse(
-                "INSERT INTO imported_messages SELECT room_id, client_id, seq FROM messages WHERE room_id = :room AND seq = 2"))
+        .query(Sql.parse("INSERT INTO imported_messages VALUES (:room, :client_id::uuid, 2)"))
+        .set("client_id", clientId)
         .set("room", direct)
         .update();
     send(direct, "marker");
