@@ -1,5 +1,19 @@
 package io.kodama.app;
 
+import java.net.UnknownHostException;
+
+import java.util.Locale;
+
+import io.kodama.platform.runtime.StartupException;
+
+import io.kodama.core.feature.CoreServices;
+
+import java.net.InetAddress;
+
+import io.kodama.platform.config.Config;
+
+import io.kodama.platform.operations.ProcessSample;
+
 import io.kodama.core.api.ServerStatus;
 import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.runtime.Version;
@@ -7,7 +21,7 @@ import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 
 /** Provides the status of this process to the API. */
-record ProcessStatus(String processId, Metrics metrics, SystemSampler samples)
+public record ProcessStatus(String processId, Metrics metrics, SystemSampler samples)
     implements ServerStatus {
 
   @Override
@@ -33,5 +47,37 @@ record ProcessStatus(String processId, Metrics metrics, SystemSampler samples)
   @Override
   public void recordHistoryRead(Duration duration) {
     metrics.recordHistoryPage(duration);
+  }
+
+  /** Starts sampling this process for monitoring. */
+  static SystemSampler startSampling(
+      CoreServices core, ServerPorts ports, MaintenanceMonitor maintenance)
+      throws StartupException {
+    Config config = core.config();
+    ProcessSample.Identity identity =
+        new ProcessSample.Identity(
+            config.serverName(),
+            hostName(),
+            config.roles().stream().map(role -> role.name().toLowerCase(Locale.ROOT)).toList(),
+            Version.text(),
+            core.clock().instant());
+    SystemSampler samples =
+        new SystemSampler(
+            identity,
+            core.readiness()::failing,
+            maintenance,
+            core.metrics(),
+            ports.sampleBoard(),
+            core.clock());
+    samples.start(core.jobs());
+    return samples;
+  }
+
+  private static String hostName() {
+    try {
+      return InetAddress.getLocalHost().getHostName();
+    } catch (UnknownHostException e) {
+      return "unknown";
+    }
   }
 }

@@ -1,6 +1,17 @@
 package io.kodama.app;
 
-import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.feature.CoreServices;
+
+import io.kodama.core.auth.ApiKeyMonitor;
+
+import io.kodama.platform.runtime.RequestExecutor;
+
+import io.kodama.core.rest.Api;
+
+import io.kodama.core.feature.ApiContext;
+
+import io.kodama.core.rest.ApiSettings;
+
 import io.kodama.core.balance.ConnectionRebalancer;
 import io.kodama.core.balance.RebalanceSettings;
 import io.kodama.core.call.CallDirectory;
@@ -9,30 +20,22 @@ import io.kodama.core.live.LiveSettings;
 import io.kodama.core.worker.Worker;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.platform.config.Composition;
-import io.kodama.platform.config.Config;
 import io.kodama.platform.jobs.Job;
-import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.operations.SystemSampler;
-import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.StartupException;
-import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Starts the gateway and the worker. Called by the thread that starts the server. */
-record RoleStarter(
-    Config config,
-    ServerPorts ports,
-    AccessTokens tokens,
-    InstantSource clock,
-    Metrics metrics,
-    JobRunner jobs) {
+/** Starts the gateway, the worker and the API. Called by the thread that starts the server. */
+record RoleStarter(CoreServices core, ServerPorts ports) {
 
   private static final Job REBALANCING =
       Job.delayed("connection-rebalancing", ConnectionRebalancer.INTERVAL);
+
+  /** The maximum number of pooled request threads. Further requests run on virtual threads. */
+  private static final int REQUEST_THREADS = 32;
 
   /** How long a gateway may take to start receiving. */
   private static final Duration GATEWAY_OPEN_TIMEOUT = Duration.ofSeconds(30);
@@ -41,21 +44,21 @@ record RoleStarter(
    * Opens a gateway that receives all messages committed from now on. The caller drains and closes
    * it.
    */
-  Gateway openGateway(CallDirectory calls, Lifecycle lifecycle) throws StartupException {
+  Gateway openGateway(CallDirectory calls) throws StartupException {
     Gateway gateway =
         new Gateway(
             ports.forGateway(calls),
-            tokens,
-            config.gateway(),
-            config.get(LiveSettings.GROUP),
-            config.http().origins(),
-            config.serverName(),
-            clock,
-            metrics);
-    lifecycle.onStop("the gateway", gateway::close);
+            core.accessTokens(),
+            core.config().gateway(),
+            core.config().get(LiveSettings.GROUP),
+            core.config().http().origins(),
+            core.config().serverName(),
+            core.clock(),
+            core.metrics());
+    core.lifecycle().onStop("the gateway", gateway::close);
     try {
       gateway
-          .open(jobs)
+          .open(core.jobs())
           .toCompletableFuture()
           .get(GATEWAY_OPEN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       return gateway;
@@ -72,30 +75,44 @@ record RoleStarter(
 
   /** Starts moving connections to less loaded gateways, if this is a cluster. */
   void startRebalancing(Gateway gateway, SystemSampler samples) {
-    RebalanceSettings settings = config.get(RebalanceSettings.GROUP);
-    if (config.composition() == Composition.EMBEDDED || !settings.enabled()) {
+    RebalanceSettings settings = core.config().get(RebalanceSettings.GROUP);
+    if (core.config().composition() == Composition.EMBEDDED || !settings.enabled()) {
       return;
     }
     ConnectionRebalancer rebalancer =
         new ConnectionRebalancer(
-            config.serverName(),
+            core.config().serverName(),
             settings.threshold(),
             count -> gateway.requestReconnects(count, ConnectionRebalancer.INTERVAL),
-            metrics);
-    jobs.schedule(REBALANCING, () -> rebalancer.runOnce(samples.processes(), clock.instant()));
+            core.metrics());
+    core.jobs()
+        .schedule(
+            REBALANCING, () -> rebalancer.runOnce(samples.processes(), core.clock().instant()));
   }
 
-  void startWorker(Lifecycle lifecycle) throws StartupException {
+  void startWorker() throws StartupException {
     Worker worker =
         new Worker(
             ports.source(),
             ports.stores().messages(),
             ports.delivery(),
             ports.workerRoster(),
-            config.get(WorkerSettings.GROUP),
-            clock,
-            metrics);
-    lifecycle.onStop("the worker", worker::close);
+            core.config().get(WorkerSettings.GROUP),
+            core.clock(),
+            core.metrics());
+    core.lifecycle().onStop("the worker", worker::close);
     worker.start();
+  }
+
+  Api createApi(Features features, SystemSampler samples) throws StartupException {
+    RequestExecutor threads = new RequestExecutor("request", REQUEST_THREADS);
+    core.lifecycle().onStop("requests", threads::close);
+    new ApiKeyMonitor(core.stores().tokens()).start(core.jobs());
+    return ApiContext.createApi(
+        core,
+        features.all(),
+        ApiSettings.of(core.config()),
+        new ProcessStatus(core.config().serverName(), core.metrics(), samples),
+        threads);
   }
 }

@@ -5,17 +5,14 @@ import io.kodama.app.demo.DemoAccounts;
 import io.kodama.app.demo.DemoSeeder;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.AccessTokens;
-import io.kodama.core.auth.ApiKeyMonitor;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.auth.TeamSettingsService;
-import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DataExpiry;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.gateway.Gateway;
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.rest.Api;
-import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.calls.CallsFeature;
@@ -30,32 +27,24 @@ import io.kodama.platform.http.Readiness;
 import io.kodama.platform.http.SiteRouter;
 import io.kodama.platform.http.WebUi;
 import io.kodama.platform.jobs.JobRunner;
-import io.kodama.platform.operations.ProcessSample;
 import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.Lifecycle;
-import io.kodama.platform.runtime.RequestExecutor;
 import io.kodama.platform.runtime.StartupException;
-import io.kodama.platform.runtime.Version;
 import io.kodama.platform.telemetry.MessageTracer;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.platform.tls.AcmeCertificateManager;
 import io.kodama.platform.tls.CertificateReloader;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,12 +65,6 @@ import org.slf4j.LoggerFactory;
 public final class Server implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Server.class);
-
-  /** All dependencies have just responded, so this only needs to cover one round of checks. */
-  private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(10);
-
-  /** The maximum number of pooled request threads. Further requests run on virtual threads. */
-  private static final int REQUEST_THREADS = 32;
 
   private final Config config;
   private final Lifecycle lifecycle = new Lifecycle();
@@ -127,7 +110,6 @@ public final class Server implements AutoCloseable {
         ports.stores().sendingRules().start(jobs);
       }
       MaintenanceMonitor maintenance = startMaintenance(ports);
-      SystemSampler samples = startSampling(ports, maintenance);
       AccessTokens tokens = startupTasks.tokens();
       startupTasks.revocations().start(ports.stores().tokens(), ports.stores().users(), jobs);
       ports.stores().database().startCleanup(jobs, clock);
@@ -137,7 +119,6 @@ public final class Server implements AutoCloseable {
             .database()
             .usePresence(OnlineFilter.of(ports.presence(), OnlineFilter.TIMEOUT));
       }
-      RoleStarter roles = new RoleStarter(config, ports, tokens, clock, metrics, jobs);
       CoreServices core =
           new CoreServices(
               config,
@@ -152,13 +133,15 @@ public final class Server implements AutoCloseable {
               readiness,
               jobs,
               lifecycle);
+      SystemSampler samples = ProcessStatus.startSampling(core, ports, maintenance);
       Features features = new Features(core);
+      RoleStarter roles = new RoleStarter(core, ports);
       Gateway gateway =
           hasRole(ServerRole.GATEWAY)
-              ? roles.openGateway(features.get(CallsFeature.class).directory(), lifecycle)
+              ? roles.openGateway(features.get(CallsFeature.class).directory())
               : null;
       if (hasRole(ServerRole.WORKER)) {
-        roles.startWorker(lifecycle);
+        roles.startWorker();
       }
       for (Feature feature : features.all()) {
         feature.start();
@@ -169,15 +152,18 @@ public final class Server implements AutoCloseable {
       lifecycle.onStop("background jobs", jobs::close);
       lifecycle.onStop("the ingest log", ports::rejectDrafts);
       SiteRouter site =
-          hasRole(ServerRole.API) ? createSite(core, features, startupTasks, samples) : null;
-      new ServerHealth(core, features, maintenance).start();
+          hasRole(ServerRole.API)
+              ? createSite(core, features, startupTasks, roles.createApi(features, samples))
+              : null;
+      ServerHealth health = new ServerHealth(core, features, maintenance);
+      health.start();
       http = listen(startupTasks, gateway == null ? null : gateway::handle, site);
       if (gateway != null) {
         lifecycle.onStop("connections", gateway::drain);
         roles.startRebalancing(gateway, samples);
       }
       lifecycle.onStop("readiness", readiness::drain);
-      awaitReady();
+      health.awaitReady();
     } catch (StartupException | RuntimeException | Error e) {
       jobs.close();
       lifecycle.close();
@@ -310,44 +296,9 @@ public final class Server implements AutoCloseable {
         config, certificate, nightly, disk, clock.instant(), metrics, jobs);
   }
 
-  /** Starts sampling this process for monitoring. */
-  private SystemSampler startSampling(ServerPorts ports, MaintenanceMonitor maintenance)
-      throws StartupException {
-    ProcessSample.Identity identity =
-        new ProcessSample.Identity(
-            config.serverName(),
-            hostName(),
-            config.roles().stream().map(role -> role.name().toLowerCase(Locale.ROOT)).toList(),
-            Version.text(),
-            clock.instant());
-    SystemSampler samples =
-        new SystemSampler(
-            identity, readiness::failing, maintenance, metrics, ports.sampleBoard(), clock);
-    samples.start(jobs);
-    return samples;
-  }
-
-  private static String hostName() {
-    try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException e) {
-      return "unknown";
-    }
-  }
-
   private SiteRouter createSite(
-      CoreServices core, Features features, StartupTasks startupTasks, SystemSampler samples)
+      CoreServices core, Features features, StartupTasks startupTasks, Api api)
       throws StartupException {
-    RequestExecutor threads = new RequestExecutor("request", REQUEST_THREADS);
-    lifecycle.onStop("requests", threads::close);
-    new ApiKeyMonitor(core.stores().tokens()).start(jobs);
-    Api api =
-        ApiContext.createApi(
-            core,
-            features.all(),
-            ApiSettings.of(config),
-            new ProcessStatus(config.serverName(), metrics, samples),
-            threads);
     demo =
         new DemoSeeder(
             core,
@@ -402,26 +353,5 @@ public final class Server implements AutoCloseable {
   private Duration shutdownGracePeriod() {
     boolean noHandover = config.composition() == Composition.EMBEDDED || !hasRole(ServerRole.API);
     return noHandover ? Duration.ZERO : HttpFrontend.DRAIN_DELAY;
-  }
-
-  private void awaitReady() {
-    long deadline = System.nanoTime() + READINESS_TIMEOUT.toNanos();
-    while (!pendingChecks().isEmpty() && System.nanoTime() - deadline < 0) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-    }
-    List<String> pending = pendingChecks();
-    if (!pending.isEmpty()) {
-      LOG.warn("Started, but these dependencies are not ready yet: {}", pending);
-    }
-  }
-
-  /**
-   * Returns the failing checks that may recover soon. A full disk has already been logged, and
-   * waiting does not free space.
-   */
-  private List<String> pendingChecks() {
-    return readiness.failing().stream()
-        .filter(name -> !name.equals(DiskMonitor.CHECK_NAME))
-        .toList();
   }
 }

@@ -1,5 +1,15 @@
 package io.kodama.app;
 
+import org.slf4j.Logger;
+
+import java.time.Duration;
+
+import java.util.concurrent.locks.LockSupport;
+
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.TimeUnit;
+
 import io.kodama.core.feature.CoreServices;
 import io.kodama.feature.health.HealthCheck;
 import io.kodama.feature.health.HealthFeature;
@@ -24,6 +34,11 @@ import java.util.Optional;
 
 /** Connects the health checks to the components of a running server. */
 record ServerHealth(CoreServices core, Features features, MaintenanceMonitor maintenance) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServerHealth.class);
+
+  /** All dependencies have just responded, so this only needs to cover one round of checks. */
+  private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(10);
 
   void start() {
     Map<HealthCheck, HealthProbe> probes = maintenance.probes();
@@ -84,5 +99,27 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
                         : HealthProblem.DIRECTORY_SYNC_FAILED,
                     "",
                     Objects.requireNonNullElse(report.error(), "")));
+  }
+
+  /** Waits until the readiness checks pass, and logs those that do not. */
+  void awaitReady() {
+    long deadline = System.nanoTime() + READINESS_TIMEOUT.toNanos();
+    while (!pendingChecks().isEmpty() && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+    }
+    List<String> pending = pendingChecks();
+    if (!pending.isEmpty()) {
+      LOG.warn("Started, but these dependencies are not ready yet: {}", pending);
+    }
+  }
+
+  /**
+   * Returns the failing checks that may recover soon. A full disk has already been logged, and
+   * waiting does not free space.
+   */
+  private List<String> pendingChecks() {
+    return core.readiness().failing().stream()
+        .filter(name -> !name.equals(DiskMonitor.CHECK_NAME))
+        .toList();
   }
 }

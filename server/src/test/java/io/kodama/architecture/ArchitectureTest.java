@@ -1,5 +1,11 @@
 package io.kodama.architecture;
 
+import io.kodama.core.gateway.GatewayPorts;
+
+import io.kodama.core.feature.ApiContext;
+
+import io.kodama.core.feature.CoreServices;
+
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -280,6 +286,19 @@ class ArchitectureTest {
     assertThat(sizes)
         .allSatisfy(
             (name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(MAX_CLASSES_PER_PACKAGE));
+  }
+
+  /** Every feature or connection receives these, and so depends on each of their components. */
+  @Test
+  void shouldNotGrowTheSharedContexts() {
+    Map.of(ApiContext.class, 14, CoreServices.class, 12, GatewayPorts.class, 15)
+        .forEach(
+            (type, limit) ->
+                assertThat(type.getRecordComponents())
+                    .as(
+                        "%s is full. Pass the service only to the classes that use it.",
+                        type.getSimpleName())
+                    .hasSizeLessThanOrEqualTo(limit));
   }
 
   @Test

@@ -15,9 +15,5 @@ final class HelpOption {
       order = 2,
       usageHelp = true,
       description = "Show this help message and exit.")
-  private boolean requested;
-
-  boolean isRequested() {
-    return requested;
-  }
+  boolean requested;
 }

@@ -1,5 +1,15 @@
 package io.kodama.feature.attachments;
 
+import io.kodama.platform.image.ThumbnailGenerator;
+
+import io.kodama.platform.blob.UploadPartStore;
+
+import io.kodama.core.store.postgres.ChatDatabase;
+
+import io.kodama.core.feature.CoreServices;
+
+import java.time.InstantSource;
+
 import io.kodama.platform.blob.BlobStore;
 import java.util.Optional;
 
@@ -21,5 +31,22 @@ public record AttachmentServices(
   }
 
   /** The blob store, and the services for single-request and resumable uploads. */
-  public record Storage(BlobStore blobs, FileReceiver receiver, ResumableUploads uploads) {}
+  public record Storage(BlobStore blobs, FileReceiver receiver, ResumableUploads uploads) {
+
+    /** Creates the services without starting their jobs. */
+    public static Storage on(
+        CoreServices core, BlobStore blobs, UploadPartStore parts, ThumbnailGenerator thumbnails) {
+      ChatDatabase database = core.database();
+      InstantSource clock = core.clock();
+      FileStore files = new FileStore(database);
+      StorageQuotas quotas =
+          new StorageQuotas(new StorageUsageStore(database), core.teamSettings()::current, clock);
+      FileReceiver receiver = new FileReceiver(blobs, files, quotas, thumbnails, core.ids(), clock);
+      return new Storage(
+          blobs,
+          receiver,
+          new ResumableUploads(
+              blobs, parts, new UploadStore(database), files, receiver, core.ids(), clock));
+    }
+  }
 }

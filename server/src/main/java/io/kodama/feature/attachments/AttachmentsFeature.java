@@ -70,26 +70,9 @@ public final class AttachmentsFeature implements Feature {
         new ThumbnailGenerator(core.config().get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
     ThumbnailQueue.start(core, blobs);
-    FileReceiver receiver =
-        new FileReceiver(
-            blobs,
-            store,
-            new StorageQuotas(usage, core.teamSettings()::current, clock),
-            previews,
-            core.ids(),
-            clock);
-    ResumableUploads uploads =
-        new ResumableUploads(
-            blobs,
-            place.parts(),
-            new UploadStore(core.database()),
-            store,
-            receiver,
-            core.ids(),
-            clock);
-    uploads.start(core.jobs());
-    return new AttachmentServices(
-        store, usage, links, Optional.of(new Storage(blobs, receiver, uploads)));
+    Storage storage = Storage.on(core, blobs, place.parts(), previews);
+    storage.uploads().start(core.jobs());
+    return new AttachmentServices(store, usage, links, Optional.of(storage));
   }
 
   @Override

@@ -1,11 +1,14 @@
 package io.kodama.app.api;
 
+import io.kodama.TestFolders;
+
+import io.kodama.app.ProcessStatus;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.Features;
 import io.kodama.app.SettingsCatalog;
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.api.ServerStatus;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.ApiKeyMonitor;
 import io.kodama.core.auth.ApiKeyService;
@@ -54,12 +57,8 @@ import io.kodama.core.worker.WorkerConfig;
 import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.attachments.FileLinkSigner;
-import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.attachments.FileStore;
-import io.kodama.feature.attachments.ResumableUploads;
-import io.kodama.feature.attachments.StorageQuotas;
 import io.kodama.feature.attachments.StorageUsageStore;
-import io.kodama.feature.attachments.UploadStore;
 import io.kodama.feature.email.EmailFeature;
 import io.kodama.feature.email.Mailer;
 import io.kodama.feature.importexport.ImportExportFeature;
@@ -113,17 +112,14 @@ import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -140,7 +136,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -217,7 +212,7 @@ public final class ApiFixture {
   public final MemoryPresence presence =
       new MemoryPresence(new PresenceConfig(Duration.ofHours(1), Duration.ZERO), 20, CLOCK);
   public final RecordingDeliveryReceiver deliveries = new RecordingDeliveryReceiver();
-  private final Path fileFolder = fileFolder();
+  private final Path fileFolder = TestFolders.untilExit("kodama-files");
   public final FolderBlobStore blobStore = createBlobStore(fileFolder);
   private final UploadPartStore parts = parts(blobStore);
   private final ThumbnailGenerator previews =
@@ -411,7 +406,7 @@ public final class ApiFixture {
           core,
           features(core, options).all(),
           settings,
-          new Facts(samples),
+          new ProcessStatus("test", metrics, samples),
           options.handlerThreads);
     } catch (StartupException e) {
       throw new AssertionError(e);
@@ -450,7 +445,7 @@ public final class ApiFixture {
    */
   private Features features(CoreServices core, Options options) {
     AttachmentsFeature attachments =
-        new AttachmentsFeature(core, () -> files(core.teamSettings(), options.blobStore));
+        new AttachmentsFeature(core, () -> files(core, options.blobStore));
     return new Features(
         core,
         attachments,
@@ -477,30 +472,15 @@ public final class ApiFixture {
       implements Adapters {}
 
   private SearchService createSearchService() {
-    try {
       SearchStore store = new PostgresSearchStore(database);
       var indexes =
           new SearchIndexManager(
-              new LuceneIndexDirectory(folder("kodama-search")), store, metrics, CLOCK);
+              new LuceneIndexDirectory(TestFolders.untilExit("kodama-search")),
+              store,
+              metrics,
+              CLOCK);
       indexes.start(jobs);
       return new SearchService(store, indexes);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static Path folder(String name) throws IOException {
-    Path folder = Files.createTempDirectory(name);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(folder)));
-    return folder;
-  }
-
-  private static Path fileFolder() {
-    try {
-      return folder("kodama-files");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static FolderBlobStore createBlobStore(Path folder) {
@@ -519,27 +499,12 @@ public final class ApiFixture {
     }
   }
 
-  private static void remove(Path folder) {
-    try (Stream<Path> all = Files.walk(folder)) {
-      all.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private AttachmentServices files(TeamSettingsService teamSettings, BlobStore place) {
-    FileStore store = new FileStore(database);
-    FileLinkSigner links = new FileLinkSigner(FileLinkSigner.newKey(), CLOCK);
-    StorageUsageStore figures = new StorageUsageStore(database);
-    StorageQuotas quotas = new StorageQuotas(figures, teamSettings::current, CLOCK);
-    FileReceiver receiver = new FileReceiver(place, store, quotas, previews, ids, CLOCK);
-    ResumableUploads uploads =
-        new ResumableUploads(place, parts, new UploadStore(database), store, receiver, ids, CLOCK);
+  private AttachmentServices files(CoreServices core, BlobStore blobs) {
     return new AttachmentServices(
-        store,
-        figures,
-        links,
-        Optional.of(new AttachmentServices.Storage(place, receiver, uploads)));
+        new FileStore(database),
+        new StorageUsageStore(database),
+        new FileLinkSigner(FileLinkSigner.newKey(), CLOCK),
+        Optional.of(AttachmentServices.Storage.on(core, blobs, parts, previews)));
   }
 
   /** Returns the number of files that a user has uploaded. */
@@ -562,26 +527,6 @@ public final class ApiFixture {
     JobRunner runner = TestJobs.running(clock);
     runner.process(Mailer.JOB, database, email.mailer(transport, clock));
     return runner;
-  }
-
-  private record Facts(SystemSampler samples) implements ServerStatus {
-    @Override
-    public String service() {
-      return "kodama";
-    }
-
-    @Override
-    public String version() {
-      return "test";
-    }
-
-    @Override
-    public long connections() {
-      return 0;
-    }
-
-    @Override
-    public void recordHistoryRead(Duration took) {}
   }
 
   public OpenApiValidator description() {

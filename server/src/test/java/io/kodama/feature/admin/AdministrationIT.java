@@ -1,5 +1,7 @@
 package io.kodama.feature.admin;
 
+import io.kodama.platform.runtime.Version;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -283,7 +285,7 @@ class AdministrationIT {
     assertThat(delta(before, after, "active_rooms")).isEqualTo(1);
     assertThat(delta(before, after, "online_users")).isEqualTo(1);
     assertThat(after.get("service").textValue()).isEqualTo("kodama");
-    assertThat(after.get("version").textValue()).isEqualTo("test");
+    assertThat(after.get("version").textValue()).isEqualTo(Version.text());
   }
 
   @Test

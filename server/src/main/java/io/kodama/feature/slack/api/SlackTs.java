@@ -52,11 +52,6 @@ public record SlackTs(long seconds, int fraction) implements Comparable<SlackTs>
     return Instant.ofEpochSecond(seconds, fraction * 1_000L);
   }
 
-  /** Returns whether the fraction is that of a message with this sequence number. */
-  public boolean matchesSeq(long seq) {
-    return seq % MODULUS == fraction;
-  }
-
   @Override
   public int compareTo(SlackTs other) {
     return toInstant().compareTo(other.toInstant());
