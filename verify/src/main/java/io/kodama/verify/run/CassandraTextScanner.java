@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.kodama.verify.history.Event;
 import io.kodama.verify.history.EventLog;
-import io.kodama.verify.people.MarkedTexts;
+import io.kodama.verify.workload.MarkedTexts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.sql.Connection;

@@ -15,8 +15,8 @@ import io.kodama.verify.fault.LoopbackDisk;
 import io.kodama.verify.net.ClockSkewController;
 import io.kodama.verify.net.ClusterProxies;
 import io.kodama.verify.net.FaultProxy;
-import io.kodama.verify.people.Pace;
-import io.kodama.verify.people.ServerEndpoint;
+import io.kodama.verify.workload.Intensity;
+import io.kodama.verify.workload.ServerEndpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ public final class ClusterRun {
       entries.add(
           new ServerEndpoint(
               "phone network", URI.create("http://127.0.0.1:" + phone.port()), true));
-      try (RunHarness harness = new RunHarness(plan, Pace.FULL, nginx, key, entries)) {
+      try (RunHarness harness = new RunHarness(plan, Intensity.FULL, nginx, key, entries)) {
         harness.start();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.seconds());
         FaultInjector injector =

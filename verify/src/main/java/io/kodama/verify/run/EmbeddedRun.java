@@ -4,9 +4,9 @@ import io.kodama.local.KodamaProcess;
 import io.kodama.verify.fault.FaultKind;
 import io.kodama.verify.fault.FaultResult;
 import io.kodama.verify.history.Event;
-import io.kodama.verify.people.Pace;
-import io.kodama.verify.people.RecoveryTime;
-import io.kodama.verify.people.ServerEndpoint;
+import io.kodama.verify.workload.Intensity;
+import io.kodama.verify.workload.RecoveryTime;
+import io.kodama.verify.workload.ServerEndpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ public final class EmbeddedRun {
       List<ServerEndpoint> entries =
           List.of(new ServerEndpoint("kodama", uri, true), new ServerEndpoint("kodama", uri, true));
       RunResult result;
-      try (RunHarness harness = new RunHarness(plan, Pace.FULL, uri, key, entries)) {
+      try (RunHarness harness = new RunHarness(plan, Intensity.FULL, uri, key, entries)) {
         harness.start();
         result =
             harness.finish(

@@ -1,6 +1,6 @@
 package io.kodama.verify.run;
 
-import io.kodama.verify.people.FileStorageInspector;
+import io.kodama.verify.workload.FileStorageInspector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.kodama.verify.run;
 
 import io.kodama.verify.history.Event;
 import io.kodama.verify.history.EventLog;
-import io.kodama.verify.people.MarkedTexts;
+import io.kodama.verify.workload.MarkedTexts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

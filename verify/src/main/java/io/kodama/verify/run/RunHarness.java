@@ -9,21 +9,21 @@ import io.kodama.verify.history.Event;
 import io.kodama.verify.history.EventCodec;
 import io.kodama.verify.history.EventLog;
 import io.kodama.verify.history.History;
-import io.kodama.verify.people.Canaries;
-import io.kodama.verify.people.DeviceSupervisor;
-import io.kodama.verify.people.FileWorkload;
-import io.kodama.verify.people.GuestWorkload;
-import io.kodama.verify.people.HttpWorkload;
-import io.kodama.verify.people.LiveEventWorkload;
-import io.kodama.verify.people.MessageChangeWorkload;
-import io.kodama.verify.people.MessageNumbers;
-import io.kodama.verify.people.MessageWorkload;
-import io.kodama.verify.people.Pace;
-import io.kodama.verify.people.Population;
-import io.kodama.verify.people.RunContext;
-import io.kodama.verify.people.ScheduledMessageWorkload;
-import io.kodama.verify.people.ServerEndpoint;
-import io.kodama.verify.people.SimulatedDevice;
+import io.kodama.verify.workload.Canaries;
+import io.kodama.verify.workload.DeviceSupervisor;
+import io.kodama.verify.workload.FileWorkload;
+import io.kodama.verify.workload.GuestWorkload;
+import io.kodama.verify.workload.HttpWorkload;
+import io.kodama.verify.workload.LiveEventWorkload;
+import io.kodama.verify.workload.MessageChangeWorkload;
+import io.kodama.verify.workload.MessageNumbers;
+import io.kodama.verify.workload.MessageWorkload;
+import io.kodama.verify.workload.Intensity;
+import io.kodama.verify.workload.Population;
+import io.kodama.verify.workload.RunContext;
+import io.kodama.verify.workload.ScheduledMessageWorkload;
+import io.kodama.verify.workload.ServerEndpoint;
+import io.kodama.verify.workload.SimulatedDevice;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ final class RunHarness implements AutoCloseable {
   private final ExecutorService settling = Executors.newVirtualThreadPerTaskExecutor();
   private long began;
 
-  RunHarness(RunConfig plan, Pace pace, URI server, String apiKey, List<ServerEndpoint> entries)
+  RunHarness(RunConfig plan, Intensity intensity, URI server, String apiKey, List<ServerEndpoint> entries)
       throws IOException {
     this.log = plan.out().resolve("log.jsonl");
     this.historyFile = plan.out().resolve("history.jsonl");
@@ -80,7 +80,7 @@ final class RunHarness implements AutoCloseable {
     this.journal = EventLog.create(log);
     UUID run = UUID.randomUUID();
     MessageNumbers numbers = new MessageNumbers(run);
-    this.world = new RunContext(journal, numbers, pace);
+    this.world = new RunContext(journal, numbers, intensity);
     this.api = KodamaApi.at(server);
     SplittableRandom random = new SplittableRandom(plan.seed());
     journal.write(at -> new Event.Run(at, Instant.now().toString(), plan.seed(), numbers.prefix()));

@@ -25,9 +25,9 @@ class ArchitectureTest {
           "check", Set.of("history"),
           "clock", Set.of(),
           "net", Set.of("local"),
-          "people", Set.of("history", "client"),
-          "fault", Set.of("history", "people", "net", "local"),
-          "run", Set.of("history", "check", "people", "net", "fault", "local", "client"),
+          "workload", Set.of("history", "client"),
+          "fault", Set.of("history", "workload", "net", "local"),
+          "run", Set.of("history", "check", "workload", "net", "fault", "local", "client"),
           "drill", Set.of("run", "local", "client"),
           "verify", Set.of("run", "drill", "local"));
 

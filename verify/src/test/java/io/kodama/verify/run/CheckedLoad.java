@@ -10,10 +10,10 @@ import io.kodama.client.http.UserToken;
 import io.kodama.local.ServerProgram;
 import io.kodama.verify.check.VerdictFormatter;
 import io.kodama.verify.history.EventLog;
-import io.kodama.verify.people.Pace;
-import io.kodama.verify.people.ServerEndpoint;
-import io.kodama.verify.people.SimulatedDevice;
-import io.kodama.verify.people.SimulatedUser;
+import io.kodama.verify.workload.Intensity;
+import io.kodama.verify.workload.ServerEndpoint;
+import io.kodama.verify.workload.SimulatedDevice;
+import io.kodama.verify.workload.SimulatedUser;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Runs all workloads at a light pace against servers that the test manages, and checks them. */
+/** Runs all workloads at a light intensity against servers that the test manages, and checks them. */
 public final class CheckedLoad implements AutoCloseable {
 
   private static final int MESSAGES_PER_SECOND = 10;
@@ -45,7 +45,7 @@ public final class CheckedLoad implements AutoCloseable {
     RunConfig config =
         new RunConfig(
             new ServerProgram(List.of()), 0, MESSAGES_PER_SECOND, USERS, SEED, 0, List.of(), out);
-    harness = new RunHarness(config, Pace.LIGHT, server, apiKey, List.of(endpoint, endpoint));
+    harness = new RunHarness(config, Intensity.LIGHT, server, apiKey, List.of(endpoint, endpoint));
   }
 
   public EventLog journal() {
