@@ -153,7 +153,7 @@ class BenchIT {
     List<List<String>> rows = result.tables().getFirst().rows();
     assertThat(rows).map(List::getFirst).contains("Kodama", "baseline server");
     assertThat(rows).allSatisfy(row -> assertThat(row.subList(1, 5)).doesNotContain("0", ""));
-    assertThat(rows.getLast().getLast()).as("lost by the bare loop").isEqualTo("0");
+    assertThat(rows.getLast().getLast()).as("messages lost in the baseline").isEqualTo("0");
   }
 
   @Test

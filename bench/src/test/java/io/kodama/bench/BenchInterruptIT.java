@@ -43,7 +43,7 @@ class BenchInterruptIT {
 
   private static void terminateAndAssertCleanedUp(Process tool, Path directory) throws Exception {
     List<ProcessHandle> started = BenchRunner.liveDescendants(tool);
-    assertThat(started).as("what it had started").isNotEmpty();
+    assertThat(started).as("child processes").isNotEmpty();
 
     tool.destroy(); // SIGTERM; SIGINT runs the same shutdown hook
     assertThat(tool.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();

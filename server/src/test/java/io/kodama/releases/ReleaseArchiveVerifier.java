@@ -56,7 +56,7 @@ public final class ReleaseArchiveVerifier {
             "%s: %d, now %d %s".formatted(location, recorded.status(), now.status(), now.body()));
       }
     }
-    assertThat(violations).as("what was answered then and is not now").isEmpty();
+    assertThat(violations).as("response values that differ from those of the release").isEmpty();
   }
 
   private static void compare(

@@ -56,7 +56,7 @@ class BackupPruneIT {
 
     assertThat(old).doesNotExist();
     assertThat(next).exists();
-    assertThat(sibling).as("the path up to its space").exists();
+    assertThat(sibling).as("the directory named by the path before its space").exists();
   }
 
   @Test

@@ -52,7 +52,7 @@ class ClusterComponentsIT {
                     rabbit
                         .rabbitmqctl("eval", "rabbit_disk_monitor:get_disk_free_limit().")
                         .strip())
-                .as("takes messages on a small disk")
+                .as("accepts messages on a small disk")
                 .isEqualTo("50000000"));
   }
 

@@ -121,7 +121,7 @@ class NightlyBackupsIT {
       assertThat(backupFiles()).containsExactly("kodama-2026-05-04T04-00.tar.gz");
       now = MONDAY.plus(Duration.ofHours(23));
       runIfDue(backups);
-      assertThat(backupFiles()).as("not before half past three").hasSize(1);
+      assertThat(backupFiles()).as("no backup before 03:30").hasSize(1);
 
       for (int day = 1; day < 4; day++) {
         now = MONDAY.plus(Duration.ofDays(day));

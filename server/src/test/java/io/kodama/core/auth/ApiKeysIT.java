@@ -126,7 +126,7 @@ class ApiKeysIT {
             callOnBehalfOf(seller.token(), customer, "GET", "/users/me", null)
                 .json()
                 .at("/user_id"))
-        .as("a person speaks for nobody else")
+        .as("a user cannot act for another user")
         .hasToString("\"" + seller.id() + "\"");
   }
 
@@ -175,7 +175,7 @@ class ApiKeysIT {
                         "users",
                         List.of(Map.of("username", username, "external_id", "other-" + id))))
                 .status())
-        .as("somebody else's name")
+        .as("another user's name")
         .isEqualTo(422);
 
     Map<String, Object> room =

@@ -14,7 +14,7 @@ class RevisionCursorTest {
     position.addSubscriber(3);
 
     assertThat(position.announce(4)).isTrue();
-    assertThat(position.announce(5)).as("somebody reads already").isFalse();
+    assertThat(position.announce(5)).as("a read is in progress").isFalse();
     assertThat(position.markDelivered(4, false)).isFalse();
     assertThat(position.markDelivered(5, true)).isTrue();
     assertThat(position.announce(6)).isTrue();

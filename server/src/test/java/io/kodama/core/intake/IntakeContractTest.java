@@ -178,7 +178,7 @@ public abstract class IntakeContractTest {
 
     assertThat(entryPoint.send(message).kind()).isEqualTo(Kind.ACCEPTED);
     assertThat(entryPoint.send(new OutgoingMessage(room.toString(), capitals, null, "once")))
-        .as("in the spelling of the sender")
+        .as("keeps the sender's spelling")
         .isEqualTo(new SendResult(Kind.ACCEPTED, capitals, null));
     assertThat(entryPoint.send(OutgoingMessage.to(room, "last")).kind()).isEqualTo(Kind.ACCEPTED);
 

@@ -85,11 +85,11 @@ class ApiRateLimitsIT {
     assertThat(counts.keySet()).isSubsetOf(401, 429, 503);
     assertThat(counts.get(401)).isBetween(1, 7);
     ApiUser ann = api.createUser().withClient(client);
-    assertThat(ann.get("/users/me").status()).as("who is signed in").isEqualTo(200);
+    assertThat(ann.get("/users/me").status()).as("a signed-in user").isEqualTo(200);
     Map<String, String> signed = Map.of("ticket", "x", "credential", "x");
     Map<String, String> from = Map.of("X-Forwarded-For", "192.0.2.7");
     assertThat(client.exchange("POST", "/api/v1/auth/passkeys/sign-in", signed, from).status())
-        .as("other ways count too")
+        .as("other sign-in methods share the limit")
         .isEqualTo(429);
   }
 
@@ -139,7 +139,7 @@ class ApiRateLimitsIT {
         .as("with the phone, among the attackers")
         .isEqualTo(200);
     assertThat(signIn(client, "192.0.2.200", ann, "newer").status())
-        .as("on a new device in a new place")
+        .as("on a new device at a new address")
         .isEqualTo(200);
   }
 

@@ -172,7 +172,7 @@ class PostgresTokenStoreIT {
     assertThat(rotate(arrived, hash(), later)).isEqualTo(good);
 
     assertThat(rotate(lost, hash(), later.plus(GRACE).plusMillis(1)))
-        .as("a successor that somebody else holds")
+        .as("a successor token held by another client")
         .isEqualTo(new RotationResult.Reused(family.user()));
   }
 

@@ -166,7 +166,7 @@ public class FilesIT {
 
     assertThat(upload("bomb.png", bomb).has("preview")).isFalse();
     assertThat(upload("wide.png", createImage(800, 400)).has("preview"))
-        .as("the next one")
+        .as("the next upload")
         .isTrue();
   }
 
@@ -355,7 +355,7 @@ public class FilesIT {
                     "/rooms/" + room + "/messages",
                     Map.of("client_id", UUID.randomUUID(), "file_ids", List.of(id)))
                 .status())
-        .as("taken by another message")
+        .as("attached to another message")
         .isEqualTo(422);
     assertThat(download(link).statusCode()).isEqualTo(200);
 

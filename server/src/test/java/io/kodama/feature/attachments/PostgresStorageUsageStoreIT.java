@@ -148,7 +148,7 @@ class PostgresStorageUsageStoreIT {
     upload(first, 35);
 
     assertThat(usage.reserve(second, ann, reservation(35, 99), USER_QUOTA))
-        .as("the file has taken the place of what was held for it")
+        .as("the file replaces its reservation")
         .isEqualTo(new ReservationResult.Reserved(35));
   }
 

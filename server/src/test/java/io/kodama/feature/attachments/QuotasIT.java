@@ -87,7 +87,7 @@ class QuotasIT {
       HttpResponse<String> rejected = http.send(request, BodyHandlers.ofString());
       assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(413);
     }
-    assertThat(send(QUOTA).status()).as("nothing is held for it any more").isEqualTo(201);
+    assertThat(send(QUOTA).status()).as("the reservation is released").isEqualTo(201);
   }
 
   @Test

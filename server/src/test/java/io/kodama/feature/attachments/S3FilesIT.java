@@ -170,7 +170,7 @@ class S3FilesIT {
     }
     ann = defaultUser;
     store.setFault(new Fault.None());
-    assertThat(api.countFilesOf(ann)).as("nothing is half there").isEqualTo(1);
+    assertThat(api.countFilesOf(ann)).as("no partial upload remains").isEqualTo(1);
     assertThat(http.send(request(link), BodyHandlers.ofString()).body()).isEqualTo("hello");
   }
 

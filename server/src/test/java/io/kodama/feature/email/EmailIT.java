@@ -238,7 +238,7 @@ class EmailIT {
         .contains("/reset/")
         .startsWith("Hello " + ann.username());
     assertThat(postUnauthenticated("/auth/register/email", Map.of("email", address)).code())
-        .as("where everybody may register")
+        .as("with open registration")
         .isEqualTo("registration_closed");
   }
 

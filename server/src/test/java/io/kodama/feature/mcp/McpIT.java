@@ -131,7 +131,7 @@ public class McpIT {
     assertThat(ann.get("/auth/assistants").json().at("/assistants/0/name").textValue())
         .isEqualTo("Desk");
     assertThat(api.client.call(added.text("token"), "GET", "/rooms").status())
-        .as("the token opens nothing else")
+        .as("the token is valid only for MCP")
         .isEqualTo(401);
 
     String one = "/auth/assistants/" + added.text("assistant_id");

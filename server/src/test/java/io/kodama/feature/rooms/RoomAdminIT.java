@@ -168,7 +168,7 @@ class RoomAdminIT {
     assertThat(refused.status()).isEqualTo(403);
     assertThat(refused.text("detail")).contains("archived");
     assertThat(ann.post("/rooms/" + room + "/messages", message).status())
-        .as("a repeat of what was kept")
+        .as("a retry of a stored message")
         .isEqualTo(202);
     String said = "/rooms/" + room + "/messages/1";
     assertThat(ann.patch(said, Map.of("content", "after")).status()).isEqualTo(403);

@@ -89,7 +89,7 @@ class PasskeysIT {
     assertThat(ann.post("/auth/passkeys/new", wrong).code()).isEqualTo("wrong_password");
     Map<String, String> none = Map.of("password", "");
     assertThat(api.createUser().post("/auth/passkeys/new", none).code())
-        .as("of an application's user")
+        .as("a provisioned user without a password")
         .isEqualTo("wrong_password");
   }
 
@@ -130,7 +130,7 @@ class PasskeysIT {
     String token = created.text("access_token");
     Map<String, String> nothing = Map.of("password", "");
     assertThat(api.client.call(token, "POST", "/auth/passkeys/new", nothing).code())
-        .as("without showing it")
+        .as("without a passkey assertion")
         .isEqualTo("passkey_refused");
     TestResponse use = requestChallenge();
     Map<String, String> shown =

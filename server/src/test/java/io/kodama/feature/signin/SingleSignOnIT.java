@@ -178,7 +178,7 @@ class SingleSignOnIT {
     assertThat(created.put("/auth/password", first).status()).isEqualTo(204);
     assertThat(created.put("/auth/password", first).code()).as("once").isEqualTo("wrong_password");
     assertThat(api.createUser().put("/auth/password", first).code())
-        .as("of an application's user")
+        .as("a provisioned user without a password")
         .isEqualTo("wrong_password");
     assertThat(created.delete("/auth/identities/" + id).status()).isEqualTo(204);
   }
@@ -309,7 +309,7 @@ class SingleSignOnIT {
     created.post("/rooms/" + garden + "/leave");
     person(signIn(identityWithGroups("garden")));
     assertThat(created.get("/rooms").fieldValues("rooms", "room_id"))
-        .as("who left stays out")
+        .as("a user who left is not added again")
         .isEmpty();
   }
 
@@ -395,7 +395,7 @@ class SingleSignOnIT {
         .isFalse();
     TestResponse confirmed = authenticate(withEmail(address, true));
     assertThat(person(signIn(confirmed.text("identity"))).userId()).isEqualTo(ann.userId());
-    assertThat(person(signIn(identity())).userId()).as("by subject then").isEqualTo(ann.userId());
+    assertThat(person(signIn(identity())).userId()).as("later sign-ins match by subject").isEqualTo(ann.userId());
     Consumer<JWTClaimsSet.Builder> heir =
         claims -> {
           withEmail(address, true).accept(claims);

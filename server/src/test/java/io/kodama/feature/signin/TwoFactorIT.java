@@ -87,7 +87,7 @@ class TwoFactorIT {
 
     assertThat(signInWithCode(code).code()).isEqualTo("wrong_code");
     assertThat(submitCode(ticket, app.code(now, 1)).code())
-        .as("a ticket too")
+        .as("also with a sign-in ticket")
         .isEqualTo("wrong_code");
     assertThat(submitCode(ann.token(), app.code(now, 1)).code()).isEqualTo("identity_invalid");
     assertThat(api.client.call(ticket, "GET", "/users/me").status()).isEqualTo(401);

@@ -66,7 +66,7 @@ class ThreadsIT {
         .containsExactly("2", "3", "5");
     TestResponse page = bob.get(messages + "?thread_seq=3&after_seq=2&limit=1");
     assertThat(page.fieldValues("messages", "seq"))
-        .as("of an answer's thread")
+        .as("a reply selects its thread")
         .containsExactly("3");
     assertThat(page.json().get("has_more").booleanValue()).isTrue();
     TestResponse around = bob.get(messages + "?in_room=true&around_seq=3&limit=2");
@@ -94,7 +94,7 @@ class ThreadsIT {
 
     TestResponse of = ann.get("/threads");
     assertThat(of.json().at("/threads/0/message/seq").longValue()).isEqualTo(1);
-    assertThat(of.json().at("/threads/0/unread").longValue()).as("who began it").isEqualTo(2);
+    assertThat(of.json().at("/threads/0/unread").longValue()).as("the root message's author").isEqualTo(2);
     assertThat(bob.get("/threads").json().findValuesAsText("unread")).containsExactly("1", "1");
     assertThat(cem.get("/threads").json().findValuesAsText("unread")).containsExactly("0", "0");
     TestResponse first = cem.get("/threads?limit=1");
@@ -116,13 +116,13 @@ class ThreadsIT {
     send(ann, room, "one", Map.of());
     assertThat(cem.put(messagePath(room, 1) + "/follow", "").status()).isEqualTo(204);
     assertThat(ann.delete(messagePath(room, 1) + "/follow").status()).isEqualTo(204);
-    assertThat(cem.get("/threads").json().get("threads")).as("nothing answered yet").isEmpty();
+    assertThat(cem.get("/threads").json().get("threads")).as("no replies yet").isEmpty();
     sendReply(bob, 1);
 
     assertThat(cem.get("/threads").json().findValuesAsText("unread")).containsExactly("1");
     assertThat(ann.get("/threads").json().get("threads")).isEmpty();
     sendReply(ann, 1);
-    assertThat(ann.get("/threads").json().get("threads")).as("who answers follows").hasSize(1);
+    assertThat(ann.get("/threads").json().get("threads")).as("replying follows the thread").hasSize(1);
     ann.delete(messagePath(room, 2) + "/follow");
     assertThat(ann.get("/threads").json().get("threads")).isEmpty();
 

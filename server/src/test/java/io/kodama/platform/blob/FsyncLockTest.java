@@ -32,7 +32,7 @@ class FsyncLockTest {
         () -> {
           other.start();
           await().until(other::getState, EnumSet.of(State.WAITING, State.TERMINATED)::contains);
-          assertThat(synced).as("while the disk is at work").hasValue(0);
+          assertThat(synced).as("during an fsync").hasValue(0);
         });
 
     other.join();

@@ -181,7 +181,7 @@ class WebUiIT {
   @Test
   void shouldCompressTextThatIsNotPrecompressed() throws Exception {
     assertThat(encoding("/assets/app-4d5e6f.css")).hasValue("gzip");
-    assertThat(encoding("/sw.js")).as("too small to gain").isEmpty();
+    assertThat(encoding("/sw.js")).as("too small to compress").isEmpty();
     assertThat(encoding("/fonts/a.woff2")).as("no text").isEmpty();
   }
 

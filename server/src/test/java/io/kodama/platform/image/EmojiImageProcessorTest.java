@@ -151,7 +151,7 @@ class EmojiImageProcessorTest {
     ByteBuffer whole = ByteBuffer.wrap(converted).order(ByteOrder.LITTLE_ENDIAN);
     assertThat(new String(converted, ISO_8859_1)).contains("ANIM").doesNotContain("EXIF", SECRET);
     assertThat(whole.getInt(4)).isEqualTo(converted.length - 8);
-    assertThat(whole.get(20)).as("says that it moves, and has no Exif").isEqualTo((byte) 2);
+    assertThat(whole.get(20)).as("has the animation flag and no Exif flag").isEqualTo((byte) 2);
   }
 
   private static byte[] riffChunk(String name, String content) {

@@ -162,7 +162,7 @@ class ThumbnailGeneratorIT {
     try (PDDocument document = document(PDRectangle.A4, 1)) {
       assertThat(render(save(document))).isPresent();
     }
-    assertThat(started.isAlive()).as("the one that made it").isTrue();
+    assertThat(started.isAlive()).as("the thumbnail process").isTrue();
     previews.close();
     await().until(() -> !started.isAlive());
   }

@@ -93,6 +93,6 @@ class FileNameTest {
     assertThat(entry).matches("[^<>:\"/\\\\|?*\\p{Cc}]+(?<![. ])");
     assertThat(entry.getBytes(UTF_8)).hasSizeLessThanOrEqualTo(FileName.MAX_LENGTH);
     assertThat(name.codePointCount(0, name.length())).isLessThanOrEqualTo(FileName.MAX_LENGTH);
-    assertThat(FileName.of(name)).as("the name of a name").isEqualTo(name);
+    assertThat(FileName.of(name)).as("sanitizing is idempotent").isEqualTo(name);
   }
 }

@@ -128,7 +128,7 @@ class GpsStripperTest {
     assertThat(stripped).hasSameSizeAs(jpeg);
     assertThat(ImageIO.read(folder.resolve("file").toFile()).getWidth()).isEqualTo(8);
     assertThat(stripGps(stripped, "image/jpeg"))
-        .as("nothing is left to take out")
+        .as("no GPS data remains")
         .isEqualTo(stripped);
   }
 

@@ -137,7 +137,7 @@ class HeifImageTest {
     assertThat(Files.readAllBytes(file)).hasSameSizeAs(photograph);
     assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain("LATI");
     assertThat(HeifImage.size(file)).contains(new Size(3024, 4032));
-    assertThat(GpsStripper.strip(file, "image/heic")).as("nothing is left to take out").isFalse();
+    assertThat(GpsStripper.strip(file, "image/heic")).as("no GPS data remains").isFalse();
   }
 
   @RepeatedTest(150)

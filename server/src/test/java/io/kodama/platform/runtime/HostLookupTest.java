@@ -60,7 +60,7 @@ class HostLookupTest {
       assertThatThrownBy(() -> lookup.find("silent"))
           .hasMessageContaining("no response from the DNS server");
     }
-    assertThat(lookups).as("the same question goes on").hasValueLessThanOrEqualTo(2);
+    assertThat(lookups).as("a pending lookup is shared").hasValueLessThanOrEqualTo(2);
 
     released.countDown();
     await()

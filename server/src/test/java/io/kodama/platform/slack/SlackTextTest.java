@@ -111,7 +111,7 @@ class SlackTextTest {
                 """
                 {"text": "see https://x.example", "attachments": [{"from_url": "https://x.example", "text": "A page"}]}
                 """))
-        .as("what Slack shows of an address is not what somebody said")
+        .as("a link preview is not message text")
         .isEqualTo("see https://x.example");
   }
 

@@ -34,7 +34,7 @@ class DrillReportTest {
     assertThat(passes(loss(0, 0, 0, Optional.empty()), fine)).isFalse();
     assertThat(passes(good, new RestoreCheck("messages", 9, 1))).isFalse();
     assertThat(passes(good, new RestoreCheck("messages", 0, 0)))
-        .as("nothing was looked at")
+        .as("nothing was checked")
         .isFalse();
   }
 

@@ -111,7 +111,7 @@ class RedisWorkerRegistryIT extends WorkerRegistryContractTest {
     three.close();
     heartbeat();
 
-    assertThat(two.live()).as("without waiting for silence").containsExactly("two");
+    assertThat(two.live()).as("removed before the heartbeat times out").containsExactly("two");
   }
 
   @Test

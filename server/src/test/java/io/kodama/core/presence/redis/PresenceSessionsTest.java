@@ -219,7 +219,7 @@ class PresenceSessionsTest {
         .as("one at a time")
         .containsExactly("take lease 2", "register 200 under lease 2");
     beat(LOST);
-    assertThat(registry.drainCalls()).as("is under way").isEmpty();
+    assertThat(registry.drainCalls()).as("a call is in progress").isEmpty();
 
     CompletableFuture<Object> first = registry.registered;
     registry.registered = done();
@@ -297,7 +297,7 @@ class PresenceSessionsTest {
     assertThat(registry.drainCalls()).startsWith("take lease 3");
     advanceOneMinute();
     beat(HELD);
-    assertThat(registry.drainCalls()).as("no doubt any more").isEmpty();
+    assertThat(registry.drainCalls()).as("the lease is confirmed").isEmpty();
     assertThat(losses).as("nothing was lost").hasValue(0);
   }
 

@@ -171,7 +171,7 @@ class RedisPresenceIT extends PresenceContractTest {
     assertThat(get(two.connect(after))).isEqualTo(new ConnectResult.Live(before));
     one.disconnect(before);
     awaitStore();
-    assertThat(keys("kodama:presence:lease:*")).as("one has none left").hasSize(1);
+    assertThat(keys("kodama:presence:lease:*")).as("one process has no lease left").hasSize(1);
 
     elapse(GRACE.multipliedBy(2));
     changes.awaitPending();
@@ -212,7 +212,7 @@ class RedisPresenceIT extends PresenceContractTest {
 
     eventually(() -> leases() == 1);
     assertThat(get(two.connect(sessionAt("g-2", ALICE, "phone", 3)))).isEqualTo(live());
-    assertThat(status(two, BOB).online()).as("within the grace").isTrue();
+    assertThat(status(two, BOB).online()).as("within the grace period").isTrue();
   }
 
   @Test
@@ -338,7 +338,7 @@ class RedisPresenceIT extends PresenceContractTest {
     awaitStore();
     timeOfOne.runUntil(() -> get(two.onlineUsers()) == 1002);
     changes.await(false);
-    assertThat(changes.all()).as("nobody else blinks").isEqualTo(changes.of(BOB));
+    assertThat(changes.all()).as("no other user's presence changes").isEqualTo(changes.of(BOB));
     elapse(GRACE);
     changes.awaitPending();
     assertThat(changes.all()).hasSize(1);
@@ -365,7 +365,7 @@ class RedisPresenceIT extends PresenceContractTest {
         () -> {
           assertThat(get(one.connect(coming))).isEqualTo(live());
           assertThat(get(one.connect(sessionAt("g-1", ALICE, "phone", 4))))
-              .as("what this process knows")
+              .as("this process's local state")
               .isEqualTo(new ConnectResult.Live(staying));
           one.disconnect(leaving);
 
@@ -387,7 +387,7 @@ class RedisPresenceIT extends PresenceContractTest {
               assertThat(changes.of(BOB)).extracting(Status::online).containsExactly(false);
               assertThat(changes.of(dave)).extracting(Status::online).endsWith(true);
             });
-    assertThat(changes.of(ALICE)).as("does not blink").isEmpty();
+    assertThat(changes.of(ALICE)).as("presence does not change").isEmpty();
     eventually(two::isReady);
     one.disconnect(sessionAt("g-1", ALICE, "phone", 4));
     endGraceUntil(() -> !changes.of(ALICE).isEmpty());
@@ -424,7 +424,7 @@ class RedisPresenceIT extends PresenceContractTest {
     eventually(
         () -> !lease(CAROL, "phone").equals(before) && keys("kodama:presence:lease:*").size() == 1);
     assertThat(lease(CAROL, "phone"))
-        .as("what may have been missed is registered anew")
+        .as("possibly missed sessions are registered again")
         .isNotEqualTo(before)
         .isEqualTo(lease(BOB, "phone"));
   }
@@ -555,7 +555,7 @@ class RedisPresenceIT extends PresenceContractTest {
 
     assertThat(presence.isReady()).isTrue();
     assertThat(commands / seconds)
-        .as("commands each second, scripts' own among them")
+        .as("commands per second, including those in scripts")
         .isLessThan(50);
 
     observer.send(c -> c.flushall()).join();

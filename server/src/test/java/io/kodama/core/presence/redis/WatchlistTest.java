@@ -34,7 +34,7 @@ class WatchlistTest {
     list.update(ONLINE);
     list.recordReturned(List.of(OFFLINE));
 
-    assertThat(list.update(ONLINE)).as("there and back again").isTrue();
+    assertThat(list.update(ONLINE)).as("changed and changed back").isTrue();
     assertThat(list.update(ONLINE)).isFalse();
   }
 

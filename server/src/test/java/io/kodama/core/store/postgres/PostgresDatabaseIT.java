@@ -50,7 +50,7 @@ class PostgresDatabaseIT {
       }
     }
 
-    assertThat(facts.stream().distinct()).as("all agree on what the first one said").hasSize(1);
+    assertThat(facts.stream().distinct()).as("all callers get the first value").hasSize(1);
   }
 
   @Test

@@ -77,7 +77,7 @@ class RemoteDeparturesIT {
     List<Message> changed = history();
 
     sweepAfter(Duration.ofSeconds(30));
-    assertThat(remote.all()).as("the old text is gone sooner").isEmpty();
+    assertThat(remote.all()).as("the old text is erased earlier").isEmpty();
 
     sweepAfter(Duration.ofSeconds(30));
     assertThat(remote.all()).isEqualTo(changed);
@@ -106,7 +106,7 @@ class RemoteDeparturesIT {
     assertThat(store.changes.listChangesAfter(room, 0, newest.seq(), 10).messages())
         .containsExactly(history().getLast());
     assertThat(failing.changeQueries())
-        .as("who holds the newest is not led past the others")
+        .as("a client with only the newest messages skips the other changes")
         .isEqualTo(queriesBefore);
   }
 

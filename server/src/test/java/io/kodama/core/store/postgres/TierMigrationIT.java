@@ -209,7 +209,7 @@ class TierMigrationIT {
             (now, then) -> {
               if (isLost.test(then.seq())) {
                 assertThat(now.isDeleted()).isTrue();
-                assertThat(now.revision().rev()).as("so that clients hear of it").isPositive();
+                assertThat(now.revision().rev()).as("so that clients are notified").isPositive();
               } else {
                 assertThat(now).isEqualTo(then);
               }

@@ -223,7 +223,7 @@ class RedisNodeNumberIT {
     TIME.runUntil(node::isReady);
     assertThat(node.current()).isNotSameAs(before);
     assertThat(node.current().number())
-        .as("its entry stood, so nobody else had the number")
+        .as("its entry remained, so no other process had the number")
         .isEqualTo(before.number());
     assertThat(before.isHeld()).isFalse();
   }
