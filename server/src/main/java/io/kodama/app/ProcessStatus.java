@@ -1,24 +1,17 @@
 package io.kodama.app;
 
-import java.net.UnknownHostException;
-
-import java.util.Locale;
-
-import io.kodama.platform.runtime.StartupException;
-
-import io.kodama.core.feature.CoreServices;
-
-import java.net.InetAddress;
-
-import io.kodama.platform.config.Config;
-
-import io.kodama.platform.operations.ProcessSample;
-
 import io.kodama.core.api.ServerStatus;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.operations.ProcessSample;
 import io.kodama.platform.operations.SystemSampler;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.Version;
 import io.kodama.platform.telemetry.Metrics;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Locale;
 
 /** Provides the status of this process to the API. */
 public record ProcessStatus(String processId, Metrics metrics, SystemSampler samples)

@@ -1,27 +1,21 @@
 package io.kodama.app;
 
-import io.kodama.core.feature.CoreServices;
-
 import io.kodama.core.auth.ApiKeyMonitor;
-
-import io.kodama.platform.runtime.RequestExecutor;
-
-import io.kodama.core.rest.Api;
-
-import io.kodama.core.feature.ApiContext;
-
-import io.kodama.core.rest.ApiSettings;
-
 import io.kodama.core.balance.ConnectionRebalancer;
 import io.kodama.core.balance.RebalanceSettings;
 import io.kodama.core.call.CallDirectory;
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
 import io.kodama.core.gateway.Gateway;
 import io.kodama.core.live.LiveSettings;
+import io.kodama.core.rest.Api;
+import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.worker.Worker;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.operations.SystemSampler;
+import io.kodama.platform.runtime.RequestExecutor;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;

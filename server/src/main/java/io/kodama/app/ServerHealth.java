@@ -1,15 +1,5 @@
 package io.kodama.app;
 
-import org.slf4j.Logger;
-
-import java.time.Duration;
-
-import java.util.concurrent.locks.LockSupport;
-
-import org.slf4j.LoggerFactory;
-
-import java.util.concurrent.TimeUnit;
-
 import io.kodama.core.feature.CoreServices;
 import io.kodama.feature.health.HealthCheck;
 import io.kodama.feature.health.HealthFeature;
@@ -27,10 +17,15 @@ import io.kodama.platform.jobs.JobStatus;
 import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Connects the health checks to the components of a running server. */
 record ServerHealth(CoreServices core, Features features, MaintenanceMonitor maintenance) {

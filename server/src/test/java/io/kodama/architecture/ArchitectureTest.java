@@ -1,11 +1,5 @@
 package io.kodama.architecture;
 
-import io.kodama.core.gateway.GatewayPorts;
-
-import io.kodama.core.feature.ApiContext;
-
-import io.kodama.core.feature.CoreServices;
-
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -24,8 +18,11 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.gateway.GatewayPorts;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Viewer;

@@ -2,23 +2,15 @@ package io.kodama.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-
 import java.io.IOException;
-
-import java.util.Map;
-
-import java.util.ArrayList;
-
-import java.util.List;
-
-import java.util.regex.Pattern;
-
-import org.junit.jupiter.api.Test;
-
+import java.nio.file.Files;
 import java.nio.file.Path;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The tables of messages lack those in Cassandra, so features use {@code StoredMessages}. */
 class MessageTablesTest {

@@ -1,16 +1,11 @@
 package io.kodama.feature.attachments;
 
-import io.kodama.platform.image.ThumbnailGenerator;
-
-import io.kodama.platform.blob.UploadPartStore;
-
-import io.kodama.core.store.postgres.ChatDatabase;
-
 import io.kodama.core.feature.CoreServices;
-
-import java.time.InstantSource;
-
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.blob.UploadPartStore;
+import io.kodama.platform.image.ThumbnailGenerator;
+import java.time.InstantSource;
 import java.util.Optional;
 
 /**

@@ -1,12 +1,10 @@
 package io.kodama.app.api;
 
-import io.kodama.TestFolders;
-
-import io.kodama.app.ProcessStatus;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.TestFolders;
 import io.kodama.app.Features;
+import io.kodama.app.ProcessStatus;
 import io.kodama.app.SettingsCatalog;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.AccessTokens;
@@ -472,15 +470,15 @@ public final class ApiFixture {
       implements Adapters {}
 
   private SearchService createSearchService() {
-      SearchStore store = new PostgresSearchStore(database);
-      var indexes =
-          new SearchIndexManager(
-              new LuceneIndexDirectory(TestFolders.untilExit("kodama-search")),
-              store,
-              metrics,
-              CLOCK);
-      indexes.start(jobs);
-      return new SearchService(store, indexes);
+    SearchStore store = new PostgresSearchStore(database);
+    var indexes =
+        new SearchIndexManager(
+            new LuceneIndexDirectory(TestFolders.untilExit("kodama-search")),
+            store,
+            metrics,
+            CLOCK);
+    indexes.start(jobs);
+    return new SearchService(store, indexes);
   }
 
   private static FolderBlobStore createBlobStore(Path folder) {

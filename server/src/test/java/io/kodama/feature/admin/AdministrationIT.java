@@ -1,7 +1,5 @@
 package io.kodama.feature.admin;
 
-import io.kodama.platform.runtime.Version;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,6 +16,7 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
+import io.kodama.platform.runtime.Version;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -78,7 +78,9 @@ class MentionsIT {
     assertThat(mentions(ann)).isEmpty();
     send(bob, room, "@all who are here");
     bob.put("/rooms/" + room + "/members/" + ann.id(), Map.of("role", "member"));
-    assertThat(mentions(ann)).as("no mentions from while the user was not a member").containsExactly("again " + name, "now " + name);
+    assertThat(mentions(ann))
+        .as("no mentions from while the user was not a member")
+        .containsExactly("again " + name, "now " + name);
     bob.delete("/rooms/" + room);
     assertThat(mentions(ann)).isEmpty();
   }

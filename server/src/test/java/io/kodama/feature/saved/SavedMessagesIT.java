@@ -47,7 +47,9 @@ class SavedMessagesIT {
         .containsExactly(one.toString(), other.toString(), one.toString());
     assertThat(saved.findValuesAsText("content")).containsExactly("m1", "m1", "better");
     assertThat(saved.findValuesAsText("mine")).containsExactly("false", "true");
-    assertThat(bob.get("/saved").fieldValues("messages", "seq")).as("visible only to ann").isEmpty();
+    assertThat(bob.get("/saved").fieldValues("messages", "seq"))
+        .as("visible only to ann")
+        .isEmpty();
 
     TestResponse page = ann.get("/saved?limit=2");
     TestResponse last = ann.get("/saved?limit=2&cursor=" + page.text("next_cursor"));

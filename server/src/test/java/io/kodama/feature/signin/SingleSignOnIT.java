@@ -395,7 +395,9 @@ class SingleSignOnIT {
         .isFalse();
     TestResponse confirmed = authenticate(withEmail(address, true));
     assertThat(person(signIn(confirmed.text("identity"))).userId()).isEqualTo(ann.userId());
-    assertThat(person(signIn(identity())).userId()).as("later sign-ins match by subject").isEqualTo(ann.userId());
+    assertThat(person(signIn(identity())).userId())
+        .as("later sign-ins match by subject")
+        .isEqualTo(ann.userId());
     Consumer<JWTClaimsSet.Builder> heir =
         claims -> {
           withEmail(address, true).accept(claims);

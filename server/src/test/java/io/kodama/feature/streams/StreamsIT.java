@@ -1,9 +1,5 @@
 package io.kodama.feature.streams;
 
-import io.kodama.platform.db.Sql;
-
-import io.kodama.core.store.MessagePosition;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,8 +10,10 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.memory.MemoryDelivery;
 import io.kodama.core.live.StreamBuffers.StreamKey;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.Sql;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Duration;

@@ -94,7 +94,9 @@ class ThreadsIT {
 
     TestResponse of = ann.get("/threads");
     assertThat(of.json().at("/threads/0/message/seq").longValue()).isEqualTo(1);
-    assertThat(of.json().at("/threads/0/unread").longValue()).as("the root message's author").isEqualTo(2);
+    assertThat(of.json().at("/threads/0/unread").longValue())
+        .as("the root message's author")
+        .isEqualTo(2);
     assertThat(bob.get("/threads").json().findValuesAsText("unread")).containsExactly("1", "1");
     assertThat(cem.get("/threads").json().findValuesAsText("unread")).containsExactly("0", "0");
     TestResponse first = cem.get("/threads?limit=1");
@@ -122,7 +124,9 @@ class ThreadsIT {
     assertThat(cem.get("/threads").json().findValuesAsText("unread")).containsExactly("1");
     assertThat(ann.get("/threads").json().get("threads")).isEmpty();
     sendReply(ann, 1);
-    assertThat(ann.get("/threads").json().get("threads")).as("replying follows the thread").hasSize(1);
+    assertThat(ann.get("/threads").json().get("threads"))
+        .as("replying follows the thread")
+        .hasSize(1);
     ann.delete(messagePath(room, 2) + "/follow");
     assertThat(ann.get("/threads").json().get("threads")).isEmpty();
 

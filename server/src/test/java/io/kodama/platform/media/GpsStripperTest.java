@@ -127,9 +127,7 @@ class GpsStripperTest {
         .doesNotContain(LATITUDE, "35,39.5N", "139,44.7E");
     assertThat(stripped).hasSameSizeAs(jpeg);
     assertThat(ImageIO.read(folder.resolve("file").toFile()).getWidth()).isEqualTo(8);
-    assertThat(stripGps(stripped, "image/jpeg"))
-        .as("no GPS data remains")
-        .isEqualTo(stripped);
+    assertThat(stripGps(stripped, "image/jpeg")).as("no GPS data remains").isEqualTo(stripped);
   }
 
   @Test

@@ -14,11 +14,11 @@ import io.kodama.verify.workload.DeviceSupervisor;
 import io.kodama.verify.workload.FileWorkload;
 import io.kodama.verify.workload.GuestWorkload;
 import io.kodama.verify.workload.HttpWorkload;
+import io.kodama.verify.workload.Intensity;
 import io.kodama.verify.workload.LiveEventWorkload;
 import io.kodama.verify.workload.MessageChangeWorkload;
 import io.kodama.verify.workload.MessageNumbers;
 import io.kodama.verify.workload.MessageWorkload;
-import io.kodama.verify.workload.Intensity;
 import io.kodama.verify.workload.Population;
 import io.kodama.verify.workload.RunContext;
 import io.kodama.verify.workload.ScheduledMessageWorkload;
@@ -71,7 +71,8 @@ final class RunHarness implements AutoCloseable {
   private final ExecutorService settling = Executors.newVirtualThreadPerTaskExecutor();
   private long began;
 
-  RunHarness(RunConfig plan, Intensity intensity, URI server, String apiKey, List<ServerEndpoint> entries)
+  RunHarness(
+      RunConfig plan, Intensity intensity, URI server, String apiKey, List<ServerEndpoint> entries)
       throws IOException {
     this.log = plan.out().resolve("log.jsonl");
     this.historyFile = plan.out().resolve("history.jsonl");

@@ -24,7 +24,9 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Runs all workloads at a light intensity against servers that the test manages, and checks them. */
+/**
+ * Runs all workloads at a light intensity against servers that the test manages, and checks them.
+ */
 public final class CheckedLoad implements AutoCloseable {
 
   private static final int MESSAGES_PER_SECOND = 10;

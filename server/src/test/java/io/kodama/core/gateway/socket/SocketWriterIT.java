@@ -88,7 +88,9 @@ class SocketWriterIT {
       readAll();
     }
 
-    assertThat(throughNetty.get()).as("both write paths were used").isBetween(1, buffers.size() - 20);
+    assertThat(throughNetty.get())
+        .as("both write paths were used")
+        .isBetween(1, buffers.size() - 20);
   }
 
   private void fill() {

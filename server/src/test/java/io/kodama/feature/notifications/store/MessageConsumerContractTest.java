@@ -97,9 +97,7 @@ public abstract class MessageConsumerContractTest {
 
     consumer().advance(Map.of(room, head(1, 0)));
 
-    assertThat(consumer().acquire(List.of(before), NOW, LATER))
-        .as("already processed")
-        .isEmpty();
+    assertThat(consumer().acquire(List.of(before), NOW, LATER)).as("already processed").isEmpty();
     assertThat(consumer().acquire(List.of(backlogOf(room)), NOW, LATER)).containsExactly(room);
   }
 }

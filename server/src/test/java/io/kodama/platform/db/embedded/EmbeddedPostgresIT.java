@@ -81,7 +81,9 @@ class EmbeddedPostgresIT {
 
     assertThat(there.warnIfUnsafeCopy()).isTrue();
     there.markAsOriginal();
-    assertThat(there.warnIfUnsafeCopy()).as("no warning once it is marked as the original").isFalse();
+    assertThat(there.warnIfUnsafeCopy())
+        .as("no warning once it is marked as the original")
+        .isFalse();
     Files.delete(copy.resolve("postgres/home"));
     assertThat(there.warnIfUnsafeCopy()).as("a directory of an earlier release").isFalse();
   }
