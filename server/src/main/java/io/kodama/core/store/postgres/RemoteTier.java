@@ -1,10 +1,10 @@
 package io.kodama.core.store.postgres;
 
-import io.kodama.core.store.AdaptiveBatchSize;
 import io.kodama.core.store.DeadlineRemoteStore;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.AdaptiveBatchSize;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,4 +1,4 @@
-package io.kodama.core.store;
+package io.kodama.platform.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

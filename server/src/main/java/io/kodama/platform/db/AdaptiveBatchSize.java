@@ -1,4 +1,4 @@
-package io.kodama.core.store;
+package io.kodama.platform.db;
 
 /**
  * Adapts the number of drafts that one transaction writes to the external store. Rooms may stay
