@@ -73,7 +73,7 @@ final class MarkerSearch {
                 operation ->
                     operation.path().startsWith(Api.BASE) && !operation.path().endsWith("/mcp"))
             .filter(filter)
-            .sorted(Comparator.comparing(operation -> rank(operation.name())))
+            .sorted(Comparator.comparingInt(operation -> rank(operation.name())))
             .toList();
     for (Operation operation : operations) {
       for (String path :
@@ -162,7 +162,7 @@ final class MarkerSearch {
     }
     assertThat(names)
         .contains("chat.update", "chat.stopStream", "conversations.open", "files.info");
-    return names.stream().sorted().sorted(Comparator.comparing(MarkerSearch::rank)).toList();
+    return names.stream().sorted().sorted(Comparator.comparingInt(MarkerSearch::rank)).toList();
   }
 
   MarkerSearch mcp(ApiUser user) throws IOException {
