@@ -4557,7 +4557,8 @@ paths:
       summary: Update sync cursors
       description: |
         Records the messages that a device has acknowledged. Cursors move only forward and never past the latest message. Rooms that the
-        caller is not a member of are ignored. Split updates larger than 256 KiB (about 8,000 rooms) into several requests.
+        caller is not a member of are ignored. The cursors of a device are deleted when none has moved for 365 days.
+        Split updates larger than 256 KiB (about 8,000 rooms) into several requests.
       requestBody:
         required: true
         content:
@@ -6065,7 +6066,8 @@ paths:
         returns the user with `former` set.
 
         The user's messages are kept by default. With `messages=delete`, each becomes a placeholder with `message_type` set to `deleted`
-        and `content` set to `—`. Deleting many thousands of messages takes a while. Repeat the request to continue.
+        and `content` set to `—`. The user's reactions are then removed too.
+        Deleting many thousands of messages takes a while. Repeat the request to continue.
 
         Deleting the last administrator returns 409 `last_admin`.
       security: [{access_token: []}, {api_key: []}]
@@ -7300,7 +7302,7 @@ paths:
       tags: [moderation]
       summary: List reported messages
       description: |
-        Returns the moderation queue of all rooms.
+        Returns the moderation queue of all rooms. A closed report is deleted after 365 days, unless a legal hold applies.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - {name: state, in: query, schema: {type: string, enum: [open, closed], default: open}}

@@ -18,6 +18,7 @@ import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.calls.CallsFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.signin.SignInFeature;
+import io.kodama.feature.users.ErasureFollowUp;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.HttpConfig;
@@ -148,6 +149,9 @@ public final class Server implements AutoCloseable {
       }
       if (hasRole(ServerRole.API)) {
         jobs.inBatches(DataExpiry.JOB, new DataExpiry(core.database(), features.all())::runBatch);
+        jobs.inBatches(
+            ErasureFollowUp.JOB,
+            new ErasureFollowUp(core.database(), features.all(), clock)::runBatch);
       }
       lifecycle.onStop("background jobs", jobs::close);
       lifecycle.onStop("the ingest log", ports::rejectDrafts);

@@ -35,7 +35,7 @@ import java.util.regex.Pattern;
  */
 public final class ExternalServices implements AutoCloseable {
 
-  static final String PUBLIC_URL = "https://chat.example.com";
+  public static final String PUBLIC_URL = "https://chat.example.com";
 
   /** The receiver responds to this path with 503. */
   public static final String FAILING = "/failing";
@@ -99,6 +99,10 @@ public final class ExternalServices implements AutoCloseable {
     failingPaths.add(path);
   }
 
+  public void addDirectoryUser(String name) throws LDAPException {
+    directory.addUser(name);
+  }
+
   FakeDirectory directory() {
     return directory;
   }
@@ -141,7 +145,7 @@ public final class ExternalServices implements AutoCloseable {
   }
 
   /** Signs in at the identity provider and returns the identity ticket that the server issues. */
-  String identity(PlainApiClient calls, String subject) {
+  public String identity(PlainApiClient calls, String subject) {
     return identity(calls, subject, Map.of());
   }
 
@@ -235,7 +239,7 @@ public final class ExternalServices implements AutoCloseable {
   }
 
   /** Stops the SMTP server, so that further email stays in the queue. */
-  void stopMail() {
+  public void stopMail() {
     mail.stop();
   }
 

@@ -75,6 +75,7 @@ public final class MessageChangeRules {
               MessageExtrasRules.vote(message, request.userId(), vote, response);
           case Change.Confirm confirm ->
               MessageExtrasRules.confirm(message, request.userId(), confirm, response.choices());
+          case Change.EraseVoter() -> MessageExtrasRules.eraseVoter(message, request.userId());
           case Change.ClosePoll() -> MessageExtrasRules.closePoll(message, request);
           case Change.SetLinks links -> MessageExtrasRules.setLinks(message, links);
           case Change.RemoveLinks() -> MessageExtrasRules.removeLinks(message, request.userId());

@@ -138,6 +138,12 @@ public interface MessageChangeStore {
     record ClosePoll() implements Change {}
 
     /**
+     * Removes a deleted user from the voters that a poll lists, and keeps the totals. The server
+     * requests it, so no rights are checked.
+     */
+    record EraseVoter() implements Change {}
+
+    /**
      * Sets the link previews, unless the content is no longer {@code forContent} or the author has
      * removed them. The server requests it, so no rights are checked.
      */

@@ -85,6 +85,13 @@ final class MessageExtrasRules {
     return change(message, message.extras().withConfirmations(new Confirmations(count, null)));
   }
 
+  static Verdict eraseVoter(Message message, UserId user) {
+    Poll poll = message.extras().poll();
+    return poll == null
+        ? new Verdict.Unchanged()
+        : change(message, message.extras().withPoll(poll.withVote(user, 0, 0)));
+  }
+
   static Verdict closePoll(Message message, ChangeRequest request) {
     Poll poll = message.extras().poll();
     if (poll == null) {

@@ -153,6 +153,7 @@ public record AdminUserRoutes(
     return switch (userService.delete(user, request.actor())) {
       case DeleteResult.Done(List<Departure> left, _) -> {
         left.forEach(one -> membershipPublisher.publishLeft(user, one.room(), one.outcome()));
+        userService.eraseVoter(user);
         if (deleteMessages) {
           userService.deleteMessages(user);
         }

@@ -131,6 +131,6 @@ public final class IntegrationsFeature implements Feature {
 
   @Override
   public List<Sql> expiryStatements() {
-    return List.of(BotStore.DELETE_REVOKED_TOKENS, OutgoingWebhookStore.DELETE_OLD_FAILURES);
+    return List.of(BotStore.DELETE_REVOKED_TOKENS);
   }
 }

@@ -40,4 +40,4 @@ untold:
   retention: none
   hold: none
   export: internal
-  expiry: job data-expiry. After 30 days.
+  expiry: limited. Each failure deletes the webhook's failures that are older than 30 days.

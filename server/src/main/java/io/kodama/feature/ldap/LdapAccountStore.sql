@@ -37,3 +37,4 @@ UPDATE ldap_users SET fallback_hash = :hash WHERE user_id = :user_id
 WITH deleted_link AS (DELETE FROM ldap_users WHERE user_id = :user_id)
 UPDATE ldap_sync SET last_sync = (last_sync::jsonb || '{"changes": [], "problems": []}')::text,
   last_dry_run = (last_dry_run::jsonb || '{"changes": [], "problems": []}')::text
+WHERE EXISTS (SELECT FROM users WHERE user_id = :user_id AND NOT former)

@@ -60,8 +60,14 @@ final class SearchIndexer implements AutoCloseable {
 
   private static final Duration COMMIT_INTERVAL = Duration.ofMinutes(1);
 
-  /** All rooms are rescanned periodically to repair any inconsistency. */
-  private static final Duration FULL_SCAN_INTERVAL = Duration.ofHours(1);
+  /**
+   * A scan of all rooms finds the deleted ones, and repairs any inconsistency. Its interval is a
+   * minute for this many rooms, up to an hour.
+   */
+  private static final int SCANNED_ROOMS_PER_MINUTE = 5_000;
+
+  /** A purge can rewrite the whole index, so its interval grows with the index, up to a day. */
+  private static final long PURGED_BYTES_PER_MINUTE = 2 << 20;
 
   private final SearchStore store;
   private final SearchIndex index;
@@ -72,7 +78,8 @@ final class SearchIndexer implements AutoCloseable {
   private final Map<RoomId, RoomHead> pendingRooms = new LinkedHashMap<>();
   private @Nullable String pollCursor;
   private long nextPollNanos = System.nanoTime();
-  private long nextFullScanNanos = nextPollNanos;
+  private Instant nextFullScan = Instant.MIN;
+  private Instant nextPurge = Instant.MIN;
   private Instant lastCommit;
   private @Nullable IndexBatchReader unfinishedPass;
   private long passSize;
@@ -113,6 +120,7 @@ final class SearchIndexer implements AutoCloseable {
     this.throttle = throttle;
     this.clock = clock;
     this.lastCommit = clock.instant();
+    this.dirty = index.hasDeletions();
   }
 
   /**
@@ -213,13 +221,14 @@ final class SearchIndexer implements AutoCloseable {
 
   private void pollHeads() throws IOException {
     long startNanos = System.nanoTime();
-    boolean isFullScan = startNanos - nextFullScanNanos >= 0;
+    boolean isFullScan = !clock.instant().isBefore(nextFullScan);
     ActiveRooms moved = store.findActiveRooms(isFullScan ? null : pollCursor);
     long ended = System.nanoTime();
     nextPollNanos =
         ended + Math.min(POLL_DELAY_FACTOR * (ended - startNanos), MAX_POLL_DELAY.toNanos());
     if (isFullScan) {
-      nextFullScanNanos = ended + FULL_SCAN_INTERVAL.toNanos();
+      nextFullScan =
+          inMinutes(1 + moved.rooms().size() / SCANNED_ROOMS_PER_MINUTE, Duration.ofHours(1));
       for (RoomId room : positions.rooms()) {
         if (!moved.rooms().containsKey(room)) {
           removeRoom(room);
@@ -328,9 +337,23 @@ final class SearchIndexer implements AutoCloseable {
   }
 
   synchronized void commit() throws IOException {
+    boolean awaitsPurge = index.writeFailure().isEmpty() && purgeIfDue();
     index.commit(positions);
     lastCommit = clock.instant();
-    dirty = false;
+    dirty = awaitsPurge;
+  }
+
+  /** Returns whether deleted words remain, which a later commit must remove. */
+  private boolean purgeIfDue() throws IOException {
+    if (index.hasDeletions() && !clock.instant().isBefore(nextPurge)) {
+      nextPurge = inMinutes(index.sizeInBytes() / PURGED_BYTES_PER_MINUTE, Duration.ofDays(1));
+      index.purgeDeletions();
+    }
+    return index.hasDeletions();
+  }
+
+  private Instant inMinutes(long minutes, Duration max) {
+    return clock.instant().plus(Duration.ofMinutes(Math.min(minutes, max.toMinutes())));
   }
 
   /** Stops after the current batch, and waits for it. */

@@ -62,4 +62,12 @@ public record UserAdminService(
   public void deleteMessages(UserId user) {
     store.deleteMessages(user, clock.instant().truncatedTo(ChronoUnit.MILLIS));
   }
+
+  /**
+   * Removes a deleted user from the voters of all polls. {@link ErasureFollowUp} completes an
+   * interrupted call.
+   */
+  public void eraseVoter(UserId user) {
+    store.eraseVoter(user, clock.instant());
+  }
 }

@@ -8,6 +8,7 @@ import io.kodama.core.store.Credential;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
+import io.kodama.core.store.postgres.ParticipationErasure;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.AccountDeactivation;
 import io.kodama.core.user.UserStore;
@@ -161,18 +162,28 @@ public record UserAdminStore(ChatDatabase database) {
   }
 
   /**
-   * Deletes all messages of a user in batches of a few hundred, and returns when none is left.
-   * Calling it again after an interruption resumes the work.
+   * Deletes all messages and reactions of a user in batches of a few hundred, and returns when none
+   * is left. Calling it again after an interruption resumes the work.
    */
   public void deleteMessages(UserId user, Instant now) {
-    List<RoomId> rooms =
-        database.autocommit(
-            "list rooms of user " + user,
-            connection -> new UserErasure(connection, user).listAllRooms());
-    for (RoomId room : rooms) {
+    for (RoomId room : listAllRooms(user)) {
       database.messages().deleteByAuthor(room, user, now);
+      new ParticipationErasure(database, room, user, now).deleteReactions();
     }
     database.write(ERASE_REPORTED_MESSAGES).set("user_id", user).update();
+  }
+
+  /** Removes a deleted user from the voters of all polls. */
+  void eraseVoter(UserId user, Instant now) {
+    for (RoomId room : listAllRooms(user)) {
+      new ParticipationErasure(database, room, user, now).eraseVoter();
+    }
+  }
+
+  List<RoomId> listAllRooms(UserId user) {
+    return database.autocommit(
+        "list rooms of user " + user,
+        connection -> new UserErasure(connection, user).listAllRooms());
   }
 
   private static AccountStatus readStatus(Connection connection, UserId user) throws SQLException {

@@ -1,5 +1,6 @@
 package io.kodama.feature.users;
 
+import io.kodama.core.feature.Feature;
 import io.kodama.core.room.MembershipChange;
 import io.kodama.feature.users.UserAdminStore.Departure;
 import io.kodama.model.RoomId;
@@ -46,13 +47,17 @@ final class UserErasure {
     return sql.on(connection).set("user_id", user).all(row -> new RoomId(row.getLong(1)));
   }
 
-  /** Anonymizes the user. Only the user ID on messages remains. */
+  /** Deletes the user's data, and leaves an anonymous account for the messages. Idempotent. */
   void anonymize(List<Sql> featureStatements) throws SQLException {
-    for (Sql sql : List.of(ANONYMIZE_USER, DELETE_PERSONAL_DATA)) {
-      sql.on(connection).set("user_id", user).update();
-    }
     for (Sql sql : featureStatements) {
       sql.on(connection).set("user_id", user).update();
     }
+    for (Sql sql : List.of(ANONYMIZE_USER, DELETE_PERSONAL_DATA)) {
+      sql.on(connection).set("user_id", user).update();
+    }
+  }
+
+  static List<Sql> statementsOf(List<Feature> features) {
+    return features.stream().flatMap(feature -> feature.userErasureStatements().stream()).toList();
   }
 }

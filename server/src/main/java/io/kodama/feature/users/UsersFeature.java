@@ -11,9 +11,7 @@ public record UsersFeature(CoreServices core) implements Feature {
   public UserAdminService administration(ApiContext api) {
     return new UserAdminService(
         new UserAdminStore(core.database()),
-        api.features().stream()
-            .flatMap(feature -> feature.userErasureStatements().stream())
-            .toList(),
+        UserErasure.statementsOf(api.features()),
         core.revocations(),
         core.clock());
   }

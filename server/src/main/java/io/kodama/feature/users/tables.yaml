@@ -5,4 +5,4 @@ user_erasures:
   retention: none
   hold: none
   export: internal
-  expiry: job database-cleanup
+  expiry: job user-erasure

@@ -32,7 +32,7 @@ final class Footprint {
           "scheduled_messages",
           "scheduled_messages WHERE body IS NULL AND send_at < now() - interval '60 days'",
           "untold",
-          "untold WHERE given_up_at < now() - interval '31 days'",
+          "untold WHERE given_up_at < (SELECT max(given_up_at) - interval '31 days' FROM untold)",
           "link_images",
           "link_images JOIN rooms USING (room_id) WHERE seq <= expired_seq");
 

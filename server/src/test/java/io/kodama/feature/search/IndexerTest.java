@@ -87,6 +87,28 @@ class IndexerTest {
         });
   }
 
+  /** Lucene would not merge a segment for so few deletions. */
+  @Test
+  void shouldPurgeDeletedWordsThatAnEarlierProcessCommitted() throws IOException {
+    for (int i = 0; i < 100; i++) {
+      store.append(ROOM, "apple");
+    }
+    store.append(OTHER, "secret");
+    withIndex(index -> assertThat(index.messageCount()).isEqualTo(101));
+    try (SearchIndex index = new LuceneIndexDirectory(folder).open(0)) {
+      index.deleteRoom(OTHER);
+      index.commit(index.checkpoints());
+    }
+
+    withIndex(index -> assertThat(index.hasDeletions()).isTrue());
+
+    withIndex(
+        index -> {
+          assertThat(index.hasDeletions()).isFalse();
+          assertThat(index.messageCount()).isEqualTo(100);
+        });
+  }
+
   @Test
   void shouldHandleStoreRestoredToEarlierState() throws IOException {
     store.append(ROOM, "plum one");

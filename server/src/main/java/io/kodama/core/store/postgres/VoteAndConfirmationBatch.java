@@ -50,7 +50,10 @@ final class VoteAndConfirmationBatch {
   /** Ascending by {@code rev}. */
   private final LinkedHashMap<Key, Update> updates = new LinkedHashMap<>();
 
+  private boolean erasesVoter;
+
   void add(ChangeRequest request) {
+    erasesVoter |= request.change() instanceof Change.EraseVoter;
     if (request.change() instanceof Change.Response response) {
       stored.put(Key.of(request, response), StoredResponse.NONE);
     }
@@ -107,7 +110,7 @@ final class VoteAndConfirmationBatch {
   /** Refills an option's list of three voters after one of them has withdrawn. */
   Message withRefilledVoters(Connection connection, Message message) throws SQLException {
     Poll poll = message.extras().poll();
-    if (poll == null || poll.anonymous() || updates.isEmpty()) {
+    if (poll == null || poll.anonymous() || (updates.isEmpty() && !erasesVoter)) {
       return message;
     }
     for (int i = 0; i < poll.options().size(); i++) {

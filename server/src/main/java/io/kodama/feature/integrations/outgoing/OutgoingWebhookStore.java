@@ -36,8 +36,6 @@ public record OutgoingWebhookStore(ChatDatabase database) {
 
   private static final int MAX_LISTED_FAILURES = 1_000;
 
-  public static final Sql DELETE_OLD_FAILURES = Sql.of("delete_old_failures");
-
   private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql INSERT_WEBHOOK = Sql.of("insert_webhook");
   private static final Sql LIST_WEBHOOKS = Sql.of("list_webhooks");
@@ -223,8 +221,12 @@ public record OutgoingWebhookStore(ChatDatabase database) {
     database.write(RECORD_FAILED_ATTEMPT).set("listener_id", id).set("error", error).update();
   }
 
-  /** Records a skipped event. */
-  public void addFailedDelivery(long id, FailedDelivery delivery) {
+  /**
+   * Records a skipped event.
+   *
+   * @param deleteBefore records older than this are deleted
+   */
+  public void addFailedDelivery(long id, FailedDelivery delivery, Instant deleteBefore) {
     database
         .write(UPSERT_FAILED_DELIVERY)
         .set("listener_id", id)
@@ -232,6 +234,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
         .set("rev", delivery.rev())
         .set("now", delivery.givenUpAt())
         .set("error", delivery.error())
+        .set("forgotten", deleteBefore)
         .update();
   }
 

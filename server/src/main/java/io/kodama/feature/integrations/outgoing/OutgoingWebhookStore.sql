@@ -64,6 +64,7 @@ SELECT changed_at FROM message_changes WHERE room_id = :room_id AND seq = :seq A
 
 -- name: upsert_failed_delivery
 -- Does nothing when the webhook was deleted during the call.
+WITH old AS (DELETE FROM untold WHERE listener_id = :listener_id AND given_up_at < :forgotten AND (seq, rev) <> (:seq, :rev))
 INSERT INTO untold (listener_id, seq, rev, given_up_at, error)
 SELECT listener_id, :seq, :rev, :now, :error FROM listeners WHERE listener_id = :listener_id
 ON CONFLICT (listener_id, seq, rev) DO UPDATE SET given_up_at = excluded.given_up_at, error = excluded.error, again = false
@@ -103,7 +104,3 @@ SELECT listener_id, e.seq, e.rev, :now, 'An internal error occurred.' FROM l, LA
   SELECT generate_series(:seq::bigint + 1, done_seq), 0
   UNION ALL SELECT seq, rev FROM message_changes c WHERE c.room_id = l.room_id AND seq <= :seq AND rev > :rev AND rev <= done_rev) e (seq, rev)
 ON CONFLICT DO NOTHING
-
--- name: delete_old_failures
-DELETE FROM untold WHERE ctid = ANY (ARRAY(
-  SELECT ctid FROM untold WHERE given_up_at < now() - interval '30 days' AND NOT again LIMIT 10000))

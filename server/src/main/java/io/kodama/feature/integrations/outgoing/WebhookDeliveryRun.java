@@ -35,6 +35,9 @@ final class WebhookDeliveryRun {
   private static final RetryPolicy RETRY_POLICY =
       new RetryPolicy(Duration.ofSeconds(5), 9, Duration.ofDays(1));
 
+  /** How long skipped events stay listed. */
+  private static final Duration FAILURE_RETENTION = Duration.ofDays(30);
+
   private final LeasedWebhook task;
   private final RoomId room;
   private final OutgoingWebhookDispatcher.Ports ports;
@@ -203,7 +206,7 @@ final class WebhookDeliveryRun {
     FailedDelivery failedDelivery =
         new FailedDelivery(event.message().seq(), event.rev(), now, failure, false);
     ports.metrics().increment(WebhookOutcome.SKIPPED);
-    webhooks.addFailedDelivery(task.id(), failedDelivery);
+    webhooks.addFailedDelivery(task.id(), failedDelivery, now.minus(FAILURE_RETENTION));
   }
 
   private void advance(RoomHead next) {

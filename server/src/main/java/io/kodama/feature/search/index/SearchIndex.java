@@ -99,6 +99,17 @@ public interface SearchIndex extends AutoCloseable {
   void commit(IndexCheckpoints checkpoints) throws IOException;
 
   /**
+   * Returns whether the index's files may still contain the words of deleted or edited messages.
+   */
+  boolean hasDeletions();
+
+  /**
+   * Rewrites the files that contain deleted words, in the background if the index is large. The
+   * first commit after that deletes the old files.
+   */
+  void purgeDeletions() throws IOException;
+
+  /**
    * Returns the cause after a write has failed, for example on a full disk. The index can then
    * still be searched, but must be reopened before the next write.
    */

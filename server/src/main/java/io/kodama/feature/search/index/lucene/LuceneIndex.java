@@ -27,6 +27,7 @@ import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.ReaderUtil;
 import org.apache.lucene.index.SnapshotDeletionPolicy;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.FieldDoc;
@@ -63,6 +64,10 @@ final class LuceneIndex implements SearchIndex {
   private static final double CACHED_SEGMENT_MB = 2;
 
   private static final double SEGMENT_CACHE_MB = 8;
+
+  /** Rewriting an index of this size does not noticeably delay new messages. */
+  private static final long MAX_AWAITED_PURGE_BYTES = 4 << 20;
+
   private static final String CHECKPOINTS_KEY = "places";
 
   /** The number of newest candidates that are ranked by relevance. */
@@ -106,6 +111,7 @@ final class LuceneIndex implements SearchIndex {
     config.setRAMBufferSizeMB(BUFFER_MB);
     config.setMaxFullFlushMergeWaitMillis(0);
     config.setCommitOnClose(false);
+    config.setMergePolicy(new TieredMergePolicy().setForceMergeDeletesPctAllowed(0));
     var commits = new SnapshotDeletionPolicy(new KeepOnlyLastCommitDeletionPolicy());
     config.setIndexDeletionPolicy(commits);
     config.setMergeScheduler(
@@ -265,9 +271,28 @@ final class LuceneIndex implements SearchIndex {
     try {
       writer.setLiveCommitData(Map.of(CHECKPOINTS_KEY, checkpoints.encode()).entrySet());
       writer.commit();
+      searchers.maybeRefreshBlocking(); // an open searcher keeps the replaced files
     } catch (IOException | RuntimeException e) {
       commitFailure = e;
       throw new IOException("Failed to commit the search index", e);
+    }
+  }
+
+  @Override
+  public boolean hasDeletions() {
+    return writer.hasDeletions();
+  }
+
+  @Override
+  public void purgeDeletions() throws IOException {
+    long size = sizeInBytes();
+    // A merge that fills the disk would stop the writer, and possibly the database.
+    if (folder.toFile().getUsableSpace() > 2 * size) {
+      try {
+        writer.forceMergeDeletes(size <= MAX_AWAITED_PURGE_BYTES);
+      } catch (IllegalStateException e) {
+        throw new IOException("Failed to purge the search index", e);
+      }
     }
   }
 

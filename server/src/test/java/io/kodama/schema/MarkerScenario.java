@@ -1,0 +1,336 @@
+package io.kodama.schema;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+
+import io.kodama.client.frame.ServerFrame;
+import io.kodama.client.raw.RawConnection;
+import io.kodama.feature.signin.passkey.FakeAuthenticator;
+import io.kodama.feature.signin.twofactor.AuthenticatorApp;
+import io.kodama.releases.ExternalServices;
+import io.kodama.releases.PlainApiClient;
+import io.kodama.releases.PlainApiClient.Response;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.imageio.ImageIO;
+
+/**
+ * Uses every feature with a marker word in every text. {@link ErasureIT} names each table that is
+ * missing here.
+ */
+record MarkerScenario(
+    ScenarioUser admin,
+    ScenarioUser user,
+    String room,
+    String marker,
+    ExternalServices services,
+    Catalog catalog) {
+
+  private static final String PROOF = "{'password':'" + ScenarioUser.PASSWORD + "'}";
+
+  /** Sends messages with every property to the empty room, and returns their paths. */
+  List<String> sendMessages() {
+    String first =
+        user.post(
+            room,
+            "'content':'@root %s draft','file_ids':['%s']",
+            marker,
+            user.uploadFile(room, marker));
+    user.call("PATCH " + first, "{'content':'@root %s'}", marker);
+    user.call("PUT " + first + "/reactions/" + marker);
+    user.call(
+        "PUT /saved/" + user.call("GET " + first).text("message_id"),
+        "{'remind_at':'%s'}",
+        tomorrow());
+    admin.call("PUT " + first + "/pin");
+    String poll = user.post(room, "'content':'Lunch?','poll':{'options':['%s','No']}", marker);
+    user.call("PUT " + poll + "/vote", "{'options':[0]}");
+    String link =
+        user.post(room, "'content':'%s?%s'", services.receiver(ExternalServices.PAGE), marker);
+    awaitRow("link_images WHERE room_id = " + room);
+    return List.of(
+        first,
+        poll,
+        link,
+        user.post(room, "'content':'%s','thread_seq':1,'quote_seq':1,'confirm':true", marker),
+        user.post(room, "'content':'FYI','forward':{'room_id':'%s','seq':1}", room));
+  }
+
+  void leaveUnsentContent() {
+    user.call(
+        "POST /scheduled",
+        "{'room_id':'%s','client_id':'%s','send_at':'%s','content':'%s','file_ids':['%s']}",
+        room,
+        UUID.randomUUID(),
+        tomorrow(),
+        marker,
+        user.uploadFile(room, marker));
+    user.uploadFile(room, marker);
+    user.startUpload(room, marker, 1);
+  }
+
+  void reportFirstMessage() {
+    admin.call("POST /rooms/" + room + "/messages/1/report", "{'reason':'Spam'}");
+  }
+
+  /** Uses all other features, and creates one more marked account of each kind. */
+  void useAccount() throws Exception {
+    editProfile();
+    addSignInMethods();
+    authorizeAssistant();
+    invite();
+    takePart();
+    call();
+    addIntegrations();
+    provisionAccounts();
+    queueNotifications();
+  }
+
+  private void editProfile() throws IOException {
+    admin.call(
+        "PATCH /admin/users/" + user.id(),
+        "{'display_name':'Dr. %1$s','email':'%1$s@example.com'}",
+        marker);
+    user.call("PATCH /users/me", "{'reading':'%1$s','status':{'text':'%1$s'}}", marker);
+    ByteArrayOutputStream png = new ByteArrayOutputStream();
+    ImageIO.write(new BufferedImage(64, 64, BufferedImage.TYPE_INT_RGB), "png", png);
+    user.upload("PUT /users/me/picture", png.toByteArray());
+    user.upload("PUT /emoji/square", png.toByteArray());
+    user.call(
+        "PUT /users/me/sidebar",
+        "{'rev':0,'favorites':[],'sections':[{'name':'%s','room_ids':['%s'],'collapsed':false}]}",
+        marker,
+        room);
+    user.call("PUT /sync", "{'device_id':'%s','cursors':{'%s':1}}", marker, room);
+    user.call("PUT /devices/" + marker + "/push", "{'kind':'log'}");
+    user.call("PUT /users/me/notifications", "{'level':'all'}");
+    user.call("PUT /rooms/" + room + "/notifications", "{'level':'all'}");
+    user.call("PATCH /users/me/notifications/email", "{'language':'ja'}");
+  }
+
+  private void addSignInMethods() {
+    user.api()
+        .call(
+            "POST",
+            "/auth/login",
+            null,
+            Map.of("username", marker, "password", "a mistyped password"));
+    user.call(
+        "POST /auth/identities",
+        "{'identity':'%s','password':'%s'}",
+        services.identity(user.api(), marker),
+        ScenarioUser.PASSWORD);
+    admin.call(
+        "POST /admin/users/" + user.id() + "/identities",
+        "{'provider_id':'company','subject':'other %s'}",
+        marker);
+    admin.call("POST /admin/tokens", "{'user_ids':['%s'],'expires_in':86400}", user.id());
+    Response options = user.call("POST /auth/passkeys/new", PROOF);
+    String credential =
+        new FakeAuthenticator()
+            .createCredential(options.text("options"), ExternalServices.PUBLIC_URL);
+    user.api()
+        .call(
+            "POST",
+            "/auth/passkeys",
+            user.token(),
+            Map.of("ticket", options.text("ticket"), "credential", credential))
+        .requireSuccess();
+    user.call("POST /auth/qr-code", PROOF);
+    Response setup = user.call("POST /auth/two-factor", PROOF);
+    user.call(
+        "PUT /auth/two-factor",
+        "{'ticket':'%s','code':'%s'}",
+        setup.text("ticket"),
+        new AuthenticatorApp(setup.text("secret")).code(Instant.now(), 0));
+  }
+
+  /** The challenge and the verifier are the example of RFC 7636. */
+  private void authorizeAssistant() {
+    user.call("POST /auth/assistants", "{'name':'%s'}", marker);
+    String redirect = services.receiver("/callback");
+    String client =
+        "redirect_uri=%s&client_id=%s"
+            .formatted(
+                redirect,
+                user.call(
+                        "POST /oauth/register",
+                        "{'client_name':'Assistant','redirect_uris':['%s'],'token_endpoint_auth_method':'none'}",
+                        redirect)
+                    .text("client_id"));
+    String page =
+        user.api()
+            .call(
+                "GET",
+                "/oauth/authorize?response_type=code&code_challenge_method=S256&code_challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM&"
+                    + client,
+                null,
+                null)
+            .headers()
+            .firstValue("Location")
+            .orElseThrow();
+    String code =
+        user.call(page.replaceFirst(".*/authorize/", "POST /auth/consents/"), "{'scope':'write'}")
+            .text("redirect_url")
+            .replaceFirst(".*[?&]code=([^&]+).*", "$1");
+    String form =
+        "grant_type=authorization_code&code_verifier=dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk&code="
+            + code
+            + "&"
+            + client;
+    user.api()
+        .send(
+            "POST",
+            "/oauth/token",
+            null,
+            form.getBytes(UTF_8),
+            Map.of("Content-Type", "application/x-www-form-urlencoded"))
+        .requireSuccess();
+  }
+
+  private void invite() {
+    services.stopMail();
+    admin.call("POST /invites/emails", "{'emails':['%s@scim.example.com']}", marker);
+    user.call("POST /invites/emails", "{'emails':['friend@example.com']}");
+    user.api().call("POST", "/auth/forgotten", null, Map.of("name", marker)).requireSuccess();
+    awaitRow("letters WHERE user_id = " + user.id());
+  }
+
+  private void takePart() {
+    String other =
+        admin.call("POST /rooms", "{'room_type':'channel','name':'Slow'}").text("room_id");
+    admin.call("PATCH /rooms/" + other, "{'slow_mode_s':60}");
+    user.call(
+        "POST /invites/"
+            + admin.call("POST /invites", "{'room_ids':['%s']}", other).text("code")
+            + "/accept");
+    user.post(other, "'content':'%s'", marker);
+    String poll = admin.post(other, "'content':'Picnic?','poll':{'options':['Yes','No']}");
+    user.call("PUT " + poll + "/vote", "{'options':[0]}");
+    user.call("PUT " + poll + "/reactions/" + marker);
+    user.call("PUT " + poll + "/reactions/no" + marker);
+    user.call("DELETE " + poll + "/reactions/no" + marker);
+    user.call("POST " + poll + "/report", "{'reason':'%s'}", marker);
+    user.call(
+        "PUT "
+            + admin.post(other, "'content':'Why?','poll':{'options':['A','B'],'anonymous':true}")
+            + "/vote",
+        "{'options':[1]}");
+    user.call("PUT " + admin.post(other, "'content':'Rules','confirm':true") + "/confirmation");
+    admin.call("PUT /rooms/" + other + "/bans/" + user.id(), "{}");
+    admin.call("PATCH /rooms/" + other, "{'name':'Renamed'}");
+    String group =
+        admin
+            .call("POST /admin/groups", "{'handle':'team','name':'Team','room_ids':['%s']}", room)
+            .text("group_id");
+    admin.call("PUT /admin/groups/" + group + "/members/" + user.id());
+    awaitRow("group_room_grants");
+    ScenarioUser stranger = ScenarioUser.register(user.api(), "stranger");
+    user.call("PUT /blocks/" + stranger.id());
+    stranger.call("PUT /blocks/" + user.id());
+  }
+
+  private void call() throws Exception {
+    try (RawConnection connection = RawConnection.open(user.api().server())) {
+      connection.sendText(
+          "{'type':'hello','token':'%s','device_id':'%s','features':['calls']}"
+              .formatted(user.token(), marker)
+              .replace('\'', '"'));
+      String session =
+          connection.await(ServerFrame.Welcome.class, Duration.ofMinutes(1)).sessionId();
+      String call = "POST /rooms/" + user.createRoom(admin) + "/call";
+      user.call(call, "{'session_id':'%s'}", session);
+      user.call(call + "/leave", "{'session_id':'%s'}", session);
+      awaitRow("message_changes WHERE extras -> 'call' IS NOT NULL");
+    }
+  }
+
+  private void addIntegrations() {
+    String own = user.createRoom(admin);
+    String path = "/rooms/" + own;
+    user.call("POST " + path + "/outgoing-webhooks", "{'url':'%s'}", services.receiver("/events"));
+    String webhook =
+        PlainApiClient.path(user.call("POST " + path + "/webhooks", "{'name':'CI'}").text("url"));
+    user.api()
+        .call("POST", webhook, null, Map.of("text", marker, "username", "hook " + marker))
+        .requireSuccess();
+    Response created =
+        admin.call(
+            "POST /admin/bots",
+            "{'username':'bot-%1$s','display_name':'%1$s','protocol':'slack','rights':['read','write','rooms'],'commands':[{'name':'%1$s'}]}",
+            marker);
+    ScenarioUser bot = new ScenarioUser(user.api(), created.text("user_id"), created.text("token"));
+    user.call("PUT " + path + "/members/" + bot.id(), "{'role':'member'}");
+    bot.post(own, "'content':'Deploy?','buttons':[{'id':'yes','label':'%s'}]", marker);
+    bot.call("POST /slack/api/views.open", "{}");
+    String channel =
+        bot.call("POST /slack/api/conversations.create", "{'name':'alerts'}")
+            .body()
+            .requiredAt("/channel/id")
+            .asText();
+    bot.call(
+        "POST /slack/api/chat.postMessage",
+        "{'channel':'%s','blocks':[{'type':'section','text':{'type':'mrkdwn','text':'%s'}}]}",
+        channel,
+        marker);
+  }
+
+  private void provisionAccounts() throws Exception {
+    admin.call(
+        "POST /admin/users", "{'users':[{'username':'crm-%1$s','external_id':'%1$s'}]}", marker);
+    new ScenarioUser(admin.api(), "", ErasureIT.API_KEY)
+        .call(
+            "POST /scim/v2/Users",
+            "{'schemas':['urn:ietf:params:scim:schemas:core:2.0:User'],'userName':'%1$s@scim.example.com','externalId':'%1$s','emails':[{'value':'%1$s@scim.example.com'}]}",
+            marker);
+    services.addDirectoryUser("ldap-" + marker);
+    admin.call("POST /admin/ldap/sync", "{'dry_run':false}");
+    awaitRow("ldap_sync WHERE last_sync::jsonb ->> 'state' = 'done'");
+    importAccount();
+  }
+
+  void importAccount() {
+    String file =
+        """
+        {"type":"version","version":1}
+        {"type":"team","team":{"name":"a","display_name":"Alder"}}
+        {"type":"user","user":{"username":"old-%1$s"}}
+        {"type":"user","user":{"username":"yuzu"}}
+        {"type":"direct_channel","direct_channel":{"members":["old-%1$s","yuzu"]}}
+        {"type":"direct_post","direct_post":{"channel_members":["old-%1$s","yuzu"],"user":"old-%1$s","message":"%1$s","create_at":1777600000000}}
+        """
+            .formatted(marker);
+    awaitRow(
+        "import_runs WHERE state = 'done' AND run_id = "
+            + admin
+                .upload("POST /admin/imports?name=team.jsonl", file.getBytes(UTF_8))
+                .text("import_id"));
+  }
+
+  /** Only jobs write these rows, at times that a test cannot choose. */
+  private void queueNotifications() {
+    catalog.execute(
+        """
+        INSERT INTO push_notices (user_id, room_id, device_id, newest_seq, since, due_at) VALUES (%1$s, %2$s, 'old %3$s', 1, now(), '%4$s');
+        INSERT INTO push_log VALUES (%1$s, %2$s, 'old %3$s', '[]', now());
+        INSERT INTO direct_pushes (user_id, device_id, created_at, due_at) VALUES (%1$s, '%3$s', now(), '%4$s');
+        INSERT INTO missed_messages (user_id, room_id, after_seq, to_seq, not_before, due_at) VALUES (%1$s, %2$s, 0, 1, now(), '%4$s');
+        INSERT INTO health_notifications (user_id, is_email, subject, body, is_disk_full, created_at, due_at)
+        VALUES (%1$s, true, '', '', false, now(), '%4$s')"""
+            .formatted(user.id(), room, marker, tomorrow()));
+  }
+
+  private void awaitRow(String from) {
+    await(from).until(() -> !catalog.rows("SELECT FROM " + from).isEmpty());
+  }
+
+  private static Instant tomorrow() {
+    return Instant.now().plus(Duration.ofDays(1));
+  }
+}
