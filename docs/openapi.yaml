@@ -1749,7 +1749,7 @@ paths:
       description: |
         Returns a ZIP archive that contains:
 
-        - `account.json`, `sign-ins.json` (which includes `email_notifications`) and, if the caller has an avatar, `picture.jpg`.
+        - `account.json`, `sign-ins.json` (with MCP tokens and notification settings), `activity.json` and, if the caller has an avatar, `picture.jpg`.
         - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json`, `responses.json` (confirmations, and votes that are
           not anonymous), `saved.json` and `scheduled.json`, each with one item per line.
         - `sidebar.json` and, if the caller has such data, `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
@@ -6844,9 +6844,12 @@ paths:
         Returns a ZIP archive with the following entries. The lists have one item per line. The audit log records `hold_exported`.
 
         - `hold.json`: the hold.
-        - `people.json`: the authors of the messages.
-        - `messages.json`: the messages as users currently see them.
-        - `earlier.json`: versions of messages before they were edited, deleted or expired. Each was current until `replaced_at`.
+        - `people.json`: every user that the archive names, and the members of a held room.
+        - `messages.json`: the records of the current messages. A record is a `Message` with `record_version` and, if it has any,
+          `responses` (each a `MessageResponse`), `slack_source` and `links_removed`. It never names an anonymous voter.
+        - `earlier.json`: the records of messages before they were changed, deleted or expired. Each was current until `replaced_at`.
+        - `earlier-responses.json`: withdrawn, changed and erased responses, each with `room_id`, `seq` and `ended_at`.
+        - `reactions.json` and `responses.json`: a held user's own current responses, as in `GET /users/me/archive`.
         - `deleted-files.json`: the deleted files.
         - `files/`: all files.
       security: [{access_token: []}, {api_key: []}]
@@ -10780,11 +10783,26 @@ components:
           description: |
             The text when it was reported. It survives edits and deletion. It becomes `—` when retention removes the message or the
             author's account is deleted with `messages=delete`.
+        message:
+          $ref: "#/components/schemas/Message"
+          description: The whole message when it was reported. Absent if `content` is erased, and in reports made with 0.3.0.
+        responses:
+          type: array
+          items: {$ref: "#/components/schemas/MessageResponse"}
+          description: The reactions, confirmations and named votes at that time. Absent if there were none.
         author_id: {$ref: "#/components/schemas/Id"}
         reporter_id: {$ref: "#/components/schemas/Id"}
         reason: {type: string}
         state: {$ref: "#/components/schemas/ReportState"}
         created_at: {$ref: "#/components/schemas/Timestamp"}
+    MessageResponse:
+      type: object
+      required: [user_id, type]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        type: {type: string, enum: [reaction, vote, confirmation]}
+        reaction: {type: string, description: Only for a reaction.}
+        options: {type: array, items: {type: integer}, description: "The options of a vote, numbered from 0."}
     ReportUpdate:
       type: object
       required: [state]

@@ -15,6 +15,7 @@ import { Button } from "../../../ui/Button";
 import { Empty, ErrorNotice } from "../../../ui/Notice";
 import { SegmentedControl } from "../../../ui/SegmentedControl";
 import { AccountBadge } from "../../users/UserBadges";
+import { ReportedParts } from "./ReportedParts";
 
 /** The moderation queue of reported messages. */
 export default function ReportQueue() {
@@ -122,6 +123,7 @@ function ReportItem({
         className="border-l-3 border-line-strong pl-3 text-body whitespace-pre-wrap wrap-anywhere"
       >
         {report.content}
+        {report.message && <ReportedParts message={report.message} />}
       </blockquote>
       <div>
         <p className="text-fine wrap-anywhere text-ink-faint">

@@ -154,8 +154,13 @@ record ContentScenario(ReleaseScenario scene) {
     String message =
         scene.post("hana", room, Map.of("content", "original wording", "file_ids", List.of(file)));
     scene.call("hana", "PATCH", message, Map.of("content", "later wording"));
+    scene.call("sakura", "PUT", message + "/reactions/ok", null);
+    scene.call("sakura", "DELETE", message + "/reactions/ok", null);
     scene.call("hana", "DELETE", message, null);
     scene.store("hold", hold);
+    String deleted = scene.room("sakura", "group", "Evidence", "hana");
+    scene.admin("POST", "/holds", Map.of("room_id", deleted, "reason", "Case 4"));
+    scene.call("sakura", "DELETE", "/rooms/" + deleted, null);
     Map<String, ?> released = Map.of("user_id", scene.id("ken"), "reason", "Case 2");
     scene.admin(
         "DELETE", "/holds/" + scene.admin("POST", "/holds", released).text("hold_id"), null);

@@ -20,7 +20,7 @@ class TableOwnershipTest {
   private static final String EXCEPTIONS =
       """
       app.backup: installation
-      core: file_copies files held_messages imported_messages installation job_attempts link_preview_jobs
+      core: file_copies files imported_messages installation job_attempts link_preview_jobs
       feature.compliance: removed_files rooms saved_messages
       feature.email: codes
       feature.groups: room_events room_members rooms

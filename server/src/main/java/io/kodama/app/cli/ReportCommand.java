@@ -92,7 +92,7 @@ final class ReportCommand implements Runnable {
               username(report.authorId(), users),
               username(report.reporterId(), users),
               report.reason(),
-              report.content())
+              String.join(" | ", report.texts()))
           .map(cell -> cell.replaceAll("\\p{Cc}", " "))
           .collect(Collectors.joining("\t"));
     }

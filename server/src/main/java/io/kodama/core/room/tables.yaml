@@ -10,7 +10,7 @@ rooms:
 room_members:
   erasure: kept. The user leaves all rooms except direct conversations.
   retention: none
-  hold: none
+  hold: preserved. In `held_members`.
   export: partial. No former members, read markers or notification levels.
   expiry: limited. One per room and user.
 

@@ -15,11 +15,13 @@ import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.Poll;
 import io.kodama.model.Revision;
 import io.kodama.model.Role;
+import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -118,30 +120,37 @@ final class AccountArchive {
                   message -> file.recordAttachments(visibleVersion(message, stay)));
             }
           });
-      file.addList(
-          "reactions.json",
-          () -> {
-            for (MembershipPeriod stay : stays) {
-              RoomId room = stay.room().roomId();
-              file.writeItems(
-                  from -> store.listReactions(stay.room(), user, from),
-                  one -> new Reaction(room, one.seq(), one.reaction()));
-            }
-          });
-      file.addList(
-          "responses.json",
-          () -> {
-            for (MembershipPeriod stay : stays) {
-              file.writeItems(
-                  from -> store.listResponses(stay.room(), user, from),
-                  one -> ResponseView.of(stay.room().roomId(), one));
-            }
-          });
+      addResponses(file, store, user, stays.stream().map(MembershipPeriod::room).toList());
+      file.add("activity.json", store.describeActivity(user).getBytes(StandardCharsets.UTF_8));
       FeatureData data = new FeatureData();
       features.forEach(feature -> feature.exportUserData(user, data));
       data.writeTo(file);
-      file.addFiles(List.of(), files);
+      file.finish(files);
     }
+  }
+
+  /** Adds a user's current reactions, confirmations and named votes. */
+  static void addResponses(
+      ZipArchiveWriter file, DataExportStore store, UserId user, List<Room> rooms)
+      throws IOException {
+    file.addList(
+        "reactions.json",
+        () -> {
+          for (Room room : rooms) {
+            file.writeItems(
+                from -> store.listReactions(room, user, from),
+                one -> new Reaction(room.roomId(), one.seq(), one.reaction()));
+          }
+        });
+    file.addList(
+        "responses.json",
+        () -> {
+          for (Room room : rooms) {
+            file.writeItems(
+                from -> store.listResponses(room, user, from),
+                one -> ResponseView.of(room.roomId(), one));
+          }
+        });
   }
 
   /**

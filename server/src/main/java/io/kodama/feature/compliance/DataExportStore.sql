@@ -14,28 +14,24 @@ WHERE m.user_id = :user_id ORDER BY m.room_id
 SELECT r.seq, r.kind, r.choices FROM message_responses r
 CROSS JOIN LATERAL (SELECT extras FROM message_changes WHERE room_id = r.room_id AND seq = r.seq LIMIT 1) c
 WHERE r.room_id = :room_id AND r.seq > :after AND r.seq <= :up_to AND r.user_id = :user_id AND r.choices <> 0
-  AND (r.kind <> '/vote' OR c.extras -> 'poll' ->> 'anonymous' = 'false')
+  AND is_named_response(r.kind, c.extras)
 ORDER BY r.seq, r.kind
 
--- name: list_room_authors
--- Current and former members, with the names that they had.
-SELECT m.user_id, coalesce(h.username, u.username), coalesce(h.display_name, u.display_name), coalesce(h.email, u.email)
-FROM room_members m JOIN users u ON u.user_id = m.user_id LEFT JOIN held_people h ON h.user_id = m.user_id
-WHERE m.room_id = :room_id AND m.user_id > :after ORDER BY m.user_id LIMIT :limit
-
--- name: find_held_user
-SELECT u.user_id, coalesce(h.username, u.username), coalesce(h.display_name, u.display_name), coalesce(h.email, u.email)
-FROM users u LEFT JOIN held_people h ON h.user_id = u.user_id WHERE u.user_id = :user_id
-
--- name: list_held_versions
--- The versions of held messages from before they were edited, deleted or expired.
-SELECT {budgeted} number, room_id, seq, message_id, user_id, message_type, content, accepted_at, replaced_at FROM held_messages
-WHERE number > :after AND (room_id = :room_id OR user_id = :user_id) ORDER BY number LIMIT :limit
-
--- name: list_held_files
--- The files of messages that were deleted under a hold.
-SELECT {file} FROM held_files f
-WHERE (f.room_id = :room_id OR f.user_id = :user_id) AND f.file_id > :after ORDER BY f.file_id LIMIT :limit
+-- name: describe_user_activity
+-- The content of activity.json. The URL of a webhook is a credential.
+SELECT json_build_object(
+  'room_settings', ARRAY(
+    SELECT json_build_object('room_id', room_id::text, 'read_seq', read_seq, 'level', notify, 'muted_until', muted_until)
+    FROM room_members WHERE user_id = :user_id ORDER BY room_id),
+  'followed_threads', ARRAY(
+    SELECT json_build_object('room_id', room_id::text, 'seq', thread_seq) FROM thread_followers WHERE user_id = :user_id AND follows),
+  'custom_emoji', ARRAY(SELECT name FROM emoji WHERE user_id = :user_id ORDER BY name),
+  'incoming_webhooks', ARRAY(
+    SELECT json_build_object('room_id', room_id::text, 'name', name, 'created_at', created_at) FROM webhooks WHERE made_by = :user_id),
+  'outgoing_webhooks', ARRAY(
+    SELECT json_build_object('room_id', room_id::text, 'created_at', created_at) FROM listeners WHERE made_by = :user_id),
+  'invitations', ARRAY(
+    SELECT json_build_object('created_at', created_at, 'expires_at', expires_at) FROM codes WHERE user_id = :user_id AND kind = 'invite'))
 
 -- name: erase_user
 DELETE FROM former_room_names WHERE user_id = :user_id

@@ -13,19 +13,14 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.store.RoomStore;
 import io.kodama.feature.attachments.AttachmentServices;
-import io.kodama.feature.compliance.DataExportStore.MembershipPeriod;
 import io.kodama.feature.compliance.LegalHoldStore.LegalHold;
-import io.kodama.model.Attachment;
-import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +31,8 @@ public final class LegalHoldRoutes implements Routes {
   private static final int MAX_REASON_LENGTH = 500;
 
   private final LegalHoldStore store;
-  private final DataExportStore archives;
-  private final RoomStore rooms;
+  private final CoreStores stores;
+
   private final Optional<AttachmentServices.Storage> files;
   private final AuditStore audit;
   private final InstantSource clock;
@@ -45,8 +40,7 @@ public final class LegalHoldRoutes implements Routes {
   public LegalHoldRoutes(
       CoreStores stores, Optional<AttachmentServices.Storage> files, InstantSource clock) {
     this.store = new LegalHoldStore(stores.database());
-    this.archives = new DataExportStore(stores.database());
-    this.rooms = stores.rooms();
+    this.stores = stores;
     this.files = files;
     this.audit = stores.audit();
     this.clock = clock;
@@ -137,48 +131,11 @@ public final class LegalHoldRoutes implements Routes {
         AccountArchiveRoutes.HEADERS);
   }
 
-  /**
-   * Writes the held data, including earlier versions and deleted content that users no longer see.
-   */
   private void write(LegalHold hold, OutputStream out) throws IOException {
-    try (ZipArchiveWriter file = new ZipArchiveWriter(out)) {
-      file.add("hold.json", HoldView.of(hold));
-      file.addList(
-          "people.json",
-          () -> file.writeItems(from -> archives.listAuthors(hold, from), writer -> writer));
-      file.addList(
-          "messages.json",
-          () -> {
-            for (Room room : heldRooms(hold)) {
-              file.writeItems(
-                  from -> archives.listMessages(room, hold.userId(), from),
-                  file::recordAttachments);
-            }
-          });
-      file.addList(
-          "earlier.json",
-          () -> file.writeItems(from -> archives.listVersions(hold, from), one -> one));
-      List<Attachment> deleted = new ArrayList<>();
-      file.addList(
-          "deleted-files.json",
-          () ->
-              file.writeItems(
-                  from -> archives.listFiles(hold, from), one -> collect(one, deleted)));
-      file.addFiles(deleted, files);
+    try (ZipArchiveWriter zip = new ZipArchiveWriter(out)) {
+      zip.add("hold.json", HoldView.of(hold));
+      new LegalHoldArchive(stores, hold, zip).write();
+      zip.finish(files);
     }
-  }
-
-  private static Attachment collect(Attachment file, List<Attachment> all) {
-    all.add(file);
-    return file;
-  }
-
-  private List<Room> heldRooms(LegalHold hold) {
-    UserId user = hold.userId();
-    RoomId room = hold.roomId();
-    if (user != null) {
-      return archives.listMemberships(user).stream().map(MembershipPeriod::room).toList();
-    }
-    return room == null ? List.of() : rooms.find(room).stream().toList();
   }
 }

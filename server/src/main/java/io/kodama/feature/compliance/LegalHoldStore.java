@@ -33,6 +33,7 @@ public record LegalHoldStore(ChatDatabase database) {
   private static final Sql LOCK_NEXT_RELEASED_HOLD = Sql.of("lock_next_released_hold");
   private static final Sql DELETE_HELD_MESSAGES = Sql.of("delete_held_messages");
   private static final Sql DELETE_HELD_FILES = Sql.of("delete_held_files");
+  private static final Sql DELETE_HELD_RESPONSES = Sql.of("delete_held_responses");
   private static final Sql DELETE_HOLD = Sql.of("delete_hold");
 
   /** Small enough that each transaction takes only tens of milliseconds. */
@@ -156,7 +157,8 @@ public record LegalHoldStore(ChatDatabase database) {
     }
     int messages = deleteBatch(DELETE_HELD_MESSAGES, next.get(), connection);
     int files = deleteBatch(DELETE_HELD_FILES, next.get(), connection);
-    if (Math.max(messages, files) < BATCH_SIZE) {
+    int responses = DELETE_HELD_RESPONSES.on(connection).set("limit", BATCH_SIZE).update();
+    if (messages + files + responses < BATCH_SIZE) {
       DELETE_HOLD.on(connection).set("hold_id", next.get().holdId()).update();
     }
     return true;

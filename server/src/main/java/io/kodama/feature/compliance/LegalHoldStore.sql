@@ -37,11 +37,15 @@ WITH gone AS (
   RETURNING file_id)
 INSERT INTO removed_files (file_id) SELECT file_id FROM gone ON CONFLICT DO NOTHING
 
+-- name: delete_held_responses
+-- Deletes a batch of responses that no hold retains.
+DELETE FROM held_responses WHERE number IN (
+  SELECT number FROM held_responses r WHERE NOT EXISTS (
+    SELECT FROM legal_holds h WHERE h.released_at IS NULL AND (h.room_id = r.room_id OR h.user_id IN (r.author_id, r.user_id)))
+  LIMIT :limit)
+
 -- name: delete_hold
--- Also deletes the user names that no held data needs any longer.
-WITH names_gone AS (
-  DELETE FROM held_people p WHERE NOT EXISTS (SELECT FROM held_messages m WHERE m.user_id = p.user_id)
-    AND NOT EXISTS (
-      SELECT FROM legal_holds h WHERE h.released_at IS NULL AND (h.user_id = p.user_id
-        OR EXISTS (SELECT FROM room_members m WHERE m.room_id = h.room_id AND m.user_id = p.user_id))))
+-- Also deletes the members and user names that no held data needs any longer.
+WITH members_gone AS (DELETE FROM held_members WHERE NOT is_held(room_id, NULL)),
+  names_gone AS (DELETE FROM held_people WHERE user_id NOT IN (SELECT DISTINCT held_users(ARRAY(SELECT user_id FROM held_people))))
 DELETE FROM legal_holds WHERE hold_id = :hold_id

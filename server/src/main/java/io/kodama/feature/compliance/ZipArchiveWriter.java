@@ -4,6 +4,7 @@ import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.Chunk;
 import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.model.Attachment;
+import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.platform.blob.Blob;
 import io.kodama.platform.media.FileName;
@@ -11,14 +12,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /**
  * Streams a ZIP archive of JSON files. Only one page of a list is in memory at a time. User text is
@@ -32,12 +31,12 @@ final class ZipArchiveWriter implements AutoCloseable {
   private static final byte[] SEPARATOR = ",\n".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] ARRAY_END = "\n]\n".getBytes(StandardCharsets.US_ASCII);
 
-  private final ZipOutputStream zip;
-  private final Set<Attachment> files = new LinkedHashSet<>();
+  private final AbortableZipStream zip;
+  private final Map<FileId, Attachment> files = new LinkedHashMap<>();
   private boolean first;
 
   ZipArchiveWriter(OutputStream out) {
-    zip = new ZipOutputStream(out, StandardCharsets.UTF_8);
+    zip = new AbortableZipStream(out);
   }
 
   /** Adds an entry that contains one JSON value. */
@@ -69,6 +68,11 @@ final class ZipArchiveWriter implements AutoCloseable {
     zip.closeEntry();
   }
 
+  <T> void addList(String name, LongFunction<Chunk<T>> read, Function<T, ?> view)
+      throws IOException {
+    addList(name, () -> writeItems(read, view));
+  }
+
   /** Writes all items of a paged list. */
   <T> void writeItems(LongFunction<Chunk<T>> read, Function<T, ?> view) throws IOException {
     Long next = DataExportStore.START;
@@ -89,24 +93,31 @@ final class ZipArchiveWriter implements AutoCloseable {
     zip.write(ApiJson.write(item));
   }
 
-  /** Records the attachments of a message for {@link #addFiles}. */
+  /** Records the attachments of a message for {@link #finish}. */
   Message recordAttachments(Message message) {
-    files.addAll(message.allFiles());
+    message.allFiles().forEach(this::recordAttachment);
     return message;
   }
 
+  Attachment recordAttachment(Attachment file) {
+    files.put(file.fileId(), file);
+    return file;
+  }
+
   /**
-   * Adds the recorded attachments and {@code more} unchanged, each named after its id and file
-   * name.
+   * Adds the recorded attachments, each named after its id and file name, and completes the
+   * archive.
    */
-  void addFiles(Collection<Attachment> additional, Optional<AttachmentServices.Storage> storage)
-      throws IOException {
-    files.addAll(additional);
-    if (storage.isEmpty()) {
-      return;
+  void finish(Optional<AttachmentServices.Storage> storage) throws IOException {
+    if (storage.isPresent()) {
+      addFiles(storage.get());
     }
-    for (Attachment file : files) {
-      Optional<Blob> source = storage.get().blobs().find(file.fileId());
+    zip.close();
+  }
+
+  private void addFiles(AttachmentServices.Storage storage) throws IOException {
+    for (Attachment file : files.values()) {
+      Optional<Blob> source = storage.blobs().find(file.fileId());
       if (source.isPresent()) {
         String name = FileName.forArchive(file.fileId() + " " + file.name());
         zip.putNextEntry(new ZipEntry("files/" + name));
@@ -118,8 +129,9 @@ final class ZipArchiveWriter implements AutoCloseable {
     }
   }
 
+  /** Writes no central directory, so that a failed download never looks complete. */
   @Override
-  public void close() throws IOException {
-    zip.close();
+  public void close() {
+    zip.release();
   }
 }

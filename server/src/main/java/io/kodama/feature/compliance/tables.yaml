@@ -41,3 +41,17 @@ former_room_names:
   hold: none
   export: internal
   expiry: job data-expiry. When the user has joined again.
+
+held_responses:
+  erasure: kept. Until the hold is released.
+  retention: kept. Until the hold is released.
+  hold: preserved
+  export: omitted
+  expiry: grows. Release the hold.
+
+held_members:
+  erasure: kept. Until the hold is released.
+  retention: none
+  hold: preserved
+  export: omitted
+  expiry: grows. Release the hold.

@@ -8,6 +8,7 @@ import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.compliance.ComplianceFeature;
 import io.kodama.feature.emoji.EmojiFeature;
+import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.importexport.imports.ImportStore;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.sidebar.SidebarFeature;
@@ -22,6 +23,7 @@ import java.util.List;
   AttachmentsFeature.class,
   ComplianceFeature.class,
   EmojiFeature.class,
+  GroupsFeature.class,
   IntegrationsFeature.class,
   SidebarFeature.class,
   UsersFeature.class

@@ -5,7 +5,7 @@ imported:
   retention: none
   hold: none
   export: internal
-  expiry: grows. One per imported user and room.
+  expiry: grows. One per imported user, room, group, block and ban.
 
 imported_messages:
   erasure: none

@@ -3,7 +3,9 @@ package io.kodama.feature.mcp;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.feature.UserDataExport;
 import io.kodama.core.rest.Routes;
+import io.kodama.model.UserId;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.OutboundSettings;
@@ -32,6 +34,17 @@ public record McpFeature(CoreServices core) implements Feature {
     Routes discovery = new OAuthDiscoveryRoutes(api.urls(), api.settings().basePath());
     api.api().mount(OAuthUrls.OAUTH, OAuthRoutes::format, oauth);
     api.api().mount(OAuthUrls.WELL_KNOWN, OAuthRoutes::format, discovery);
+  }
+
+  @Override
+  public void exportUserData(UserId user, UserDataExport export) {
+    export.addField(
+        "sign-ins.json",
+        "assistants",
+        new McpTokenStore(core.database())
+            .list(user).stream()
+                .map(token -> McpRoutes.McpClientView.of(token, null, null))
+                .toList());
   }
 
   private OAuthClients createClients() {

@@ -1,13 +1,19 @@
 package io.kodama.feature.moderation;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.records.MessageRecord;
+import io.kodama.core.records.MessageRecordReader;
+import io.kodama.core.records.Response;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Database;
 import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
@@ -20,8 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reported messages. Each report has a copy of the text, wherever the message is stored. */
-public record ReportStore(Database database) {
+/** Reported messages. Each report has a snapshot of its message, wherever the message is stored. */
+public record ReportStore(ChatDatabase database) {
 
   static final Sql DELETE_CLOSED = Sql.of("delete_closed");
   static final Sql ERASE_USER = Sql.of("erase_user");
@@ -39,6 +45,7 @@ public record ReportStore(Database database) {
    *
    * @param roomName null for a direct or deleted room
    * @param content the text when it was reported, or a dash once it is erased
+   * @param record null once it is erased, and in a report of 0.3.0
    */
   public record Report(
       String reportId,
@@ -50,7 +57,26 @@ public record ReportStore(Database database) {
       UserId reporterId,
       String reason,
       String state,
-      Instant createdAt) {
+      Instant createdAt,
+      @JsonIgnore @Nullable MessageRecord record) {
+
+    @JsonProperty("message")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    @Nullable Message message() {
+      return record == null ? null : record.message();
+    }
+
+    @JsonProperty("responses")
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    List<Response> responses() {
+      return record == null ? List.of() : record.responses();
+    }
+
+    /** Returns the content, followed by the other texts that the reporter saw. */
+    public List<String> texts() {
+      return record == null ? List.of(content) : record.visibleTexts();
+    }
+
     /** For an API key without the read right. */
     Report withoutText() {
       return new Report(
@@ -63,7 +89,8 @@ public record ReportStore(Database database) {
           reporterId,
           Message.DELETED_CONTENT,
           state,
-          createdAt);
+          createdAt,
+          null);
     }
   }
 
@@ -74,31 +101,30 @@ public record ReportStore(Database database) {
 
   record ExportedReport(RoomId roomId, long seq, String reason, Instant createdAt) {}
 
-  /** Returns false if the user has already reported the message, or its room was deleted. */
+  /** Returns false if the user has already reported the message, or it was deleted. */
   boolean add(long id, Message message, UserId reporter, String reason, Actor by, Instant now) {
-    return database.transact(
-        "report a message",
-        connection -> {
-          boolean added =
-              INSERT_REPORT
-                  .on(connection)
-                  .set("report_id", id)
-                  .set("room_id", message.roomId())
-                  .set("seq", message.seq())
-                  .set("message_id", message.messageId())
-                  .set("author_id", message.userId())
-                  .set("type", message.messageType())
-                  .set("content", message.content())
-                  .set("accepted_at", message.timestamp())
-                  .set("reporter_id", reporter)
-                  .set("reason", reason)
-                  .set("now", now)
-                  .updateAny();
-          if (added) {
-            new AuditLogWriter(connection, by, now).add(Action.MESSAGE_REPORTED, Long.toString(id));
-          }
-          return added;
-        });
+    return database
+        .messages()
+        .withLocal(
+            MessagePosition.of(message),
+            "report a message",
+            connection -> {
+              boolean added =
+                  INSERT_REPORT
+                      .on(connection)
+                      .set("report_id", id)
+                      .set("room_id", message.roomId())
+                      .set("seq", message.seq())
+                      .set("reporter_id", reporter)
+                      .set("reason", reason)
+                      .set("now", now)
+                      .updateAny();
+              if (added) {
+                new AuditLogWriter(connection, by, now)
+                    .add(Action.MESSAGE_REPORTED, Long.toString(id));
+              }
+              return added;
+            });
   }
 
   Optional<String> findId(Message message, UserId reporter) {
@@ -131,17 +157,20 @@ public record ReportStore(Database database) {
   }
 
   private static Report read(ResultSet row) throws SQLException {
+    MessageRecord record = MessageRecordReader.readSnapshot(row);
+    Message message = record.message();
     return new Report(
-        row.getString(1),
-        new RoomId(row.getLong(2)),
-        row.getString(3),
-        row.getLong(4),
-        row.getString(5),
-        new UserId(row.getLong(6)),
-        new UserId(row.getLong(7)),
-        row.getString(8),
-        row.getString(9),
-        SqlValues.instant(row, 10));
+        row.getString("report_id"),
+        message.roomId(),
+        row.getString("name"),
+        message.seq(),
+        message.content(),
+        message.userId(),
+        new UserId(row.getLong("reporter_id")),
+        row.getString("reason"),
+        row.getString("state"),
+        SqlValues.instant(row, row.findColumn("created_at")),
+        row.getBoolean("has_snapshot") ? record : null);
   }
 
   /** Closes or reopens a report. Returns whether its state changed. */

@@ -1,24 +1,27 @@
 -- name: insert_report
 -- The lock orders this statement with retention and with the deletion of the room, which update the room's reports.
-INSERT INTO reports (report_id, room_id, seq, message_id, author_id, message_type, content, accepted_at, reporter_id, reason, created_at)
-SELECT :report_id, room_id, :seq, :message_id, :author_id, :type, CASE WHEN :seq > expired_seq THEN :content END, :accepted_at,
-  :reporter_id, :reason, :now
-FROM rooms WHERE room_id = :room_id FOR SHARE
+-- The reporter has not seen the Slack source.
+INSERT INTO reports (report_id, room_id, seq, message_id, author_id, message_type, content, accepted_at, snapshot, reporter_id, reason, created_at)
+SELECT :report_id, room_id, seq, m.message_id, m.user_id, m.message_type, CASE WHEN seq > r.expired_seq THEN m.content END, m.accepted_at,
+  message_snapshot(m.client_id, c) #- ARRAY['details', 'extras', 'source'], :reporter_id, :reason, :now
+FROM rooms r JOIN messages m USING (room_id) LEFT JOIN message_changes c USING (room_id, seq)
+WHERE room_id = :room_id AND seq = :seq AND m.message_type <> 'deleted' FOR SHARE OF r
 ON CONFLICT (room_id, seq, reporter_id) DO NOTHING
 
 -- name: find_report_id
 SELECT report_id FROM reports WHERE room_id = :room_id AND seq = :seq AND reporter_id = :reporter_id
 
 -- name: find_report
-SELECT p.report_id, p.room_id, r.name, p.seq, coalesce(p.content, '—'), p.author_id, p.reporter_id, coalesce(p.reason, '—'), p.state,
-  p.created_at
-FROM reports p LEFT JOIN rooms r ON r.room_id = p.room_id WHERE p.report_id = :report_id
+SELECT s.room_id, s.seq, s.message_id, s.author_id, {snapshot}, s.snapshot IS NOT NULL AS has_snapshot, s.report_id, r.name, s.reporter_id,
+  coalesce(s.reason, '—') AS reason, s.state, s.created_at
+FROM reports s {snapshot_details} LEFT JOIN rooms r ON r.room_id = s.room_id
+WHERE s.report_id = :report_id
 
 -- name: list_reports
-SELECT {budgeted} p.report_id, p.room_id, r.name, p.seq, coalesce(p.content, '—'), p.author_id, p.reporter_id, coalesce(p.reason, '—'), p.state,
-  p.created_at
-FROM reports p LEFT JOIN rooms r ON r.room_id = p.room_id
-WHERE p.state = :state AND p.report_id < :before ORDER BY p.report_id DESC LIMIT :limit
+SELECT s.room_id, s.seq, s.message_id, s.author_id, {snapshot}, s.snapshot IS NOT NULL AS has_snapshot, s.report_id, r.name, s.reporter_id,
+  coalesce(s.reason, '—') AS reason, s.state, s.created_at
+FROM reports s {snapshot_details} LEFT JOIN rooms r ON r.room_id = s.room_id
+WHERE s.state = :state AND s.report_id < :before ORDER BY s.report_id DESC LIMIT :limit
 
 -- name: list_user_reports
 SELECT room_id, seq, coalesce(reason, '—'), created_at FROM reports WHERE reporter_id = :user_id ORDER BY report_id
@@ -34,7 +37,8 @@ UPDATE reports SET content = NULL WHERE room_deleted AND content IS NOT NULL
   AND accepted_at < :now::timestamptz - nullif(coalesce(retention_days, :days::integer), 0) * interval '24 hours'
 
 -- name: erase_user
-UPDATE reports SET reason = NULL WHERE reporter_id = :user_id
+UPDATE reports SET reason = CASE WHEN reporter_id <> :user_id THEN reason END, snapshot = snapshot_without_user(snapshot, :user_id)
+WHERE reporter_id = :user_id OR strpos(snapshot::text, :user_id::bigint::text) > 0
 
 -- name: delete_closed
 DELETE FROM reports WHERE report_id IN (

@@ -168,6 +168,11 @@ public record NotificationsFeature(CoreServices core) implements Feature {
         "sign-ins.json", "email_notifications", new EmailRecipients(core.database()).get(user));
     export.addField(
         "sign-ins.json",
+        "notifications",
+        NotificationSettingsRoutes.GlobalSettings.of(
+            new DeviceStore(core.database()).getPreferences(user)));
+    export.addField(
+        "sign-ins.json",
         "devices",
         new DeviceStore(core.database())
             .list(user).stream().map(DeviceRoutes.DeviceView::of).toList());

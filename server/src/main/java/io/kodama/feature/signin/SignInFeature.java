@@ -28,6 +28,7 @@ import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.feature.signin.password.PasswordResetStore;
 import io.kodama.feature.signin.session.CredentialRegistry;
 import io.kodama.feature.signin.twofactor.TwoFactorService;
+import io.kodama.feature.signin.twofactor.TwoFactorStore;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.AuthConfig;
@@ -219,6 +220,8 @@ public final class SignInFeature implements Feature {
         EXPORT_FILE,
         "passkeys",
         new PasskeyStore(core.database()).list(user).stream().map(PasskeyExport::of).toList());
+    export.addField(
+        EXPORT_FILE, "two_factor", new TwoFactorStore(core.database()).find(user).isPresent());
   }
 
   record IdentityExport(

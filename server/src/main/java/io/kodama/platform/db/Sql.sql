@@ -1,5 +1,14 @@
 -- Column lists and expressions that statements include as {name}. A fragment can include those below it.
 
+-- name: snapshot
+-- The columns of a held message or report "s" that MessageRecordReader reads. Rows of 0.3.0 and earlier have no snapshot.
+coalesce(s.snapshot ->> 'client_id', repeat('0', 32))::uuid, s.message_type, coalesce(s.content, '—'), s.accepted_at, {details},
+coalesce(s.snapshot -> 'responses', '[]')
+
+-- name: snapshot_details
+-- The join that those columns need.
+LEFT JOIN LATERAL jsonb_populate_record(NULL::message_changes, s.snapshot -> 'details') c ON true
+
 -- name: details
 -- The columns of a message_changes row "c", in the order that Rows reads them.
 {details_before_extras}, c.extras

@@ -42,7 +42,7 @@ public final class StringRowsJson {
   }
 
   /**
-   * Decodes values.
+   * Decodes values. A number is read as its text.
    *
    * @param value converts a row of strings to a value
    */
@@ -52,7 +52,7 @@ public final class StringRowsJson {
       List<T> values = new ArrayList<>();
       while (json.nextToken() == JsonToken.START_ARRAY) {
         List<String> row = new ArrayList<>(3);
-        while (json.nextToken() == JsonToken.VALUE_STRING) {
+        while (json.nextToken().isScalarValue()) {
           row.add(json.getText());
         }
         values.add(value.apply(row));

@@ -266,4 +266,17 @@ class DataExportIT {
                 DownloadedArchive.download(ben, "/users/me/archive").json("rooms.json"), "name"))
         .containsExactly("more secret");
   }
+
+  @Test
+  void shouldListTokensAndSettingsWithoutSecrets() {
+    String token = ann.post("/auth/assistants", Map.of("name", "My assistant")).text("token");
+    ann.put("/rooms/" + room + "/notifications", Map.of("level", "none"));
+
+    DownloadedArchive archive = DownloadedArchive.download(ann, "/users/me/archive");
+    assertThat(archive.json("sign-ins.json").toString())
+        .contains("My assistant", "two_factor", "quiet_hours")
+        .doesNotContain(token);
+    assertThat(archive.json("activity.json").at("/room_settings/0/level").asText())
+        .isEqualTo("none");
+  }
 }

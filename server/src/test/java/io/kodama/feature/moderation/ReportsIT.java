@@ -2,6 +2,8 @@ package io.kodama.feature.moderation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.core.store.Actor;
@@ -9,6 +11,7 @@ import io.kodama.core.store.Right;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -137,5 +140,28 @@ class ReportsIT extends ModerationScenario {
             200, api.client.call(key, "PATCH", "/admin/reports/" + id, Map.of("state", "closed")));
 
     assertThat(closed.body()).doesNotContain("buy now", "spam");
+  }
+
+  @Test
+  void shouldShowEverythingThatTheReporterSawUntilItIsErased() {
+    String forward = room + "/messages/2";
+    Map<String, Object> body = new HashMap<>(ApiFixture.newMessage("FYI"));
+    body.put("forward", Map.of("room_id", roomId.toString(), "seq", 1));
+    ben.post(room + "/messages", body);
+    expect(204, owner.put(forward + "/reactions/ok", ""));
+    id = expect(201, ann.post(forward + "/report", SPAM)).text("report_id");
+    ben.delete(forward);
+
+    JsonNode report = admin.patch("/admin/reports/" + id, Map.of("state", "open")).json();
+    assertThat(report.at("/message/forwarded/content").asText()).isEqualTo("buy now");
+    assertThat(report.at("/responses/0/user_id").asText()).isEqualTo(owner.id());
+    assertThat(stored().texts()).containsExactly("FYI", "buy now", "ok");
+
+    String row = "SELECT reports::text FROM reports WHERE report_id = " + id;
+    expect(204, admin.delete("/admin/users/" + owner.id() + "?messages=delete"));
+    assertThat(query(row).getFirst()).doesNotContain(owner.id());
+    assertThat(stored().texts()).containsExactly("FYI", "buy now", "ok");
+    expect(204, admin.delete("/admin/users/" + ben.id() + "?messages=delete"));
+    assertThat(query(row).getFirst()).doesNotContain("FYI", "buy now");
   }
 }

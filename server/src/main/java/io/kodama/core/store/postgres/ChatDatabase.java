@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.RemoteMessageStore;
+import io.kodama.model.RoomId;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Database.Work;
@@ -87,6 +88,15 @@ public class ChatDatabase extends Database {
   @Nullable RemoteTier remoteInTransaction() {
     RemoteTier currentRemote = remote;
     return currentRemote == null ? null : currentRemote.withDeadline();
+  }
+
+  /**
+   * Removes the messages of deleted rooms without waiting for the background cleanup.
+   *
+   * @param room the room to wait for; null for all
+   */
+  public void purgeDeletedRooms(@Nullable RoomId room) {
+    DatabaseSweeper.purgeDeletedRooms(this, room);
   }
 
   /** Starts the background cleanup. Call it after {@link #useRemoteStore}. */

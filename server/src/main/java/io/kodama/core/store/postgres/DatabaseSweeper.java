@@ -1,5 +1,6 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.model.RoomId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.Job;
@@ -8,8 +9,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes unreachable data in small batches, so that no lock is held for long: the messages of
@@ -21,6 +24,8 @@ import java.util.Optional;
 final class DatabaseSweeper {
 
   private static final Sql LOCK_NEXT_DELETED_ROOM = Sql.of("lock_next_deleted_room");
+  private static final Sql LIST_DELETED_ROOMS = Sql.of("list_deleted_rooms");
+  private static final Sql AWAIT_DELETED_ROOM = Sql.of("await_deleted_room");
   private static final Sql DELETE_MESSAGE_BATCH = Sql.of("delete_message_batch");
   private static final Sql FINISH_ROOM_DELETION = Sql.of("finish_room_deletion");
   private static final Sql DELETE_EXPIRED_SESSIONS = Sql.of("delete_expired_sessions");
@@ -86,6 +91,27 @@ final class DatabaseSweeper {
         || room
         || family
         || feature;
+  }
+
+  static void purgeDeletedRooms(ChatDatabase database, @Nullable RoomId only) {
+    RemoteTier remote = database.remote();
+    List<Long> rooms =
+        database
+            .query(LIST_DELETED_ROOMS)
+            .setOrNull("room_id", only == null ? null : only.value())
+            .all(row -> row.getLong(1));
+    for (long room : rooms) {
+      while (database.query(AWAIT_DELETED_ROOM).set("room_id", room).exists()) {
+        if (remote != null) {
+          new RemoteStoreCleanup(database, remote).sweepRoom();
+        } else if (database.needsRemoteStore()) {
+          throw new IllegalStateException(
+              "Purging room " + room + " needs the external message store");
+        } else {
+          database.transact("remove messages of a deleted room", DatabaseSweeper::sweepRoom);
+        }
+      }
+    }
   }
 
   /** Deletes a batch of a deleted room's data. Returns whether more work may remain. */

@@ -43,3 +43,10 @@ DELETE FROM refresh_families WHERE family_id IN (
 
 -- name: delete_spent_tickets
 DELETE FROM spent_tickets WHERE expires_at < :now
+
+-- name: list_deleted_rooms
+SELECT room_id FROM deleted_rooms WHERE room_id = coalesce(:room_id::bigint, room_id)
+
+-- name: await_deleted_room
+-- Waits for the batch that another server is deleting. Returns nothing once the room is purged.
+SELECT FROM deleted_rooms WHERE room_id = :room_id FOR UPDATE

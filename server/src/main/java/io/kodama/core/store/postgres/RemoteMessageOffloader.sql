@@ -51,7 +51,7 @@ FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT user_id, accepted_at FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
 WHERE c.room_id = d.room_id AND c.seq = d.seq AND c.sent_by IS NULL
   AND (c.thread_seq IS NOT NULL OR c.files IS NOT NULL OR c.extras -> 'streaming' IS NOT NULL
-  OR c.extras -> 'forwarded' IS NOT NULL)
+  OR has_sent_extras(c.extras))
 
 -- name: delete_details
 -- Retains the rows that threads, file lists, unread counts and streams need to find or count a message, and those whose

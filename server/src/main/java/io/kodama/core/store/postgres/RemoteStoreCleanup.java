@@ -5,16 +5,15 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RemoteChunkReader;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.postgres.columns.MessageColumnBinder;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
-import io.kodama.platform.db.Query;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Deletes obsolete data from the external store: copies of messages that have moved into the
@@ -29,7 +28,7 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
   private static final Sql CLAIM_ERASURES = Sql.of("claim_erasures");
   private static final Sql LOCK_NEXT_DELETED_ROOM = Sql.of("lock_next_deleted_room");
   private static final Sql FIND_LAST_SEQS = Sql.of("find_last_seqs");
-  private static final Sql PRESERVE_HELD_MESSAGES = Sql.of("preserve_held_messages");
+  private static final Sql FIND_HELD_MESSAGES = Sql.of("find_held_messages");
   private static final Sql DELETE_THREAD_FOLLOWERS = Sql.of("delete_thread_followers");
 
   /** Delete the database's remaining data about messages in the external store. */
@@ -153,7 +152,7 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
    */
   private record DeletedRoom(RoomId room, RoomHead end, long heldSeq, boolean hasHolds) {}
 
-  private boolean sweepRoom() {
+  boolean sweepRoom() {
     Optional<DeletedRoom> next =
         ReadBudget.fit(
             BATCH_SIZE,
@@ -187,7 +186,7 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
     }
     DeletedRoom deleted = next.get();
     if (deleted.hasHolds() && deleted.heldSeq() < deleted.end().seq()) {
-      preserveHeldMessages(connection, deleted, readSize);
+      loadHeldMessages(connection, deleted, readSize);
       return next;
     }
     return DatabaseSweeper.deleteMessageBatch(connection, deleted.room().value())
@@ -196,16 +195,28 @@ record RemoteStoreCleanup(ChatDatabase database, RemoteTier remote) {
         : Optional.of(new DeletedRoom(deleted.room(), deleted.end(), DONE, false));
   }
 
-  private void preserveHeldMessages(Connection connection, DeletedRoom deleted, int size)
+  /** Moves held messages into the database, whose triggers keep them when they are deleted. */
+  private void loadHeldMessages(Connection connection, DeletedRoom deleted, int size)
       throws SQLException {
     long upTo = Math.min(deleted.end().seq(), deleted.heldSeq() + size);
+    RemoteTier tier = remote.withDeadline();
     List<Message> messages =
-        new RemoteChunkReader(remote.withDeadline().store(), MessageFields.ALL)
+        new RemoteChunkReader(tier.store(), MessageFields.ALL)
             .readRange(deleted.room(), deleted.heldSeq() + 1, upTo);
-    Query statement =
-        PRESERVE_HELD_MESSAGES.on(connection).set("room_id", deleted.room()).set("held_seq", upTo);
-    MessageColumnBinder.bind(statement, messages);
-    statement.update();
+    Set<Long> held =
+        Set.copyOf(
+            FIND_HELD_MESSAGES
+                .on(connection)
+                .set("room_id", deleted.room())
+                .set("held_seq", upTo)
+                .setLongs("seqs", messages, Message::seq)
+                .setLongs("user_ids", messages, message -> message.userId().value())
+                .setLongs("revs", messages, message -> message.revision().rev())
+                .all(row -> row.getLong(1)));
+    tier.loader()
+        .insertRows(
+            connection,
+            messages.stream().filter(one -> held.contains(one.seq()) && !one.isDeleted()).toList());
   }
 
   /** Deletes a batch of the room's remaining rows. Returns whether more may remain. */

@@ -24,21 +24,6 @@ RETURNING room_id, seq, number
 SELECT room_id, coalesce(last_seq, 0), coalesce(last_rev, 0), held_seq, EXISTS (SELECT FROM legal_holds WHERE released_at IS NULL)
 FROM deleted_rooms ORDER BY deleted_at LIMIT 1 FOR UPDATE SKIP LOCKED
 
--- name: preserve_held_messages
--- Preserves the held messages of a deleted room, as the trigger does for local messages.
-WITH looked_at AS (UPDATE deleted_rooms SET held_seq = :held_seq WHERE room_id = :room_id)
-INSERT INTO held_messages (room_id, seq, message_id, user_id, message_type, content, accepted_at)
-SELECT room_id, seq, message_id, user_id, message_type, held.text, accepted_at
-FROM unnest(:room_ids::bigint[], :seqs::bigint[], :message_ids::bigint[], :user_ids::bigint[], :client_ids::uuid[],
-            :types::text[], :contents::text[], :accepted::timestamptz[])
-  AS d (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
-CROSS JOIN LATERAL (
-  SELECT d.content
-  UNION ALL
-  SELECT extras_text(c.extras, d.content) FROM message_changes c WHERE c.room_id = d.room_id AND c.seq = d.seq) AS held (text)
-WHERE message_type <> 'deleted' AND held.text IS NOT NULL AND is_held(room_id, user_id)
-  AND NOT EXISTS (SELECT FROM messages m WHERE m.room_id = d.room_id AND m.seq = d.seq)
-
 -- name: delete_imported_messages
 -- The remaining data about a deleted room's messages. For local messages, triggers delete it.
 DELETE FROM imported_messages WHERE room_id = :room_id AND client_id IN (
@@ -52,3 +37,10 @@ DELETE FROM message_changes WHERE room_id = :room_id AND seq IN (SELECT seq FROM
 
 -- name: delete_mentions
 DELETE FROM mentions WHERE room_id = :room_id AND seq IN (SELECT seq FROM mentions WHERE room_id = :room_id LIMIT :limit)
+
+-- name: find_held_messages
+-- Those of a deleted room's messages that are not in the database and that a hold may cover: a changed message can have a held
+-- user's response.
+WITH scanned AS (UPDATE deleted_rooms SET held_seq = :held_seq WHERE room_id = :room_id)
+SELECT seq FROM unnest(:seqs::bigint[], :user_ids::bigint[], :revs::bigint[]) AS d (seq, user_id, rev)
+WHERE (rev > 0 OR is_held(:room_id, user_id)) AND NOT EXISTS (SELECT FROM messages m WHERE m.room_id = :room_id AND m.seq = d.seq)

@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.exports;
 
+import io.kodama.feature.compliance.AbortableZipStream;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.feature.emoji.CustomEmojiStore.Image;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ final class ExportArchive implements AutoCloseable {
     Optional<InputStream> open() throws IOException;
   }
 
-  private final Zip zip;
+  private final AbortableZipStream zip;
   private final @Nullable BlobStore blobStore;
   private final CustomEmojiStore emoji;
   private final String folder;
@@ -51,7 +51,7 @@ final class ExportArchive implements AutoCloseable {
       CustomEmojiStore emoji,
       String folder,
       ExportOmissions omissions) {
-    this.zip = new Zip(new BufferedOutputStream(out));
+    this.zip = new AbortableZipStream(new BufferedOutputStream(out));
     this.blobStore = blobStore;
     this.emoji = emoji;
     this.folder = folder;
@@ -134,16 +134,5 @@ final class ExportArchive implements AutoCloseable {
   @Override
   public void close() {
     zip.release();
-  }
-
-  private static final class Zip extends ZipOutputStream {
-
-    Zip(OutputStream out) {
-      super(out, StandardCharsets.UTF_8);
-    }
-
-    void release() {
-      def.end();
-    }
   }
 }

@@ -33,6 +33,15 @@ final class ExportOmissions {
   private final Map<Reason, Long> counts = new EnumMap<>(Reason.class);
   private final Map<Reason, Set<String>> names = new EnumMap<>(Reason.class);
 
+  private final List<String> general;
+
+  /**
+   * @param general the lines that do not depend on the data
+   */
+  ExportOmissions(List<String> general) {
+    this.general = general;
+  }
+
   void add(Reason reason, String name) {
     counts.merge(reason, 1L, Long::sum);
     Set<String> named = names.computeIfAbsent(reason, _ -> new LinkedHashSet<>());
@@ -49,6 +58,7 @@ final class ExportOmissions {
           lines.add("%s: %,d".formatted(reason.text, count));
           names.getOrDefault(reason, Set.of()).forEach(name -> lines.add("  " + name));
         });
+    lines.addAll(general);
     return lines;
   }
 }

@@ -1,13 +1,12 @@
 package io.kodama.feature.importexport.exports;
 
+import io.kodama.core.records.MessageRecord;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.model.Message;
 import io.kodama.model.Room;
-import io.kodama.model.UserId;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 
 /** Writes one export format. Not thread-safe. */
 interface ExportWriter extends AutoCloseable {
@@ -34,14 +33,13 @@ interface ExportWriter extends AutoCloseable {
   default void close() throws IOException {}
 
   /**
-   * A message with its related data.
+   * A message with its replies.
    *
-   * @param reactions the users of each reaction
    * @param replies the thread's replies in a nested format; read lazily from the store
    */
-  record ExportedMessage(
-      Message message,
-      Map<String, List<UserId>> reactions,
-      ExportedResponses responses,
-      Iterable<ExportedMessage> replies) {}
+  record ExportedMessage(MessageRecord record, Iterable<ExportedMessage> replies) {
+    Message message() {
+      return record.message();
+    }
+  }
 }

@@ -1,5 +1,7 @@
 package io.kodama.feature.importexport.exports;
 
+import io.kodama.core.records.MessageRecord;
+import io.kodama.core.records.MessageRecordReader;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageFields;
@@ -20,7 +22,6 @@ import io.kodama.feature.importexport.personal.PersonalStateStore;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.model.Message;
-import io.kodama.model.Reaction;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -33,9 +34,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
@@ -153,7 +152,7 @@ public final class Exporter {
     String folder =
         outputFormat == OutputFormat.HTML ? "files/" : MattermostExportWriter.DATA_DIRECTORY;
     ExportedUsers exportedUsers = new ExportedUsers(ports, selection.viewer());
-    ExportOmissions omissions = new ExportOmissions();
+    ExportOmissions omissions = new ExportOmissions(OmittedData.describe(outputFormat, scope));
     try (ExportArchive archive =
             new ExportArchive(out, ports.blobStore(), ports.emoji(), folder, omissions);
         ExportWriter writer =
@@ -230,10 +229,9 @@ public final class Exporter {
     if (current.messages() % PROGRESS_INTERVAL == 0) {
       progress.accept(current);
     }
+    MessageRecord record = new MessageRecordReader(ports.changes()).read(message);
     return new ExportWriter.ExportedMessage(
-        message,
-        reactions(message),
-        responses(message),
+        visibleMembers == null ? record : record.visibleToMember(visibleMembers),
         withReplies ? replies(message) : List.of());
   }
 
@@ -248,34 +246,6 @@ public final class Exporter {
             .filter(reply -> reply.seq() != message.seq() && !reply.isDeleted())
             .map(reply -> toExported(reply, false))
             .iterator();
-  }
-
-  private ExportedResponses responses(Message message) {
-    ExportedResponses all =
-        ExportedResponses.of(
-            ports.changes().listPublicResponses(message.roomId(), List.of(message)));
-    return visibleMembers == null
-        ? all
-        : all.visibleToMember(message.extras().poll(), visibleMembers);
-  }
-
-  private Map<String, List<UserId>> reactions(Message message) {
-    Map<String, List<UserId>> reactions = new LinkedHashMap<>();
-    for (Reaction reaction : message.revision().reactions()) {
-      List<UserId> users = new ArrayList<>();
-      String cursor = null;
-      do {
-        Slice<UserId> page =
-            ports
-                .changes()
-                .listReactors(
-                    message.roomId(), message.seq(), reaction.reaction(), cursor, PAGE_SIZE);
-        users.addAll(page.items());
-        cursor = page.nextCursor();
-      } while (cursor != null);
-      reactions.put(reaction.reaction(), users.reversed());
-    }
-    return reactions;
   }
 
   /** Returns messages in order, read one page at a time. */

@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.exports;
 
+import io.kodama.core.records.MessageRecord;
 import io.kodama.feature.importexport.exports.ExportWriter.ExportedMessage;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Forwarded;
@@ -35,15 +36,12 @@ record ExtrasBlock(String title, String body, List<String> items) {
       blocks.add(new ExtrasBlock(title, forwarded.content(), List.of()));
     }
     if (extras.poll() != null) {
-      blocks.add(poll(extras.poll(), exported.responses(), users));
+      blocks.add(poll(extras.poll(), exported.record(), users));
     }
     if (extras.confirmations() != null) {
       String total =
           total(
-              "Confirmed",
-              extras.confirmations().count(),
-              exported.responses().confirmedBy(),
-              users);
+              "Confirmed", extras.confirmations().count(), exported.record().confirmedBy(), users);
       blocks.add(new ExtrasBlock("Confirmation requested", "", List.of(total)));
     }
     if (extras.call() != null) {
@@ -62,11 +60,11 @@ record ExtrasBlock(String title, String body, List<String> items) {
     return blocks;
   }
 
-  private static ExtrasBlock poll(Poll poll, ExportedResponses responses, ExportedUsers users) {
+  private static ExtrasBlock poll(Poll poll, MessageRecord record, ExportedUsers users) {
     List<String> totals = new ArrayList<>();
     for (int i = 0; i < poll.options().size(); i++) {
       Poll.Option option = poll.options().get(i);
-      totals.add(total(option.text(), option.count(), responses.voters(i), users));
+      totals.add(total(option.text(), option.count(), record.voters(i), users));
     }
     String title =
         (poll.anonymous() ? "Anonymous poll" : "Poll")

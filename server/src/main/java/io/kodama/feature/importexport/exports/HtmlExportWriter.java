@@ -122,7 +122,8 @@ final class HtmlExportWriter implements ExportWriter {
       page.append(attachmentHtml(file));
     }
     exported
-        .reactions()
+        .record()
+        .reactors()
         .forEach(
             (reaction, users) ->
                 page.append("<span title=\"")

@@ -2,6 +2,8 @@ package io.kodama.feature.importexport.exports;
 
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
+import io.kodama.feature.importexport.access.AccessRule;
+import io.kodama.feature.importexport.access.AccessRuleStore;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.model.Button;
 import io.kodama.model.EventPublishers;
@@ -140,10 +142,11 @@ final class KodamaExportWriter implements ExportWriter {
     line.put("pinned_at", epochMillis(message.revision().pinnedAt()));
     line.put("mentions", message.mentions().stream().map(this::mention).toList());
     line.put("buttons", message.buttons().stream().map(KodamaExportWriter::button).toList());
-    exported.reactions().values().forEach(exportedUsers::load);
+    exported.record().reactors().values().forEach(exportedUsers::load);
     List<Map<String, Object>> reactions = new ArrayList<>();
     exported
-        .reactions()
+        .record()
+        .reactors()
         .forEach(
             (reaction, users) ->
                 reactions.add(
@@ -154,6 +157,10 @@ final class KodamaExportWriter implements ExportWriter {
                         users.stream().map(Object::toString).toList())));
     line.put("reactions", reactions);
     new KodamaExtrasWriter(archive, exportedUsers).addTo(line, exported);
+    String source = message.extras().source();
+    if (source != null && scope == Scope.SERVER) {
+      line.put("slack_source", source);
+    }
     lines.write("message", line);
   }
 
@@ -196,7 +203,18 @@ final class KodamaExportWriter implements ExportWriter {
       for (ExportStore.Account account : exportedUsers.all()) {
         personal.write(account.userId());
       }
+      AccessRuleStore rules = new AccessRuleStore(ports.exports().database());
+      writeAll("group", rules.listGroups());
+      writeAll("group_room", rules.listGroupRooms());
+      writeAll("block", rules.listBlocks());
+      writeAll("ban", rules.listBans());
     }
     lines.flush();
+  }
+
+  private void writeAll(String type, List<? extends AccessRule> rules) throws IOException {
+    for (AccessRule rule : rules) {
+      lines.write(type, rule);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.exports;
 
+import io.kodama.core.records.MessageRecord;
 import io.kodama.feature.importexport.exports.ExportWriter.ExportedMessage;
 import io.kodama.model.Attachment;
 import io.kodama.model.MessageExtras;
@@ -23,10 +24,10 @@ record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
     line.put("files", files(exported.message().files()));
     MessageExtras extras = exported.message().extras();
     if (extras.poll() != null) {
-      line.put("poll", poll(extras.poll(), exported.responses()));
+      line.put("poll", poll(extras.poll(), exported.record()));
     }
     if (extras.confirmations() != null) {
-      List<String> confirmedBy = exported.responses().confirmedBy().stream().map(this::id).toList();
+      List<String> confirmedBy = exported.record().confirmedBy().stream().map(this::id).toList();
       line.put(
           "confirmations", Map.of("count", extras.confirmations().count(), "users", confirmedBy));
     }
@@ -42,6 +43,9 @@ record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
       line.put(
           "call",
           Map.of("duration_s", call.durationSeconds(), "users", joined, "missed", call.missed()));
+    }
+    if (extras.streaming() || extras.interrupted()) {
+      line.put("interrupted", true); // no bot will finish the copy
     }
     if (extras.linksRemoved()) {
       line.put("links_removed", true);
@@ -61,7 +65,7 @@ record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
     return files;
   }
 
-  private Map<String, Object> poll(Poll poll, ExportedResponses responses) {
+  private Map<String, Object> poll(Poll poll, MessageRecord record) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put(
         "options",
@@ -73,8 +77,8 @@ record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
     fields.put("closed", poll.closed());
     fields.put(
         "votes",
-        responses.votes().stream()
-            .map(vote -> Map.of("user", id(vote.user()), "options", vote.options()))
+        record.votes().stream()
+            .map(vote -> Map.of("user", id(vote.userId()), "options", vote.options()))
             .toList());
     return fields;
   }

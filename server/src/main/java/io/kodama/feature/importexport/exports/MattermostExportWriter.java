@@ -212,7 +212,7 @@ final class MattermostExportWriter implements ExportWriter {
   private List<Map<String, Object>> reactions(ExportedMessage exported) {
     long time = exported.message().timestamp().toEpochMilli();
     List<Map<String, Object>> reactions = new ArrayList<>();
-    for (Map.Entry<String, List<UserId>> reaction : exported.reactions().entrySet()) {
+    for (Map.Entry<String, List<UserId>> reaction : exported.record().reactors().entrySet()) {
       String name = MattermostNameRules.reaction(reaction.getKey()).orElse(null);
       for (UserId user : reaction.getValue()) {
         if (name == null) {

@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.feature.importexport.access.AccessRule;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
@@ -33,6 +34,7 @@ final class ImportContents implements ImportSource.Sink {
   private final Map<String, SourceRoom> rooms = new LinkedHashMap<>();
   private final Map<String, CustomEmoji> emoji = new LinkedHashMap<>();
   private final List<PersonalState> personalState = new ArrayList<>();
+  private final List<AccessRule> accessRules = new ArrayList<>();
   private final Set<String> authors = new LinkedHashSet<>();
   private final Set<String> roomsWithMessages = new LinkedHashSet<>();
   private final MemoryBudget budget = new MemoryBudget("users, rooms and emoji");
@@ -107,6 +109,12 @@ final class ImportContents implements ImportSource.Sink {
   public void personal(PersonalState item) {
     budget.charge(item.toString());
     personalState.add(item);
+  }
+
+  @Override
+  public void accessRule(AccessRule rule) {
+    budget.charge(rule.toString());
+    accessRules.add(rule);
   }
 
   @Override
@@ -185,5 +193,9 @@ final class ImportContents implements ImportSource.Sink {
 
   TeamOverrides chosenSettings() {
     return settings;
+  }
+
+  List<AccessRule> accessRules() {
+    return accessRules;
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.feature.importexport.access.AccessRule;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.feature.importexport.personal.PersonalState;
 import io.kodama.platform.config.TeamOverrides;
@@ -57,6 +58,9 @@ public interface ImportSource extends AutoCloseable {
     /** An item of a user's private state. */
     default void personal(PersonalState item) {}
 
+    /** A group, block or ban of another Kodama server. */
+    default void accessRule(AccessRule rule) {}
+
     /**
      * Counts and names a record that is not imported.
      *
@@ -92,6 +96,8 @@ public interface ImportSource extends AutoCloseable {
     NOT_IMPORTED("is not imported"),
     UNKNOWN_USER("belongs to a user who is not in the export"),
     NO_TARGET("refers to a message that is not imported, or to a room that its user is not in"),
+    NOT_APPLICABLE(
+        "refers to a user, group or room that is not imported, or bans a current member"),
     OVER_LIMIT("exceeds the limit of 100 pins in a room or 20 different reactions to a message"),
     NO_THREAD("is imported outside its thread, whose first message is not in the export"),
     TOO_LONG("is longer than the limit for one line"),

@@ -382,7 +382,8 @@ public record ImportStore(ChatDatabase database) {
   /** The kind of entity that a source ID refers to. */
   public enum Kind {
     USER,
-    ROOM
+    ROOM,
+    ACCESS
   }
 
   /**

@@ -130,10 +130,14 @@ public final class Importer {
       contents
           .customEmoji()
           .forEach(new CustomEmojiImporter(ports, source, report, accounts)::importEmoji);
+      AccessRuleImporter access =
+          new AccessRuleImporter(ports, accounts, contents.accessRules(), report);
+      access.importGroups();
       write(spool, forwards, contents.rooms(), known, accounts, settings.maxFileSize());
       forwards.sorted().forEachRemaining(new ForwardLinker(ports, source)::link);
       Map<String, Long> rooms =
           ports.imports().findMappings(ImportStore.Kind.ROOM, contents.rooms().keySet());
+      access.importOthers(rooms);
       new PersonalStateImporter(ports, source, accounts, rooms, report)
           .importAll(contents.personalState());
       settings.apply();

@@ -16,9 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The poll, confirmations, forward, link previews and call summary of a message in a Kodama export.
- * Users, rooms and messages have their source ids. Counts include the responses whose users are not
- * listed.
+ * The extras of a message in a Kodama export. Users, rooms and messages have their source ids.
+ * Counts include the responses whose users are not listed.
  */
 public record SourceExtras(
     @Nullable SourcePoll poll,
@@ -26,10 +25,12 @@ public record SourceExtras(
     @Nullable SourceForward forward,
     List<Link> links,
     boolean linksRemoved,
-    @Nullable SourceCall call) {
+    @Nullable SourceCall call,
+    boolean interrupted,
+    @Nullable String slackSource) {
 
   public static final SourceExtras NONE =
-      new SourceExtras(null, null, null, List.of(), false, null);
+      new SourceExtras(null, null, null, List.of(), false, null, false, null);
 
   /**
    * @param votes oldest first
@@ -97,7 +98,9 @@ public record SourceExtras(
       extras =
           extras.withCall(new MessageExtras.Call(call.durationSeconds(), users, call.missed()));
     }
-    return extras;
+    return extras
+        .withStream(interrupted ? new MessageExtras.StreamState.Ended(0, true) : null)
+        .withSource(slackSource);
   }
 
   private static Poll withoutKnownVoters(SourcePoll source, ImportAccountMatcher accounts) {

@@ -15,6 +15,7 @@ import io.kodama.model.Button;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageProperties;
 import io.kodama.model.Placement;
 import io.kodama.model.RandomExtras;
 import io.kodama.model.RoomId;
@@ -228,5 +229,20 @@ class EnvelopeTest {
     envelopes.add(HintEncoder.stateChanged(change));
     assertThat(HintEnvelope.decode(envelopes.finish().getFirst()).orElseThrow().hints())
         .containsExactly(new ReceivedHint.State(change));
+  }
+
+  @Test
+  void shouldCarryEveryPropertyOfANewMessage() {
+    MessageProperties.assertKept(
+        "HintEncoder and MessageExtensionCodec",
+        message -> {
+          EnvelopeBuilder builder = new EnvelopeBuilder(1, () -> 1);
+          builder.add(COMMITTED, encoded(List.of(message)));
+          return ((ReceivedHint.Committed)
+                  HintEnvelope.decode(builder.finish().getFirst()).orElseThrow().hints().getFirst())
+              .messages();
+        },
+        "revision",
+        MessageProperties.PER_READER);
   }
 }

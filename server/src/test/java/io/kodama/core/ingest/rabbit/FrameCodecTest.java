@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.SeededProperty;
 import io.kodama.core.ingest.TestDrafts;
 import io.kodama.core.ingest.rabbit.IngestFrameCodec.Decoded;
+import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
+import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageProperties;
 import io.kodama.model.Placement;
 import io.kodama.model.RandomExtras;
 import io.kodama.model.RoomId;
@@ -243,5 +246,35 @@ class FrameCodecTest {
 
   private static byte[] frame(List<Draft> drafts) {
     return IngestFrameCodec.frame(drafts.stream().map(IngestFrameCodec::encode).toList());
+  }
+
+  @Test
+  void shouldCarryEveryPropertyThatASenderSets() {
+    MessageProperties.assertKept(
+        "IngestFrameCodec",
+        message -> IngestFrameCodec.decode(frame(List.of(draftOf(message)))),
+        "seq",
+        "messageId",
+        "mentions",
+        "revision",
+        "files.(?!fileId).*",
+        MessageProperties.PER_READER);
+  }
+
+  private static Draft draftOf(Message message) {
+    return new Draft(
+        message.roomId(),
+        message.userId(),
+        message.clientId(),
+        message.messageType(),
+        message.content(),
+        message.timestamp(),
+        null,
+        message.placement(),
+        message.files().stream().map(Attachment::fileId).toList(),
+        message.buttons(),
+        message.extras(),
+        false,
+        false);
   }
 }

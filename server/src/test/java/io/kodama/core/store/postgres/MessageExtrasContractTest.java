@@ -285,9 +285,14 @@ public abstract class MessageExtrasContractTest {
     assertThat(
             stores()
                 .database
-                .query(Sql.parse("SELECT content FROM held_messages WHERE room_id = " + room))
+                .query(
+                    Sql.parse(
+                        "SELECT content || snapshot::text FROM held_messages WHERE room_id = "
+                            + room))
                 .all(row -> row.getString(1)))
-        .containsExactlyInAnyOrder("Lunch?", "Lunch?", "- soba\n- udon", "- soba\n- udon");
+        .hasSize(2)
+        .allSatisfy(held -> assertThat(held).contains("Lunch?", "soba", "udon"))
+        .anySatisfy(held -> assertThat(held).contains(bob + ", \"/confirmation\""));
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.kodama.core.store.PageRange;
 import io.kodama.core.store.Range;
 import io.kodama.core.store.RoomHead;
 import io.kodama.feature.compliance.DataExportStore;
+import io.kodama.feature.compliance.HeldDataStore;
 import io.kodama.feature.compliance.LegalHoldStore;
 import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.feature.saved.SavedMessageStore.SaveResult;
@@ -405,8 +406,8 @@ class RemoteMessagesIT {
     assertThat(remote.all()).isEmpty();
     assertThat(store.count("SELECT count(*) FROM messages")).isZero();
     assertThat(store.count("SELECT count(*) FROM deleted_rooms")).isZero();
-    assertThat(new DataExportStore(store.database).listVersions(holds.list().getFirst(), 0).items())
-        .extracting(DataExportStore.MessageVersion::content)
+    assertThat(new HeldDataStore(store.database).listVersions(holds.list().getFirst(), 0).items())
+        .extracting(version -> version.record().message().content())
         .containsExactlyInAnyOrder("held", "held twice", "as edited");
   }
 

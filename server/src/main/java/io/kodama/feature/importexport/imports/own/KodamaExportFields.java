@@ -7,6 +7,7 @@ import io.kodama.model.VisibleText;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * IllegalArgumentException}.
  */
 final class KodamaExportFields {
+
+  private static final long MAX_MILLIS = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
   private KodamaExportFields() {}
 
@@ -98,5 +101,10 @@ final class KodamaExportFields {
           TeamConfig.parseEmailDomain(domain.asText()).orElseThrow(IllegalArgumentException::new));
     }
     return domains;
+  }
+
+  /** Returns a time in epoch milliseconds, or 0 if it is absent. */
+  static long millis(JsonNode value) {
+    return number(value, 0, MAX_MILLIS).orElse(0L);
   }
 }

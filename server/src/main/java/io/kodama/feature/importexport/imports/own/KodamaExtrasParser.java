@@ -1,6 +1,8 @@
 package io.kodama.feature.importexport.imports.own;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.importexport.imports.MentionPlaceholders;
 import io.kodama.feature.importexport.imports.SourceExtras;
 import io.kodama.feature.importexport.imports.SourceExtras.SourceCall;
@@ -15,6 +17,8 @@ import io.kodama.model.CodePoints;
 import io.kodama.model.MessageExtras.Link;
 import io.kodama.model.MessageText;
 import io.kodama.model.Poll;
+import io.kodama.platform.runtime.Json;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +28,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the poll, confirmations, forward, link previews and call summary of an exported message.
- */
+/** Reads the extras of an exported message. */
 final class KodamaExtrasParser {
 
   private static final int MAX_LINKS = 3;
+  private static final int MAX_SOURCE_BYTES = 128 * 1024;
   private static final int MAX_LINK_TEXT_LENGTH = 300;
   private static final Pattern WEB_URL =
       Pattern.compile("(?i)https?://[^\\s\\p{Cc}\\p{Cs}]{1,4000}");
@@ -48,7 +51,24 @@ final class KodamaExtrasParser {
         message.hasNonNull("forwarded") ? forward(message.path("forwarded"), files) : null,
         message.path("links").valueStream().map(KodamaExtrasParser::link).toList(),
         message.path("links_removed").asBoolean(),
-        message.hasNonNull("call") ? call(message.path("call")) : null);
+        message.hasNonNull("call") ? call(message.path("call")) : null,
+        message.path("interrupted").asBoolean(),
+        message.hasNonNull("slack_source")
+            ? slackSource(message.path("slack_source").asText())
+            : null);
+  }
+
+  /** Slack responses and hold archives embed the source unparsed, so it must be one JSON object. */
+  private static String slackSource(String text) {
+    require(
+        text.getBytes(StandardCharsets.UTF_8).length <= MAX_SOURCE_BYTES, "Slack source too long");
+    try {
+      JsonNode source = Json.JSON.readTree(text);
+      require(source.isObject() && ApiJson.isText(source.toString()), "invalid Slack source");
+      return source.toString();
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("invalid Slack source", e);
+    }
   }
 
   private static SourcePoll poll(JsonNode poll) {

@@ -22,11 +22,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the lines of a Kodama export that hold users' private state, within the limits of the API.
+ * Reads the lines of a Kodama export that hold users' private state or access rules, within the
+ * limits of the API.
  */
 final class KodamaPersonalStateParser {
-
-  private static final long MAX_MILLIS = Instant.parse("9999-12-31T00:00:00Z").toEpochMilli();
 
   private KodamaPersonalStateParser() {}
 
@@ -39,6 +38,10 @@ final class KodamaPersonalStateParser {
         case "email_notifications" -> sink.personal(email(user, value));
         case "saved" -> sink.personal(saved(user, value));
         case "scheduled" -> sink.personal(scheduled(user, value));
+        case "group" -> sink.accessRule(KodamaAccessRuleParser.group(value));
+        case "group_room" -> sink.accessRule(KodamaAccessRuleParser.groupRoom(value));
+        case "block" -> sink.accessRule(KodamaAccessRuleParser.block(value));
+        case "ban" -> sink.accessRule(KodamaAccessRuleParser.ban(value));
         default -> sink.skipped(ImportReport.Kind.OTHER, SkipReason.UNKNOWN_TYPE, location);
       }
     } catch (IllegalArgumentException | ApiException e) {
@@ -119,7 +122,7 @@ final class KodamaPersonalStateParser {
   }
 
   private static @Nullable Instant time(JsonNode value) {
-    long millis = KodamaExportFields.number(value, 0, MAX_MILLIS).orElse(0L);
+    long millis = KodamaExportFields.millis(value);
     return millis == 0 ? null : Instant.ofEpochMilli(millis);
   }
 }

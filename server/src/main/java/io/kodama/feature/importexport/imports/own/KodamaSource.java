@@ -198,7 +198,7 @@ public final class KodamaSource implements ImportSource {
       sink.skipped(
           ImportReport.Kind.OTHER,
           SkipReason.BROKEN,
-          "the poll, confirmation, forward, link or call in %s (%s)"
+          "the poll, confirmation, forward, link, call or Slack source in %s (%s)"
               .formatted(place, e.getMessage()));
       return SourceExtras.NONE;
     }
