@@ -407,7 +407,7 @@ components:
         properties:
           type: {const: hello}
           token: {type: string, description: An access token.}
-          device_id: {$ref: "#/components/schemas/DeviceId"}
+          device_id: {$ref: "openapi.yaml#/components/schemas/DeviceId"}
           batch:
             type: [boolean, "null"]
             default: false
@@ -435,8 +435,8 @@ components:
         required: [type, client_id, room_id]
         properties:
           type: {const: send}
-          client_id: {$ref: "#/components/schemas/ClientId"}
-          room_id: {$ref: "#/components/schemas/Id"}
+          client_id: {$ref: "openapi.yaml#/components/schemas/ClientId"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           content:
             type: string
             maxLength: 32768
@@ -445,16 +445,16 @@ components:
             description: |
               The files to attach. The user must have uploaded them with `POST /rooms/{room_id}/files`, and they must not be attached to
               another message. Without `content`, the message has the type `file`, and the file names are used as its text.
-            oneOf: [{type: array, maxItems: 10, items: {$ref: "#/components/schemas/Id"}}, {type: "null"}]
+            oneOf: [{type: array, maxItems: 10, items: {$ref: "openapi.yaml#/components/schemas/Id"}}, {type: "null"}]
           message_type:
             default: text
-            oneOf: [{$ref: "#/components/schemas/MessageType"}, {type: "null"}]
+            oneOf: [{$ref: "openapi.yaml#/components/schemas/MessageType"}, {type: "null"}]
           quote_seq:
             description: The `seq` of the quoted message in this room.
-            oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
+            oneOf: [{$ref: "openapi.yaml#/components/schemas/Seq"}, {type: "null"}]
           thread_seq:
             description: The `seq` of the root message of the thread to reply in, or of any reply in that thread.
-            oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
+            oneOf: [{$ref: "openapi.yaml#/components/schemas/Seq"}, {type: "null"}]
           in_room:
             type: [boolean, "null"]
             default: false
@@ -464,13 +464,13 @@ components:
             default: false
             description: "If true, the message is silent: it does not count as unread and triggers no notification."
           poll:
-            oneOf: [{$ref: "#/components/schemas/PollRequest"}, {type: "null"}]
+            oneOf: [{$ref: "openapi.yaml#/components/schemas/PollRequest"}, {type: "null"}]
           confirm:
             type: [boolean, "null"]
             default: false
             description: Whether to ask the members to confirm the message. It then has `confirmations`.
           forward:
-            oneOf: [{$ref: "#/components/schemas/ForwardSource"}, {type: "null"}]
+            oneOf: [{$ref: "openapi.yaml#/components/schemas/ForwardSource"}, {type: "null"}]
       examples:
         - payload:
             type: send
@@ -501,8 +501,8 @@ components:
         required: [type, room_id, after_seq]
         properties:
           type: {const: sync}
-          room_id: {$ref: "#/components/schemas/Id"}
-          after_seq: {$ref: "#/components/schemas/Seq"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          after_seq: {$ref: "openapi.yaml#/components/schemas/Seq"}
           limit: {type: [integer, "null"], minimum: 1, maximum: 200, default: 50}
       examples:
         - payload: {type: sync, room_id: "18236051738700", after_seq: 10}
@@ -514,11 +514,11 @@ components:
         required: [type, room_id, after_rev]
         properties:
           type: {const: sync_changes}
-          room_id: {$ref: "#/components/schemas/Id"}
-          after_rev: {$ref: "#/components/schemas/Seq"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          after_rev: {$ref: "openapi.yaml#/components/schemas/Seq"}
           min_seq:
             description: Excludes messages with a lower `seq`.
-            oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
+            oneOf: [{$ref: "openapi.yaml#/components/schemas/Seq"}, {type: "null"}]
           limit: {type: [integer, "null"], minimum: 1, maximum: 200, default: 50}
       examples:
         - payload: {type: sync_changes, room_id: "18236051738700", after_rev: 3}
@@ -532,8 +532,8 @@ components:
         required: [type, room_id, seq]
         properties:
           type: {const: read}
-          room_id: {$ref: "#/components/schemas/Id"}
-          seq: {$ref: "#/components/schemas/Seq"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          seq: {$ref: "openapi.yaml#/components/schemas/Seq"}
       examples:
         - payload: {type: read, room_id: "18236051738700", seq: 12}
     delivered:
@@ -543,8 +543,8 @@ components:
         required: [type, room_id, seq]
         properties:
           type: {const: delivered}
-          room_id: {$ref: "#/components/schemas/Id"}
-          seq: {$ref: "#/components/schemas/Seq"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          seq: {$ref: "openapi.yaml#/components/schemas/Seq"}
       examples:
         - payload: {type: delivered, room_id: "18236051738700", seq: 12}
     typing:
@@ -556,7 +556,7 @@ components:
         required: [type, room_id, is_typing]
         properties:
           type: {const: typing}
-          room_id: {$ref: "#/components/schemas/Id"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           is_typing: {type: boolean}
       examples:
         - payload: {type: typing, room_id: "18236051738700", is_typing: true}
@@ -572,7 +572,7 @@ components:
           room_ids:
             type: array
             maxItems: 10
-            items: {$ref: "#/components/schemas/Id"}
+            items: {$ref: "openapi.yaml#/components/schemas/Id"}
       examples:
         - payload: {type: focus, room_ids: ["18236051738700"]}
     watch_presence:
@@ -587,7 +587,7 @@ components:
           user_ids:
             type: array
             maxItems: 1000
-            items: {$ref: "#/components/schemas/Id"}
+            items: {$ref: "openapi.yaml#/components/schemas/Id"}
       examples:
         - payload: {type: watch_presence, user_ids: ["18236051738624", "18236051738625"]}
         - payload: {type: watch_presence, user_ids: []}
@@ -600,7 +600,7 @@ components:
         required: [type, room_ids]
         properties:
           type: {const: watch}
-          room_ids: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/Id"}}
+          room_ids: {type: array, maxItems: 100, items: {$ref: "openapi.yaml#/components/schemas/Id"}}
       examples:
         - payload: {type: watch, room_ids: ["18236051738700", "18236051738701"]}
         - payload: {type: watch, room_ids: []}
@@ -611,7 +611,7 @@ components:
         required: [type, room_id, name, data]
         properties:
           type: {const: event}
-          room_id: {$ref: "#/components/schemas/Id"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           name: {$ref: "#/components/schemas/EventName"}
           data: {$ref: "#/components/schemas/EventData"}
           keep:
@@ -627,7 +627,7 @@ components:
         required: [type, call_id, to, data]
         properties:
           type: {const: signal}
-          call_id: {$ref: "#/components/schemas/Id"}
+          call_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           to: {type: string, description: The `session_id` of the recipient.}
           data:
             description: |
@@ -652,8 +652,8 @@ components:
         required: [type, user_id, device_id, session_id, server_id, heartbeat_ms, max_content, max_content_other, rooms]
         properties:
           type: {const: welcome}
-          user_id: {$ref: "#/components/schemas/Id"}
-          device_id: {$ref: "#/components/schemas/DeviceId"}
+          user_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          device_id: {$ref: "openapi.yaml#/components/schemas/DeviceId"}
           session_id: {type: string, description: Identifies the connection in logs.}
           server_id: {type: string, description: Identifies the server in logs.}
           heartbeat_ms: {type: integer, minimum: 1, description: The server's ping interval in milliseconds. The client can ping at the same interval.}
@@ -667,15 +667,15 @@ components:
               type: object
               required: [room_id, last_seq, read_seq, last_rev]
               properties:
-                room_id: {$ref: "#/components/schemas/Id"}
+                room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
                 last_seq:
-                  $ref: "#/components/schemas/Seq"
+                  $ref: "openapi.yaml#/components/schemas/Seq"
                   description: The `seq` of the latest message. The server pushes later messages automatically.
                 read_seq:
-                  $ref: "#/components/schemas/Seq"
+                  $ref: "openapi.yaml#/components/schemas/Seq"
                   description: The `seq` of the last message that the user has read.
                 last_rev:
-                  $ref: "#/components/schemas/Seq"
+                  $ref: "openapi.yaml#/components/schemas/Seq"
                   description: |
                     The `rev` of the latest message change. The server pushes later changes if the client requested `changes`.
           more_rooms: {const: true, description: Present if the user has more rooms than are listed.}
@@ -701,8 +701,8 @@ components:
         required: [type, client_id, timestamp]
         properties:
           type: {const: ack}
-          client_id: {$ref: "#/components/schemas/ClientId"}
-          timestamp: {$ref: "#/components/schemas/Timestamp"}
+          client_id: {$ref: "openapi.yaml#/components/schemas/ClientId"}
+          timestamp: {$ref: "openapi.yaml#/components/schemas/Timestamp"}
       examples:
         - payload:
             type: ack
@@ -719,7 +719,7 @@ components:
           type: {const: error}
           code: {$ref: "#/components/schemas/ErrorCode"}
           message: {type: string, description: A human-readable description of the error.}
-          client_id: {$ref: "#/components/schemas/ClientId"}
+          client_id: {$ref: "openapi.yaml#/components/schemas/ClientId"}
           room_id: {type: string, description: "The room of the rejected frame, if it specified one."}
           name: {type: string, description: "The name of the rejected `event`, if it specified one."}
           call_id: {type: string, description: "The call of the rejected `signal`, unless the frame was malformed."}
@@ -748,34 +748,34 @@ components:
         required: [type, room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
         properties:
           type: {const: message}
-          room_id: {$ref: "#/components/schemas/Id"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           seq: {type: integer, format: int64, minimum: 1}
-          message_id: {$ref: "#/components/schemas/Id"}
-          user_id: {$ref: "#/components/schemas/Id"}
-          client_id: {$ref: "#/components/schemas/ClientId"}
-          content: {$ref: "#/components/schemas/Content"}
-          message_type: {$ref: "#/components/schemas/MessageType"}
-          timestamp: {$ref: "#/components/schemas/Timestamp"}
-          quote_seq: {$ref: "#/components/schemas/QuoteSeq"}
-          thread_seq: {$ref: "#/components/schemas/ThreadSeq"}
-          in_room: {$ref: "#/components/schemas/InRoom"}
-          quiet: {$ref: "#/components/schemas/Quiet"}
-          mentions: {$ref: "#/components/schemas/Mentions"}
-          group_mentions: {$ref: "#/components/schemas/GroupMentions"}
-          files: {$ref: "#/components/schemas/Files"}
-          buttons: {$ref: "#/components/schemas/Buttons"}
-          poll: {$ref: "#/components/schemas/Poll"}
-          confirmations: {$ref: "#/components/schemas/Confirmations"}
-          forwarded: {$ref: "#/components/schemas/Forwarded"}
-          call: {$ref: "#/components/schemas/CallSummary"}
-          streaming: {type: boolean, description: True while `content` is the placeholder of a streamed answer.}
-          interrupted: {type: boolean, description: True if the server ended a streamed answer before the bot finished it.}
-          links: {$ref: "#/components/schemas/LinkPreviews"}
-          rev: {$ref: "#/components/schemas/Rev"}
-          edited_at: {$ref: "#/components/schemas/Timestamp"}
-          pinned_at: {$ref: "#/components/schemas/Timestamp"}
-          reactions: {$ref: "#/components/schemas/Reactions"}
-          replies: {$ref: "#/components/schemas/Replies"}
+          message_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          user_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          client_id: {$ref: "openapi.yaml#/components/schemas/ClientId"}
+          content: {$ref: "openapi.yaml#/components/schemas/Content"}
+          message_type: {$ref: "openapi.yaml#/components/schemas/MessageType"}
+          timestamp: {$ref: "openapi.yaml#/components/schemas/Timestamp"}
+          quote_seq: {$ref: "openapi.yaml#/components/schemas/Message/properties/quote_seq"}
+          thread_seq: {$ref: "openapi.yaml#/components/schemas/Message/properties/thread_seq"}
+          in_room: {$ref: "openapi.yaml#/components/schemas/Message/properties/in_room"}
+          quiet: {$ref: "openapi.yaml#/components/schemas/Message/properties/quiet"}
+          mentions: {$ref: "openapi.yaml#/components/schemas/Message/properties/mentions"}
+          group_mentions: {$ref: "openapi.yaml#/components/schemas/GroupMentions"}
+          files: {$ref: "openapi.yaml#/components/schemas/Message/properties/files"}
+          buttons: {$ref: "openapi.yaml#/components/schemas/Message/properties/buttons"}
+          poll: {$ref: "openapi.yaml#/components/schemas/Poll"}
+          confirmations: {$ref: "openapi.yaml#/components/schemas/Confirmations"}
+          forwarded: {$ref: "openapi.yaml#/components/schemas/Forwarded"}
+          call: {$ref: "openapi.yaml#/components/schemas/CallSummary"}
+          streaming: {$ref: "openapi.yaml#/components/schemas/Message/properties/streaming"}
+          interrupted: {$ref: "openapi.yaml#/components/schemas/Message/properties/interrupted"}
+          links: {$ref: "openapi.yaml#/components/schemas/LinkPreviews"}
+          rev: {$ref: "openapi.yaml#/components/schemas/Message/properties/rev"}
+          edited_at: {$ref: "openapi.yaml#/components/schemas/Timestamp"}
+          pinned_at: {$ref: "openapi.yaml#/components/schemas/Timestamp"}
+          reactions: {$ref: "openapi.yaml#/components/schemas/Message/properties/reactions"}
+          replies: {$ref: "openapi.yaml#/components/schemas/Message/properties/replies"}
       examples:
         - payload:
             type: message
@@ -794,15 +794,15 @@ components:
         required: [type, room_id, messages, has_more, rev]
         properties:
           type: {const: sync}
-          room_id: {$ref: "#/components/schemas/Id"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           messages:
             type: array
             maxItems: 200
-            items: {$ref: "#/components/schemas/Message"}
+            items: {$ref: "openapi.yaml#/components/schemas/Message"}
           has_more: {type: boolean, description: Whether newer messages exist.}
           rev:
             description: The room revision that these messages reflect.
-            $ref: "#/components/schemas/Seq"
+            $ref: "openapi.yaml#/components/schemas/Seq"
       examples:
         - payload: {type: sync, room_id: "18236051738700", messages: [], has_more: false, rev: 4}
     changes:
@@ -812,14 +812,14 @@ components:
         required: [type, room_id, after_rev, rev, messages]
         properties:
           type: {const: changes}
-          room_id: {$ref: "#/components/schemas/Id"}
-          after_rev: {$ref: "#/components/schemas/Seq"}
-          rev: {$ref: "#/components/schemas/Seq"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          after_rev: {$ref: "openapi.yaml#/components/schemas/Seq"}
+          rev: {$ref: "openapi.yaml#/components/schemas/Seq"}
           messages:
             description: The current state of each changed message, in ascending `rev` order.
             type: array
             maxItems: 200
-            items: {$ref: "#/components/schemas/Message"}
+            items: {$ref: "openapi.yaml#/components/schemas/Message"}
           has_more: {type: boolean, description: Whether more changes exist. Present only in a reply to `sync_changes`.}
       examples:
         - payload: {type: changes, room_id: "18236051738700", after_rev: 3, rev: 4, messages: []}
@@ -833,9 +833,9 @@ components:
         required: [type, room_id, user_id, seq]
         properties:
           type: {const: read}
-          room_id: {$ref: "#/components/schemas/Id"}
-          user_id: {$ref: "#/components/schemas/Id"}
-          seq: {$ref: "#/components/schemas/Seq"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          user_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          seq: {$ref: "openapi.yaml#/components/schemas/Seq"}
       examples:
         - payload: {type: read, room_id: "18236051738700", user_id: "18236051738625", seq: 12}
     unread:
@@ -847,8 +847,8 @@ components:
         required: [type, room_id, read_seq, unread]
         properties:
           type: {const: unread}
-          room_id: {$ref: "#/components/schemas/Id"}
-          read_seq: {$ref: "#/components/schemas/Seq"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          read_seq: {$ref: "openapi.yaml#/components/schemas/Seq"}
           unread: {type: integer, minimum: 0, description: The number of unread messages.}
       examples:
         - payload: {type: unread, room_id: "18236051738700", read_seq: 10, unread: 2}
@@ -874,7 +874,7 @@ components:
               | `settings` | `GET /users/me/notifications` |
               | `blocks` | `GET /blocks` |
               | `all` | All of the above, because the server may have lost frames |
-          room_id: {$ref: "#/components/schemas/Id"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
       examples:
         - payload: {type: state, changed: mentions, room_id: "18236051738700"}
     ephemeral:
@@ -886,15 +886,15 @@ components:
         required: [type, room_id, ephemeral_id, user_id, content, timestamp]
         properties:
           type: {const: ephemeral}
-          room_id: {$ref: "#/components/schemas/Id"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           ephemeral_id: {type: string}
           user_id:
-            $ref: "#/components/schemas/Id"
+            $ref: "openapi.yaml#/components/schemas/Id"
             description: The bot.
           content: {type: string, description: Markdown of up to 32 KiB. An empty string removes the message.}
-          timestamp: {$ref: "#/components/schemas/Timestamp"}
-          thread_seq: {$ref: "#/components/schemas/ThreadSeq"}
-          buttons: {$ref: "#/components/schemas/Buttons"}
+          timestamp: {$ref: "openapi.yaml#/components/schemas/Timestamp"}
+          thread_seq: {$ref: "openapi.yaml#/components/schemas/Message/properties/thread_seq"}
+          buttons: {$ref: "openapi.yaml#/components/schemas/Message/properties/buttons"}
           button_token:
             type: string
             description: Present with `buttons`. To press one, send it to `POST /rooms/{room_id}/ephemeral-messages/buttons`.
@@ -915,7 +915,7 @@ components:
         required: [type, rev]
         properties:
           type: {const: sidebar}
-          rev: {$ref: "#/components/schemas/Seq"}
+          rev: {$ref: "openapi.yaml#/components/schemas/Seq"}
       examples:
         - payload: {type: sidebar, rev: 3}
     call:
@@ -925,8 +925,8 @@ components:
         required: [type, room_id, call_id, state, participants]
         properties:
           type: {const: call}
-          room_id: {$ref: "#/components/schemas/Id"}
-          call_id: {$ref: "#/components/schemas/Id"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          call_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           state:
             enum: [ringing, active, ended]
             description: A call is `ringing` until a second user joins. A call in a channel starts `active`.
@@ -938,7 +938,7 @@ components:
               required: [session_id, user_id]
               properties:
                 session_id: {type: string}
-                user_id: {$ref: "#/components/schemas/Id"}
+                user_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           ring:
             const: true
             description: |
@@ -960,7 +960,7 @@ components:
         required: [type, call_id, from, data]
         properties:
           type: {const: signal}
-          call_id: {$ref: "#/components/schemas/Id"}
+          call_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           from: {type: string, description: The `session_id` of the sender.}
           data: {description: The JSON value that was sent.}
       examples:
@@ -972,8 +972,8 @@ components:
         required: [type, room_id, user_id, is_typing]
         properties:
           type: {const: typing}
-          room_id: {$ref: "#/components/schemas/Id"}
-          user_id: {$ref: "#/components/schemas/Id"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          user_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           is_typing: {type: boolean}
       examples:
         - payload: {type: typing, room_id: "18236051738700", user_id: "18236051738625", is_typing: true}
@@ -984,11 +984,11 @@ components:
         required: [type, user_id, status, last_seen]
         properties:
           type: {const: presence}
-          user_id: {$ref: "#/components/schemas/Id"}
+          user_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           status: {enum: [online, offline]}
           last_seen:
             description: When the user was last online, or null if unknown.
-            oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
+            oneOf: [{$ref: "openapi.yaml#/components/schemas/Timestamp"}, {type: "null"}]
       examples:
         - payload:
             type: presence
@@ -1012,7 +1012,7 @@ components:
               type: object
               required: [user_id, username, display_name]
               properties:
-                user_id: {$ref: "#/components/schemas/Id"}
+                user_id: {$ref: "openapi.yaml#/components/schemas/Id"}
                 username: {type: string, maxLength: 64, description: The username. Empty for a deleted user.}
                 display_name: {type: string, minLength: 1, maxLength: 64}
                 former: {const: true, description: True for a deleted user. Otherwise absent.}
@@ -1026,7 +1026,7 @@ components:
                   properties:
                     emoji: {type: string, minLength: 1, maxLength: 32}
                     text: {type: string, minLength: 1, maxLength: 100}
-                    until: {$ref: "#/components/schemas/Timestamp"}
+                    until: {$ref: "openapi.yaml#/components/schemas/Timestamp"}
                 working_hours:
                   type: object
                   required: [days, from, to, time_zone]
@@ -1054,16 +1054,16 @@ components:
         required: [type, room_id, name, data]
         properties:
           type: {const: event}
-          room_id: {$ref: "#/components/schemas/Id"}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
           name: {anyOf: [{$ref: "#/components/schemas/EventName"}, {enum: [$stream, $status]}]}
           data: {$ref: "#/components/schemas/EventData"}
           keep: {$ref: "#/components/schemas/Keep"}
           user_id:
-            $ref: "#/components/schemas/Id"
+            $ref: "openapi.yaml#/components/schemas/Id"
             description: The sender. Absent for events from an application backend or from the server.
           from: {type: string, minLength: 1, description: The `session_id` that the sender's connection received in `welcome`.}
           timestamp:
-            $ref: "#/components/schemas/Timestamp"
+            $ref: "openapi.yaml#/components/schemas/Timestamp"
             description: When the event was published. Absent only for `watchers`.
           missed:
             type: integer
@@ -1092,13 +1092,13 @@ components:
             required: [type, room_id, change, room_type, name, members_count, last_seq, last_rev]
             properties:
               type: {const: room}
-              room_id: {$ref: "#/components/schemas/Id"}
+              room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
               change: {enum: [added, updated]}
               room_type: {enum: [direct, group, channel]}
               name: {type: [string, "null"], maxLength: 100}
               members_count: {type: integer, minimum: 0}
-              last_seq: {$ref: "#/components/schemas/Seq"}
-              last_rev: {$ref: "#/components/schemas/Seq"}
+              last_seq: {$ref: "openapi.yaml#/components/schemas/Seq"}
+              last_rev: {$ref: "openapi.yaml#/components/schemas/Seq"}
               archived: {const: true, description: Present if the room is archived (read-only).}
               slow_mode_s: {type: integer, minimum: 1, maximum: 21600, description: The minimum seconds between a member's messages. Absent if slow mode is off.}
               topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
@@ -1107,15 +1107,15 @@ components:
             required: [type, room_id, change, user_id, role]
             properties:
               type: {const: room}
-              room_id: {$ref: "#/components/schemas/Id"}
+              room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
               change: {const: updated}
-              user_id: {$ref: "#/components/schemas/Id"}
+              user_id: {$ref: "openapi.yaml#/components/schemas/Id"}
               role: {enum: [member, admin, owner]}
           - type: object
             required: [type, room_id, change]
             properties:
               type: {const: room}
-              room_id: {$ref: "#/components/schemas/Id"}
+              room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
               change: {enum: [removed, deleted]}
       examples:
         - payload:
@@ -1152,37 +1152,12 @@ components:
         required: [type, timestamp]
         properties:
           type: {const: pong}
-          timestamp: {$ref: "#/components/schemas/Timestamp"}
+          timestamp: {$ref: "openapi.yaml#/components/schemas/Timestamp"}
       examples:
         - payload: {type: pong, timestamp: "2026-05-01T12:00:00.123Z"}
 
+  # The schemas that the HTTP API also uses are in openapi.yaml.
   schemas:
-    Id:
-      type: string
-      pattern: ^[1-9][0-9]{0,18}$
-      description: A 64-bit decimal number encoded as a string.
-    Seq:
-      type: integer
-      format: int64
-      minimum: 0
-    Timestamp:
-      type: string
-      format: date-time
-      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}[.][0-9]{3}Z$
-    DeviceId:
-      type: string
-      minLength: 1
-      maxLength: 128
-      description: A device identifier chosen by the client. It must contain no control characters.
-    ClientId:
-      type: string
-      format: uuid
-      pattern: ^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$
-      description: A client-generated UUID in canonical text form, used as an idempotency key.
-    MessageType:
-      type: string
-      description: The content type. Applications can define their own types. `deleted` and `file` are reserved for the server.
-      pattern: ^[a-z0-9][a-z0-9_.-]{0,31}$
     EventName:
       type: string
       description: An application-defined event name. `watchers` is reserved for the server.
@@ -1194,234 +1169,6 @@ components:
       description: |
         How the event is retained. If omitted, it is not retained. `last` retains the latest event of this name for a day. `here`
         retains the latest event of this name for each connection until that connection closes.
-    Content:
-      type: string
-      minLength: 1
-      maxLength: 32768
-      description: |
-        Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768 bytes of UTF-8 for other types.
-        `welcome` reports both limits. Longer content produces `too_large`. Empty content produces `bad_request`, as does a `text`
-        message that has only whitespace and invisible characters.
-    Message:
-      type: object
-      required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
-      properties:
-        room_id: {$ref: "#/components/schemas/Id"}
-        seq: {type: integer, format: int64, minimum: 1}
-        message_id: {$ref: "#/components/schemas/Id"}
-        user_id: {$ref: "#/components/schemas/Id"}
-        client_id: {$ref: "#/components/schemas/ClientId"}
-        content: {$ref: "#/components/schemas/Content"}
-        message_type: {$ref: "#/components/schemas/MessageType"}
-        timestamp: {$ref: "#/components/schemas/Timestamp"}
-        quote_seq: {$ref: "#/components/schemas/QuoteSeq"}
-        thread_seq: {$ref: "#/components/schemas/ThreadSeq"}
-        in_room: {$ref: "#/components/schemas/InRoom"}
-        quiet: {$ref: "#/components/schemas/Quiet"}
-        mentions: {$ref: "#/components/schemas/Mentions"}
-        group_mentions: {$ref: "#/components/schemas/GroupMentions"}
-        files: {$ref: "#/components/schemas/Files"}
-        buttons: {$ref: "#/components/schemas/Buttons"}
-        poll: {$ref: "#/components/schemas/Poll"}
-        confirmations: {$ref: "#/components/schemas/Confirmations"}
-        forwarded: {$ref: "#/components/schemas/Forwarded"}
-        call: {$ref: "#/components/schemas/CallSummary"}
-        streaming: {type: boolean, description: True while `content` is the placeholder of a streamed answer.}
-        interrupted: {type: boolean, description: True if the server ended a streamed answer before the bot finished it.}
-        links: {$ref: "#/components/schemas/LinkPreviews"}
-        rev: {$ref: "#/components/schemas/Rev"}
-        edited_at: {$ref: "#/components/schemas/Timestamp"}
-        pinned_at: {$ref: "#/components/schemas/Timestamp"}
-        reactions: {$ref: "#/components/schemas/Reactions"}
-        replies: {$ref: "#/components/schemas/Replies"}
-    CallSummary:
-      type: object
-      description: Describes an ended call. Only the `call` messages that the server posts have it.
-      required: [duration_s, user_ids]
-      properties:
-        duration_s: {type: integer, minimum: 0, description: "The duration, in seconds."}
-        user_ids: {type: array, items: {$ref: "#/components/schemas/Id"}, description: The users who joined.}
-        missed: {const: true, description: True if no second user joined.}
-    QuoteSeq:
-      type: integer
-      format: int64
-      minimum: 1
-      description: The `seq` of the quoted message in this room.
-    ThreadSeq:
-      type: integer
-      format: int64
-      minimum: 1
-      description: The `seq` of the thread's root message, if this message is a reply.
-    InRoom:
-      const: true
-      description: True if this thread reply also appears in the room's main timeline.
-    Quiet:
-      const: true
-      description: "If true, the message is silent: it does not count as unread and triggers no notification."
-    Mentions:
-      type: array
-      description: The mentions in the text, with their positions.
-      items:
-        type: object
-        required: [from, to]
-        properties:
-          from: {type: integer, minimum: 0, description: "The offset of the `@`, in Unicode code points."}
-          to: {type: integer, minimum: 2, description: "The offset just past the end of the name, in Unicode code points."}
-          user_id:
-            $ref: "#/components/schemas/Id"
-            description: The mentioned user. Absent for `@all`, which mentions all members except the sender.
-    GroupMentions:
-      type: array
-      description: |
-        The `@handle` and `@here` mentions in the text. `@handle` mentions the user group's members in the room, and `@here` the online
-        members, both as of sending and under the size limit of `@all`. A member named `here` takes precedence. A guest's `@handle` is
-        plain text.
-      items:
-        type: object
-        required: [from, to]
-        properties:
-          from: {type: integer, minimum: 0, description: "The offset of the `@`, in Unicode code points."}
-          to: {type: integer, minimum: 2, description: "The offset just past the end of the handle, in Unicode code points."}
-          group_id:
-            $ref: "#/components/schemas/Id"
-            description: The mentioned user group. Absent for `@here`.
-          here: {const: true, description: Present for `@here`.}
-    Files:
-      type: array
-      maxItems: 10
-      items:
-        type: object
-        required: [file_id, name, content_type, size]
-        properties:
-          file_id: {$ref: "#/components/schemas/Id"}
-          name: {type: string, minLength: 1, maxLength: 255}
-          content_type: {type: string, description: "The media type, detected from the file's content."}
-          size: {type: integer, format: int64, minimum: 0, description: The file size in bytes.}
-          width: {type: integer, minimum: 1, description: "The display width in pixels, for visual media."}
-          height: {type: integer, minimum: 1}
-          duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration of audio or video, in milliseconds."}
-          preview: {type: array, description: "The widths of the available thumbnails, in pixels.", items: {type: integer, minimum: 1}}
-    Buttons:
-      type: array
-      maxItems: 5
-      description: |
-        The interactive buttons shown below the message. The bot or integration that sent it receives a callback for each press.
-      items:
-        type: object
-        required: [id, label]
-        properties:
-          id: {type: string, minLength: 1, maxLength: 64}
-          label: {type: string, minLength: 1, maxLength: 64}
-          style: {enum: [primary, danger]}
-    Replies:
-      type: object
-      description: A summary of the replies in this message's thread, excluding deleted replies.
-      required: [count, last_seq, last_at, user_ids]
-      properties:
-        count: {type: integer, minimum: 1}
-        last_seq: {type: integer, format: int64, minimum: 1}
-        last_at: {$ref: "#/components/schemas/Timestamp"}
-        user_ids: {type: array, maxItems: 3, description: "The last three users who replied, most recent first.", items: {$ref: "#/components/schemas/Id"}}
-    Rev:
-      type: integer
-      format: int64
-      minimum: 1
-      description: The revision of the message's latest change. Absent if it has never changed.
-    Reactions:
-      type: array
-      maxItems: 20
-      description: The reactions, in order of first use.
-      items:
-        type: object
-        required: [reaction, count, user_ids]
-        properties:
-          reaction: {type: string, minLength: 1, maxLength: 32}
-          count: {type: integer, minimum: 1}
-          user_ids: {type: array, maxItems: 3, description: "The last three users who reacted, most recent first.", items: {$ref: "#/components/schemas/Id"}}
-          mine:
-            type: boolean
-            description: |
-              Whether the receiving user added this reaction. A `message` frame includes the field only for users who have reacted to
-              the message. A pushed `changes` frame includes it only for users whose own reactions changed. If it is absent, keep the
-              previous value, or assume `false` for a new reaction.
-    PollRequest:
-      type: object
-      description: Adds a poll to a `text` message, whose `content` is the question. The options cannot be changed later.
-      required: [options]
-      properties:
-        options: {type: array, minItems: 2, maxItems: 20, items: {type: string, minLength: 1, maxLength: 100}}
-        multiple: {type: [boolean, "null"], default: false, description: Whether a user can choose several options.}
-        anonymous: {type: [boolean, "null"], default: false, description: Whether to hide who voted for which option.}
-    Poll:
-      type: object
-      required: [options]
-      properties:
-        options:
-          type: array
-          minItems: 2
-          maxItems: 20
-          items:
-            type: object
-            required: [text, count]
-            properties:
-              text: {type: string, minLength: 1, maxLength: 100}
-              count: {type: integer, minimum: 0}
-              user_ids:
-                type: array
-                maxItems: 3
-                description: The last three voters, most recent first. Absent in an anonymous poll.
-                items: {$ref: "#/components/schemas/Id"}
-              mine: {type: boolean, description: "Whether the receiving user chose this option. If absent, keep the previous value, as for reactions."}
-        multiple: {const: true, description: Present if a user can choose several options.}
-        anonymous: {const: true, description: Present if the voters are hidden.}
-        closed: {const: true, description: Present if voting has ended.}
-    Confirmations:
-      type: object
-      description: Present if the message was sent with `confirm`.
-      required: [count]
-      properties:
-        count: {type: integer, minimum: 0}
-        mine: {type: boolean, description: "Whether the receiving user has confirmed. If absent, keep the previous value, as for reactions."}
-    ForwardSource:
-      type: object
-      description: |
-        The message to forward. It must be a `text` or `file` message that the sender can read. Without `content`, the new message has
-        the forwarded text, which mentions nobody. Forwarding fails with `busy` while the database is unavailable.
-      required: [room_id, seq]
-      properties:
-        room_id: {$ref: "#/components/schemas/Id"}
-        seq: {$ref: "#/components/schemas/Seq"}
-    Forwarded:
-      type: object
-      description: |
-        A copy of the forwarded message. The copy and its files belong to the new room, so edits, deletion and retention of the source
-        do not affect them. `user_id`, `room_id` and `seq` are present only if the source is a channel.
-
-        `content` is the source's text, followed by its poll options as a list and by any text that it forwarded as a quote. It is cut
-        at 32,768 bytes. If the source is a forward that adds nothing, this is a copy of the message that it forwarded.
-      required: [timestamp, content]
-      properties:
-        timestamp: {$ref: "#/components/schemas/Timestamp"}
-        content: {$ref: "#/components/schemas/Content"}
-        files: {$ref: "#/components/schemas/Files"}
-        user_id: {$ref: "#/components/schemas/Id"}
-        room_id: {$ref: "#/components/schemas/Id"}
-        seq: {$ref: "#/components/schemas/Seq"}
-    LinkPreviews:
-      type: array
-      maxItems: 3
-      description: |
-        Previews of the first three links of a `text` message, in order, if the `link_previews` setting is on. The server adds them in a
-        later change and updates them after an edit. Links that could not be fetched are omitted. Display all fields as plain text.
-      items:
-        type: object
-        required: [url]
-        properties:
-          url: {type: string}
-          title: {type: string}
-          description: {type: string}
-          site: {type: string, description: The name of the website.}
-          image_url: {type: string, description: The URL of the image on this server. Resolve it against the server's base URL.}
     ErrorCode:
       enum: [bad_request, not_member, too_large, rate_limited, busy, not_found, not_allowed, unknown_rev, internal]
       description: |

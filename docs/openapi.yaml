@@ -8230,6 +8230,7 @@ components:
       description: |
         Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768 bytes of UTF-8 for other types.
         Longer content returns 413. A `text` message that has only whitespace and invisible characters returns 422.
+        On the WebSocket, these errors are `too_large` and `bad_request`, and `welcome` reports both limits.
     RoomName:
       type: string
       minLength: 1
@@ -9062,7 +9063,12 @@ components:
                 maxItems: 3
                 description: The last three users who reacted, most recent first.
                 items: {$ref: "#/components/schemas/Id"}
-              mine: {type: boolean, description: Whether the caller added this reaction.}
+              mine:
+                type: boolean
+                description: |
+                  Whether the caller added this reaction. On the WebSocket, a `message` frame includes the field only for users who have
+                  reacted to the message, and a pushed `changes` frame only for users whose own reactions changed. If a frame omits it,
+                  keep the previous value, or assume `false` for a new reaction.
         replies:
           type: object
           description: A summary of the replies in this message's thread, excluding deleted replies.
@@ -9119,7 +9125,7 @@ components:
                 maxItems: 3
                 description: The last three voters, most recent first. Absent in an anonymous poll.
                 items: {$ref: "#/components/schemas/Id"}
-              mine: {type: boolean, description: "Whether the caller chose this option. False for an anonymous vote that this credential may not see."}
+              mine: {type: boolean, description: "Whether the caller chose this option. If a WebSocket frame omits it, keep the previous value. False for an anonymous vote that this credential may not see."}
         multiple: {const: true, description: Present if a user can choose several options.}
         anonymous: {const: true, description: Present if the voters are hidden.}
         closed: {const: true, description: Present if voting has ended.}
@@ -9129,7 +9135,7 @@ components:
       required: [count]
       properties:
         count: {type: integer, minimum: 0}
-        mine: {type: boolean, description: "Whether the caller has confirmed."}
+        mine: {type: boolean, description: "Whether the caller has confirmed. If a WebSocket frame omits it, keep the previous value."}
     ForwardSource:
       type: object
       description: |
@@ -9271,7 +9277,7 @@ components:
           type: array
           maxItems: 1000
           items: {$ref: "#/components/schemas/Id"}
-        missed: {type: boolean, description: True if only the user who started the call joined it. Otherwise absent.}
+        missed: {const: true, description: True if only the user who started the call joined it. Otherwise absent.}
     LinkPreviews:
       type: array
       maxItems: 3

@@ -33,8 +33,11 @@ public final class ApiSpecification {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path FOLDER = Path.of("..", "docs");
+  private static final String OPENAPI = "openapi.yaml";
+  private static final String SCHEMAS = "/components/schemas";
 
   // Parsing takes about a second, so all tests share the result and must not change its nodes.
+  private static final Map<String, JsonNode> FILES = new ConcurrentHashMap<>();
   private static final Map<String, ApiSpecification> LENIENT = new ConcurrentHashMap<>();
   private static final Map<String, ApiSpecification> STRICT = new ConcurrentHashMap<>();
 
@@ -70,7 +73,7 @@ public final class ApiSpecification {
   public static ApiSpecification lenient(String file) {
     String address = address(file);
     return LENIENT.computeIfAbsent(
-        file, _ -> new ApiSpecification(absolute(read(file), address), address));
+        file, _ -> new ApiSpecification(absolute(withSharedSchemas(file), address), address));
   }
 
   /** Loads the specification and forbids undocumented fields. Use it for what the server sends. */
@@ -140,6 +143,28 @@ public final class ApiSpecification {
     return "https://kodama.invalid/" + file;
   }
 
+  /** Reads a specification, and adds the schemas of {@code openapi.yaml}, to which it can refer. */
+  private static JsonNode withSharedSchemas(String file) {
+    JsonNode root = FILES.computeIfAbsent(file, ApiSpecification::read).deepCopy();
+    if (file.equals(OPENAPI)) {
+      return root;
+    }
+    ObjectNode schemas = root.withObject(SCHEMAS);
+    for (String reference : root.findValuesAsText("$ref")) {
+      if (reference.startsWith("#") && root.at(reference.substring(1)).isMissingNode()) {
+        throw new AssertionError("nothing is at " + reference);
+      }
+    }
+    for (Map.Entry<String, JsonNode> shared :
+        FILES.computeIfAbsent(OPENAPI, ApiSpecification::read).at(SCHEMAS).properties()) {
+      if (schemas.replace(shared.getKey(), shared.getValue().deepCopy()) != null) {
+        throw new AssertionError(
+            shared.getKey() + " is defined twice. Refer to the schema in " + OPENAPI);
+      }
+    }
+    return root;
+  }
+
   private static JsonNode read(String file) {
     LoaderOptions options = new LoaderOptions();
     options.setAllowDuplicateKeys(false);
@@ -155,8 +180,9 @@ public final class ApiSpecification {
 
   /** Makes references absolute so that a schema can be compiled on its own. */
   private static JsonNode absolute(JsonNode node, String address) {
-    if (node instanceof ObjectNode object && object.path("$ref").asText().startsWith("#")) {
-      object.put("$ref", address + object.get("$ref").textValue());
+    String reference = node.path("$ref").asText().replace(OPENAPI + "#", "#");
+    if (node instanceof ObjectNode object && reference.startsWith("#")) {
+      object.put("$ref", address + reference);
     }
     node.forEach(child -> absolute(child, address));
     return node;
