@@ -4,6 +4,10 @@ import static io.kodama.core.rest.Permission.WRITE;
 
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.intake.MessageSubmission;
+import io.kodama.core.protocol.ClientFrameParser.InvalidFieldException;
+import io.kodama.core.protocol.SendOptionsParser;
+import io.kodama.core.protocol.SendOptionsParser.ForwardFields;
+import io.kodama.core.protocol.SendOptionsParser.PollFields;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -15,12 +19,10 @@ import io.kodama.core.user.ProfileStore;
 import io.kodama.model.Button;
 import io.kodama.model.FileId;
 import io.kodama.model.Placement;
-import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -71,10 +73,15 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
           placement(),
           files,
           parseButtons(sender, profiles),
-          new SendOptions(
-              poll == null ? null : poll.toPoll(),
-              Boolean.TRUE.equals(confirm),
-              forward == null ? null : forward.toSource()));
+          parseOptions());
+    }
+
+    private SendOptions parseOptions() {
+      try {
+        return SendOptionsParser.parse(poll, confirm, forward);
+      } catch (InvalidFieldException e) {
+        throw ApiException.invalid(String.valueOf(e.getMessage()));
+      }
     }
 
     private List<Button> parseButtons(UserId sender, ProfileStore profiles) {
@@ -91,31 +98,6 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
           threadSeq == null ? null : RequestFields.seq(threadSeq, "thread_seq"),
           Boolean.TRUE.equals(inRoom),
           Boolean.TRUE.equals(quiet));
-    }
-  }
-
-  public record PollFields(
-      @Nullable List<@Nullable String> options,
-      @Nullable Boolean multiple,
-      @Nullable Boolean anonymous) {
-    Poll toPoll() {
-      if (options == null) {
-        throw ApiException.invalid("poll.options is required");
-      }
-      List<String> texts = new ArrayList<>();
-      for (String text : options) {
-        texts.add(Objects.requireNonNullElse(text, ""));
-      }
-      return Poll.of(texts, Boolean.TRUE.equals(multiple), Boolean.TRUE.equals(anonymous));
-    }
-  }
-
-  public record ForwardFields(@Nullable String roomId, @Nullable Long seq) {
-    SendOptions.ForwardSource toSource() {
-      return new SendOptions.ForwardSource(
-          RoomId.parse(RequestFields.required(roomId, "forward.room_id"))
-              .orElseThrow(() -> ApiException.invalid("forward.room_id must be a room ID")),
-          RequestFields.required(seq, "forward.seq"));
     }
   }
 

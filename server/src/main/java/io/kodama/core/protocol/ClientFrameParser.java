@@ -54,7 +54,7 @@ public final class ClientFrameParser {
   private ClientFrameParser() {}
 
   /** Thrown for a field that is missing or has the wrong type. */
-  static final class InvalidFieldException extends Exception {
+  public static final class InvalidFieldException extends Exception {
     private static final long serialVersionUID = 1L;
 
     InvalidFieldException(String message) {

@@ -1,76 +1,87 @@
 package io.kodama.core.protocol;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.kodama.core.protocol.ClientFrameParser.InvalidFieldException;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
 import io.kodama.platform.runtime.Json;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Parses {@code poll}, {@code confirm} and {@code forward} of a {@code send} frame. */
-final class SendOptionsParser {
+/** Parses {@code poll}, {@code confirm} and {@code forward} of a frame or an HTTP request. */
+public final class SendOptionsParser {
+
+  private static final JsonMapper MAPPER = Json.wireMapper().build();
+
   private SendOptionsParser() {}
 
-  static SendOptions parse(Map<String, Object> fields) throws InvalidFieldException {
-    if (!fields.containsKey("poll")
-        && !fields.containsKey("confirm")
-        && !fields.containsKey("forward")) {
+  /** The {@code poll} field, as sent. */
+  public record PollFields(
+      @Nullable List<@Nullable String> options,
+      @Nullable Boolean multiple,
+      @Nullable Boolean anonymous) {
+
+    private Poll toPoll() throws InvalidFieldException {
+      if (options == null) {
+        throw new InvalidFieldException("poll.options is required");
+      }
+      List<String> texts = new ArrayList<>();
+      for (String text : options) {
+        if (text == null) {
+          throw new InvalidFieldException("poll.options must be a list of strings");
+        }
+        texts.add(text);
+      }
+      return Poll.of(texts, Boolean.TRUE.equals(multiple), Boolean.TRUE.equals(anonymous));
+    }
+  }
+
+  /** The {@code forward} field, as sent. */
+  public record ForwardFields(@Nullable String roomId, @Nullable Long seq) {
+
+    private SendOptions.ForwardSource toSource() throws InvalidFieldException {
+      RoomId room =
+          Optional.ofNullable(roomId)
+              .flatMap(RoomId::parse)
+              .orElseThrow(() -> new InvalidFieldException("forward.room_id must be a room ID"));
+      if (seq == null) {
+        throw new InvalidFieldException("forward.seq is required");
+      }
+      return new SendOptions.ForwardSource(room, seq);
+    }
+  }
+
+  /** Allocates nothing for a message without options. The intake checks the limits. */
+  public static SendOptions parse(
+      @Nullable PollFields poll, @Nullable Boolean confirm, @Nullable ForwardFields forward)
+      throws InvalidFieldException {
+    if (poll == null && confirm == null && forward == null) {
       return SendOptions.NONE;
     }
-    JsonNode poll = tree(fields, "poll");
-    JsonNode forward = tree(fields, "forward");
     return new SendOptions(
-        isAbsent(poll) ? null : poll(poll),
-        flag(tree(fields, "confirm"), "confirm"),
-        isAbsent(forward) ? null : forward(forward));
+        poll == null ? null : poll.toPoll(),
+        Boolean.TRUE.equals(confirm),
+        forward == null ? null : forward.toSource());
   }
 
-  private static Poll poll(JsonNode json) throws InvalidFieldException {
-    JsonNode options = json.path("options");
-    if (!options.isArray() || !options.valueStream().allMatch(JsonNode::isTextual)) {
-      throw new InvalidFieldException("poll.options must be a list of strings");
-    }
-    return Poll.of(
-        options.valueStream().map(JsonNode::asText).toList(),
-        flag(json.path("multiple"), "poll.multiple"),
-        flag(json.path("anonymous"), "poll.anonymous"));
+  static SendOptions parse(Map<String, Object> frame) throws InvalidFieldException {
+    return parse(
+        read(frame, "poll", PollFields.class),
+        read(frame, "confirm", Boolean.class),
+        read(frame, "forward", ForwardFields.class));
   }
 
-  private static SendOptions.ForwardSource forward(JsonNode json) throws InvalidFieldException {
-    JsonNode seq = json.path("seq");
-    if (!seq.isIntegralNumber() || !seq.canConvertToLong()) {
-      throw new InvalidFieldException("forward.seq must be an integer");
-    }
-    RoomId room =
-        Optional.ofNullable(json.path("room_id").textValue())
-            .flatMap(RoomId::parse)
-            .orElseThrow(() -> new InvalidFieldException("forward.room_id must be a room ID"));
-    return new SendOptions.ForwardSource(room, seq.longValue());
-  }
-
-  private static boolean flag(JsonNode json, String name) throws InvalidFieldException {
-    if (!isAbsent(json) && !json.isBoolean()) {
-      throw new InvalidFieldException(name + " must be true or false");
-    }
-    return json.booleanValue();
-  }
-
-  private static boolean isAbsent(JsonNode json) {
-    return json.isMissingNode() || json.isNull();
-  }
-
-  private static JsonNode tree(Map<String, Object> fields, String name)
+  private static <T> @Nullable T read(Map<String, Object> frame, String name, Class<T> type)
       throws InvalidFieldException {
     try {
-      return fields.get(name) instanceof RawJson raw
-          ? Json.JSON.readTree(raw.bytes())
-          : MissingNode.getInstance();
+      return frame.get(name) instanceof RawJson raw ? MAPPER.readValue(raw.bytes(), type) : null;
     } catch (IOException e) {
-      throw new InvalidFieldException(name + " is not valid JSON");
+      throw new InvalidFieldException(name + " or one of its fields has the wrong type");
     }
   }
 }
