@@ -9874,7 +9874,7 @@ components:
           maxItems: 1000
           items:
             type: object
-            required: [room_type, member_ids]
+            required: [room_type]
             properties:
               room_type: {$ref: "#/components/schemas/RoomType"}
               name:

@@ -134,8 +134,8 @@ export class AccessApi extends ApiBase {
   }
 
   /** Starts the setup of an authenticator app. */
-  prepareTwoFactor(password: string, options?: CallOptions): Promise<TwoFactorSetup> {
-    return this.http.post("/auth/second-step", { password }, options);
+  prepareTwoFactor(proof: Proof, options?: CallOptions): Promise<TwoFactorSetup> {
+    return this.http.post("/auth/second-step", proofBody(proof), options);
   }
 
   /** Enables two-factor authentication. Returns the recovery codes, which are shown only once. */
@@ -149,8 +149,8 @@ export class AccessApi extends ApiBase {
     return (await this.http.put<{ recoveryCodes: string[] }>(path, body, options)).recoveryCodes;
   }
 
-  disableTwoFactor(password: string, options?: CallOptions): Promise<void> {
-    return this.http.post("/auth/second-step/end", { password }, options);
+  disableTwoFactor(proof: Proof, options?: CallOptions): Promise<void> {
+    return this.http.post("/auth/second-step/end", proofBody(proof), options);
   }
 
   /** Creates a single-use code that signs another device in. Show its `url` as a QR code. */

@@ -14,6 +14,8 @@ export interface ResetLink {
 /** The result of a sign-in: the user and the tokens. */
 export interface Grant {
   readonly user: User;
+  /** The device that the tokens are bound to. */
+  readonly deviceId?: string;
   readonly accessToken: string;
   /** Single-use. Reusing it revokes every token of the session. */
   readonly refreshToken: string;
