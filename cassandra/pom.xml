@@ -98,6 +98,7 @@
           <testIncludes>
             <testInclude>io/kodama/core/store/cassandra/**</testInclude>
             <testInclude>io/kodama/LocalhostCertificate.java</testInclude>
+            <testInclude>io/kodama/model/DraftBuilder.java</testInclude>
             <testInclude>io/kodama/core/store/*StoreContractTest.java</testInclude>
             <testInclude>io/kodama/core/store/RepliesContractTest.java</testInclude>
             <testInclude>io/kodama/core/store/postgres/RemoteDifferenceIT.java</testInclude>

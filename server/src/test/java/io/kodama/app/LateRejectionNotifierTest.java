@@ -9,6 +9,7 @@ import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.ingest.IngestBatch.RejectedDraft;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.DraftRejection;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -16,7 +17,6 @@ import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +48,9 @@ class LateRejectionNotifierTest {
   }
 
   private static Draft draft(Draft.@Nullable Origin origin) {
-    return new Draft(
-        new RoomId(1), new UserId(2), UUID.randomUUID(), "text", "hello", Instant.EPOCH, origin);
+    return new DraftBuilder(new RoomId(1), new UserId(2), "hello", Instant.EPOCH)
+        .origin(origin)
+        .build();
   }
 
   /** Records each directive and its target gateway. */

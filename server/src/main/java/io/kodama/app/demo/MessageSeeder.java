@@ -107,7 +107,8 @@ record MessageSeeder(
         files.upload(line.file(), room, author),
         List.of(),
         line.extras(),
-        false);
+        /* imported= */ false,
+        /* keepsThreadUnread= */ false);
   }
 
   private List<ChangeRequest> toChanges(Entry entry, long seq, Instant now) {

@@ -256,7 +256,8 @@ public final class Intake {
                 submission.fileIds(),
                 submission.buttons(),
                 extras,
-                false))
+                /* imported= */ false,
+                /* keepsThreadUnread= */ false))
         .handle(
             (receipt, failure) -> {
               rules.recentMessages().complete(slot, message, receipt instanceof Receipt.Durable);

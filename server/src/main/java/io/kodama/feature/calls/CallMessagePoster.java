@@ -56,7 +56,8 @@ record CallMessagePoster(Database database, IngestLog log) {
                   List.of(),
                   List.of(),
                   MessageExtras.NONE.withCall(call),
-                  false);
+                  /* imported= */ false,
+                  /* keepsThreadUnread= */ false);
             })
         .map(draft -> !(log.append(draft).toCompletableFuture().join() instanceof Receipt.Busy))
         .orElse(true); // the room is deleted

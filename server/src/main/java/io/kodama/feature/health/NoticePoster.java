@@ -8,7 +8,9 @@ import io.kodama.core.rules.ActingAs;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.model.Draft;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageText;
+import io.kodama.model.Placement;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -69,7 +71,20 @@ record NoticePoster(
     }
     String content = "**" + notice.subject() + "**\n" + notice.body();
     Draft draft =
-        new Draft(room.roomId(), sender, clientId, MessageText.DEFAULT_TYPE, content, now, null);
+        new Draft(
+            room.roomId(),
+            sender,
+            clientId,
+            MessageText.DEFAULT_TYPE,
+            content,
+            now,
+            null,
+            Placement.PLAIN,
+            List.of(),
+            List.of(),
+            MessageExtras.NONE,
+            /* imported= */ false,
+            /* keepsThreadUnread= */ false);
     return !(log.append(draft).toCompletableFuture().join() instanceof Receipt.Busy);
   }
 

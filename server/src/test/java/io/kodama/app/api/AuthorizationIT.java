@@ -14,6 +14,7 @@ import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.store.Right;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.Poll;
 import io.kodama.model.Role;
@@ -660,14 +661,8 @@ public class AuthorizationIT {
   /** Appends a message from the member, with a poll and a confirmation request. */
   private Message appendMessage(RoomId room) {
     Draft draft =
-        new Draft(
-            room,
-            person(TestCaller.MEMBER).userId(),
-            UUID.randomUUID(),
-            "text",
-            MESSAGE_TEXT,
-            ApiFixture.now(),
-            null);
+        new DraftBuilder(room, person(TestCaller.MEMBER).userId(), MESSAGE_TEXT, ApiFixture.now())
+            .build();
     Poll poll = Poll.of(List.of("yes", "no"), false, false);
     api.messages.append(List.of(draft.asImported(new SendOptions(poll, true, null).toExtras())));
     return api.messages.readRange(room, 1, Long.MAX_VALUE, 1_000).getLast();

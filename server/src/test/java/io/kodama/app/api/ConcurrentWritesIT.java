@@ -8,6 +8,7 @@ import io.kodama.core.rest.Api;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -114,9 +114,7 @@ class ConcurrentWritesIT {
 
   private Target createTarget(ApiUser caller, ApiUser member) {
     RoomId room = api.createGroup(caller, member);
-    Draft draft =
-        new Draft(
-            room, caller.userId(), UUID.randomUUID(), "text", "Lunch?", ApiFixture.now(), null);
+    Draft draft = new DraftBuilder(room, caller.userId(), "Lunch?", ApiFixture.now()).build();
     SendOptions poll =
         new SendOptions(Poll.of(List.of("soba", "udon", "ramen"), true, false), true, null);
     return new Target(

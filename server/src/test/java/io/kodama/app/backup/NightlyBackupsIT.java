@@ -8,9 +8,8 @@ import io.kodama.app.TestServers;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.feature.attachments.FileStore;
 import io.kodama.model.Attachment;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
-import io.kodama.model.Placement;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.jobs.ScheduledJob;
@@ -28,7 +27,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -191,17 +189,7 @@ class NightlyBackupsIT {
   void shouldAdoptOnlyBackupsFromTheTimeInWhichTheDatabaseWasUsed() {
     UserId ann = store.user();
     store.messages.append(
-        List.of(
-            new Draft(
-                store.group(List.of(ann)),
-                ann,
-                UUID.randomUUID(),
-                "text",
-                "x",
-                MONDAY,
-                null,
-                Placement.PLAIN,
-                List.of())));
+        List.of(new DraftBuilder(store.group(List.of(ann)), ann, "x", MONDAY).build()));
     BackupCatalog catalog = new BackupCatalog(store.database);
 
     catalog.adoptOnce(

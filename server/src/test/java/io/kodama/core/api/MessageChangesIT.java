@@ -7,7 +7,7 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.core.delivery.RoomSignal;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -83,14 +83,8 @@ class MessageChangesIT {
       assertThat(bob.patch(messagePath(1), text("in time")).status()).isEqualTo(200);
       api.messages.append(
           List.of(
-              new Draft(
-                  room,
-                  bob.userId(),
-                  UUID.randomUUID(),
-                  "text",
-                  "yesterday",
-                  ApiFixture.now().minusSeconds(4000),
-                  null)));
+              new DraftBuilder(room, bob.userId(), "yesterday", ApiFixture.now().minusSeconds(4000))
+                  .build()));
       assertThat(bob.patch(messagePath(4), text("too late")).status()).isEqualTo(403);
       assertThat(bob.delete(messagePath(4)).status()).isEqualTo(204);
     } finally {

@@ -7,7 +7,7 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.core.delivery.RoomSignal;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import java.util.List;
 import java.util.Locale;
@@ -91,7 +91,8 @@ class MessagesIT {
   void shouldRejectBlankMessageUnlessAlreadyAccepted() {
     UUID earlier = UUID.randomUUID();
     api.messages.append(
-        List.of(new Draft(room, ann.userId(), earlier, "text", " ", ApiFixture.now(), null)));
+        List.of(
+            new DraftBuilder(room, ann.userId(), " ", ApiFixture.now()).clientId(earlier).build()));
 
     assertThat(ann.post(path(), message(UUID.randomUUID(), " \u200b\u3164")).status())
         .isEqualTo(422);

@@ -14,7 +14,7 @@ import io.kodama.client.raw.RawConnection;
 import io.kodama.client.raw.RawFrame;
 import io.kodama.core.gateway.GatewayFixture.AnnouncedGroup;
 import io.kodama.model.DeviceId;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
@@ -129,7 +129,7 @@ class GatewayIT {
     ClientFrame.Send earlier = send(room, "\u200b");
     UUID clientId = UUID.fromString(earlier.clientId());
     fixture.messages.append(
-        List.of(new Draft(room, alice, clientId, "text", "\u200b", Instant.now(), null)));
+        List.of(new DraftBuilder(room, alice, "\u200b", Instant.now()).clientId(clientId).build()));
     try (RawConnection connection = fixture.connect(alice)) {
       connection.send(send(room, " \u200b\u3164"));
       assertRejected(connection, ErrorCode.BAD_REQUEST);
@@ -213,8 +213,7 @@ class GatewayIT {
     try (RawConnection alice = fixture.connect(user)) {
       // A message that is stored without a hint leaves a gap before the next one.
       fixture.messages.append(
-          List.of(
-              new Draft(room, user, UUID.randomUUID(), "text", "no hint", Instant.now(), null)));
+          List.of(new DraftBuilder(room, user, "no hint", Instant.now()).build()));
       fixture.gatewayMessages.failOnce("readRange");
       alice.send(send(room, "after the gap"));
 

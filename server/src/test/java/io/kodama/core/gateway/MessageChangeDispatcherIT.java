@@ -15,7 +15,7 @@ import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.postgres.PostgresMessageChangeStore;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
@@ -78,8 +78,7 @@ class MessageChangeDispatcherIT {
 
   /** Stores a message of Bob's without a hint. */
   private void append(String content) {
-    FIXTURE.messages.append(
-        List.of(new Draft(room, bob, UUID.randomUUID(), "text", content, Instant.now(), null)));
+    FIXTURE.messages.append(List.of(new DraftBuilder(room, bob, content, Instant.now()).build()));
   }
 
   private long change(long seq, UserId user, Change change) {

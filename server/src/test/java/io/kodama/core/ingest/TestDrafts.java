@@ -1,6 +1,7 @@
 package io.kodama.core.ingest;
 
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
@@ -16,14 +17,14 @@ public final class TestDrafts {
   private TestDrafts() {}
 
   public static Draft draft(RoomId room, int number) {
-    return new Draft(
-        room,
-        new UserId(3),
-        new UUID(room.value(), number),
-        "text",
-        Integer.toString(number),
-        Instant.ofEpochMilli(1_790_000_000_000L + number),
-        new Draft.Origin("gateway-1", 42));
+    return new DraftBuilder(
+            room,
+            new UserId(3),
+            Integer.toString(number),
+            Instant.ofEpochMilli(1_790_000_000_000L + number))
+        .clientId(new UUID(room.value(), number))
+        .origin(new Draft.Origin("gateway-1", 42))
+        .build();
   }
 
   public static List<Draft> drafts(RoomId room, int from, int to) {

@@ -23,6 +23,7 @@ import io.kodama.core.store.RoomStore.RoomPosition;
 import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.store.RoomStore.RoomUser;
 import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
@@ -168,14 +169,9 @@ class PostgresRoomStoreIT {
                 .messages
                 .append(
                     List.of(
-                        new io.kodama.model.Draft(
-                            rooms.get(2),
-                            bob,
-                            java.util.UUID.randomUUID(),
-                            "text",
-                            "newest",
-                            NOW.plusSeconds(60),
-                            null)))
+                        new DraftBuilder(rooms.get(2), bob, "newest", NOW.plusSeconds(60))
+                            .clientId(java.util.UUID.randomUUID())
+                            .build()))
                 .getFirst());
     store.rooms.removeMember(rooms.get(4), ann, NOW);
 

@@ -13,9 +13,9 @@ import io.kodama.feature.attachments.FileStore.NewFile;
 import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
-import io.kodama.model.Placement;
 import io.kodama.model.Reaction;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,15 +70,13 @@ public abstract class ChangeStoreContractTest {
   }
 
   private Message send(UserId user, String content) {
-    return send(new Draft(room, user, UUID.randomUUID(), "text", content, NOW, null));
+    return send(new DraftBuilder(room, user, content, NOW).build());
   }
 
   /** Sends a message from Ann with a file. */
   private Message send(String content, FileId file) {
     List<FileId> files = List.of(file);
-    return send(
-        new Draft(
-            room, ann, UUID.randomUUID(), "text", content, NOW, null, Placement.PLAIN, files));
+    return send(new DraftBuilder(room, ann, content, NOW).fileIds(files).build());
   }
 
   private FileId file(String name) {
@@ -158,18 +155,7 @@ public abstract class ChangeStoreContractTest {
   private static final Button LATER = new Button("later", "Later", null);
 
   private Message sendWithButtons(UserId user, String content) {
-    Draft draft =
-        new Draft(
-            room,
-            user,
-            UUID.randomUUID(),
-            "text",
-            content,
-            NOW,
-            null,
-            Placement.PLAIN,
-            List.of(),
-            List.of(TAKE, LATER));
+    Draft draft = new DraftBuilder(room, user, content, NOW).buttons(List.of(TAKE, LATER)).build();
     AppendOutcome outcome = stores().messages().append(List.of(draft)).getFirst();
     return ((AppendOutcome.Stored) outcome).message();
   }

@@ -7,6 +7,7 @@ import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
@@ -74,7 +75,7 @@ public abstract class MessageStoreContractTest {
   }
 
   private static Draft draft(RoomId room, UserId user, UUID clientId, String content) {
-    return new Draft(room, user, clientId, "text", content, NOW, null);
+    return new DraftBuilder(room, user, content, NOW).clientId(clientId).build();
   }
 
   private Message send(RoomId room, UserId user, String content) {
@@ -175,8 +176,7 @@ public abstract class MessageStoreContractTest {
   void shouldStoreOnlyDraftsAcceptedBeforeSenderWasRemoved() {
     stores().rooms().removeMember(room, bob, NOW);
     Draft before = draft(room, bob, "acked before");
-    Draft after =
-        new Draft(room, bob, UUID.randomUUID(), "text", "too late", NOW.plusMillis(1), null);
+    Draft after = new DraftBuilder(room, bob, "too late", NOW.plusMillis(1)).build();
 
     List<AppendOutcome> outcomes = stores().messages().append(List.of(before, after));
 

@@ -10,6 +10,7 @@ import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
@@ -25,7 +26,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,7 +86,7 @@ public abstract class RepliesContractTest {
   }
 
   private Draft draft(UserId user, String content, Placement placement) {
-    return new Draft(room, user, UUID.randomUUID(), "text", content, NOW, null, placement);
+    return new DraftBuilder(room, user, content, NOW).placement(placement).build();
   }
 
   private Message send(UserId user, String content, Placement placement) {

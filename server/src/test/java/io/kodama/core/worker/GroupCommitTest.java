@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.worker.BatchCommitter.Result;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.InstantSource;
@@ -122,7 +123,10 @@ class GroupCommitTest {
   }
 
   private static Draft withContent(Draft d, String content) {
-    return new Draft(
-        d.roomId(), d.userId(), d.clientId(), d.messageType(), content, d.acceptedAt(), d.origin());
+    return new DraftBuilder(d.roomId(), d.userId(), content, d.acceptedAt())
+        .clientId(d.clientId())
+        .messageType(d.messageType())
+        .origin(d.origin())
+        .build();
   }
 }

@@ -16,6 +16,7 @@ import io.kodama.core.ingest.RoomPartitioner;
 import io.kodama.core.ingest.TestDrafts;
 import io.kodama.core.ingest.memory.MemoryIngestLog;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.DraftRejection;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -310,8 +311,11 @@ class WorkerTest {
   }
 
   private static Draft withContent(Draft d, String content) {
-    return new Draft(
-        d.roomId(), d.userId(), d.clientId(), d.messageType(), content, d.acceptedAt(), d.origin());
+    return new DraftBuilder(d.roomId(), d.userId(), content, d.acceptedAt())
+        .clientId(d.clientId())
+        .messageType(d.messageType())
+        .origin(d.origin())
+        .build();
   }
 
   private static final class FakeWorkerRegistry implements WorkerRegistry {

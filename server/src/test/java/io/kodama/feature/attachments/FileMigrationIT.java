@@ -10,9 +10,9 @@ import io.kodama.feature.attachments.BlobMigrator.Totals;
 import io.kodama.feature.attachments.FileStore.NewFile;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageExtras;
-import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.BlobStore;
@@ -140,18 +140,7 @@ class FileMigrationIT {
   @Test
   void shouldMoveSharedBlobOnceAfterItsSourceIsDeleted() throws Exception {
     FileId file = upload(folder, "one", "one");
-    Draft source =
-        new Draft(
-            room,
-            ann,
-            UUID.randomUUID(),
-            "text",
-            "a",
-            NOW,
-            null,
-            Placement.PLAIN,
-            List.of(file),
-            List.of());
+    Draft source = new DraftBuilder(room, ann, "a", NOW).fileIds(List.of(file)).build();
     fixture.messages.append(List.of(source));
     MessageExtras forward =
         MessageExtras.NONE.withForwarded(

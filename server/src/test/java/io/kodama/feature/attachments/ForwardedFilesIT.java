@@ -10,9 +10,9 @@ import io.kodama.core.intake.ForwardRecordingLog;
 import io.kodama.core.intake.StubIngestLog;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageExtras;
-import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -88,20 +88,11 @@ class ForwardedFilesIT {
     send("file_ids", List.of(id));
     send("forward", Map.of("room_id", room.toString(), "seq", 1));
     Draft queued =
-        new Draft(
-            room,
-            ann.userId(),
-            UUID.randomUUID(),
-            "text",
-            "look",
-            ApiFixture.now(),
-            null,
-            Placement.PLAIN,
-            List.of(),
-            List.of(),
-            MessageExtras.NONE.withForwarded(
-                api.messages.readForForward(ann.userId(), room, 2).orElseThrow()),
-            false);
+        new DraftBuilder(room, ann.userId(), "look", ApiFixture.now())
+            .extras(
+                MessageExtras.NONE.withForwarded(
+                    api.messages.readForForward(ann.userId(), room, 2).orElseThrow()))
+            .build();
     StubIngestLog broker =
         new StubIngestLog(_ -> CompletableFuture.completedStage(new Receipt.Durable()));
     new ForwardRecordingLog(broker, api.messages).append(queued).toCompletableFuture().join();

@@ -10,9 +10,9 @@ import io.kodama.feature.attachments.FileStore.DeleteResult;
 import io.kodama.feature.attachments.FileStore.NewFile;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
-import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.folder.FolderBlobStore;
@@ -26,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,9 +83,7 @@ class PostgresFileStoreIT {
 
     removeAt(acked.plus(Duration.ofHours(20)));
 
-    Draft draft =
-        new Draft(
-            room, ann, UUID.randomUUID(), "text", "x", acked, null, Placement.PLAIN, List.of(file));
+    Draft draft = new DraftBuilder(room, ann, "x", acked).fileIds(List.of(file)).build();
     Message message = StoreFixture.stored(store.messages.append(List.of(draft)).getFirst());
     assertThat(message.files()).extracting(Attachment::fileId).containsExactly(file);
     assertThat(blobStore.find(file)).isPresent();

@@ -13,15 +13,13 @@ import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
 import io.kodama.feature.attachments.StorageUsageStore.Usage;
 import io.kodama.feature.compliance.LegalHoldStore;
 import io.kodama.model.Attachment;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
-import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -62,10 +60,7 @@ class PostgresStorageUsageStoreIT {
   }
 
   private void message(List<FileId> taken) {
-    store.messages.append(
-        List.of(
-            new Draft(
-                room, ann, UUID.randomUUID(), "text", "x", NOW, null, Placement.PLAIN, taken)));
+    store.messages.append(List.of(new DraftBuilder(room, ann, "x", NOW).fileIds(taken).build()));
   }
 
   private void run(String sql) {

@@ -7,8 +7,7 @@ import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.model.Attachment;
-import io.kodama.model.Draft;
-import io.kodama.model.Placement;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.Blob;
@@ -82,17 +81,7 @@ class ThumbnailRepairIT {
 
   private void send(Attachment file) {
     store.messages.append(
-        List.of(
-            new Draft(
-                room,
-                ann,
-                UUID.randomUUID(),
-                "text",
-                "photo",
-                now,
-                null,
-                Placement.PLAIN,
-                List.of(file.fileId()))));
+        List.of(new DraftBuilder(room, ann, "photo", now).fileIds(List.of(file.fileId())).build()));
   }
 
   private void retry(ThumbnailGenerator generator) {

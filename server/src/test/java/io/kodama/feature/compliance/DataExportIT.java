@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
@@ -29,16 +30,7 @@ class DataExportIT {
   private void appendMessages(ApiUser person, String... texts) {
     api.messages.append(
         List.of(texts).stream()
-            .map(
-                text ->
-                    new Draft(
-                        room,
-                        person.userId(),
-                        UUID.randomUUID(),
-                        "text",
-                        text,
-                        ApiFixture.now(),
-                        null))
+            .map(text -> new DraftBuilder(room, person.userId(), text, ApiFixture.now()).build())
             .toList());
   }
 
@@ -72,8 +64,7 @@ class DataExportIT {
   void shouldHideAnonymousVotesAndResultsInFormerRooms() {
     for (boolean anonymous : List.of(false, true)) {
       Poll poll = Poll.of(List.of("Yes", "No"), false, anonymous);
-      Draft draft =
-          new Draft(room, ben.userId(), UUID.randomUUID(), "text", "Go?", ApiFixture.now(), null);
+      Draft draft = new DraftBuilder(room, ben.userId(), "Go?", ApiFixture.now()).build();
       api.messages.append(List.of(draft.asImported(MessageExtras.NONE.withPoll(poll))));
     }
     for (int seq = 1; seq <= 2; seq++) {

@@ -19,6 +19,7 @@ import io.kodama.feature.compliance.RetentionStore.ExpiryResult;
 import io.kodama.feature.compliance.RetentionStore.OverdueRoom;
 import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
@@ -32,7 +33,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class PostgresRetentionStoreIT {
   }
 
   private Message send(Instant at, String content, Placement placement) {
-    Draft draft = new Draft(room, ann, UUID.randomUUID(), "text", content, at, null, placement);
+    Draft draft = new DraftBuilder(room, ann, content, at).placement(placement).build();
     return StoreFixture.stored(store.messages.append(List.of(draft)).getFirst());
   }
 

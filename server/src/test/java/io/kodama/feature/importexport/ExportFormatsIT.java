@@ -10,7 +10,7 @@ import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.importexport.imports.TestZips;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.EmojiName;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
@@ -142,8 +142,11 @@ class ExportFormatsIT {
             LongStream.range(0, 40)
                 .mapToObj(
                     i ->
-                        new Draft(
-                            room, jo, new UUID(0, i), "x.game", large, team.now(), null, reply))
+                        new DraftBuilder(room, jo, large, team.now())
+                            .clientId(new UUID(0, i))
+                            .messageType("x.game")
+                            .placement(reply)
+                            .build())
                 .toList());
 
     Map<String, String> zip = TestZips.read(team.exportAs(OutputFormat.HTML, jo));

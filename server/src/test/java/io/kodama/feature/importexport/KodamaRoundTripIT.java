@@ -10,7 +10,7 @@ import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
@@ -77,8 +77,10 @@ class KodamaRoundTripIT {
               LongStream.range(0, 1_001)
                   .mapToObj(
                       i ->
-                          new Draft(
-                              room, mei, new UUID(0, i), "text", "a", from.now(), null, quoting))
+                          new DraftBuilder(room, mei, "a", from.now())
+                              .clientId(new UUID(0, i))
+                              .placement(quoting)
+                              .build())
                   .toList());
       from.change(first, mei, new Change.Delete());
 

@@ -9,7 +9,7 @@ import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.TestZips;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Call;
@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -86,8 +85,7 @@ class MessageExtrasExportIT {
   }
 
   private Message send(String text, MessageExtras extras) {
-    return team.send(
-        new Draft(room, ann, UUID.randomUUID(), "text", text, team.now(), null).asImported(extras));
+    return team.send(new DraftBuilder(room, ann, text, team.now()).build().asImported(extras));
   }
 
   @Test

@@ -19,7 +19,7 @@ import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.rooms.RoomAdminStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.Button;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.EmojiName;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.FileId;
@@ -266,19 +266,16 @@ final class RandomTeamGenerator {
           default -> any(List.of(" ", "{\"move\":1}", "x".repeat(20_000)));
         };
     return team.send(
-        new Draft(
-            room,
-            user,
-            new UUID(random.nextLong(), random.nextLong()),
-            type,
-            content,
-            team.now(),
-            null,
-            new Placement(anySeq(sent), anySeq(sent), oneIn(2), oneIn(6)),
-            files,
-            oneIn(8)
-                ? List.of(
-                    new Button("ok", "OK", Button.Style.PRIMARY), new Button("no", "No", null))
-                : List.of()));
+        new DraftBuilder(room, user, content, team.now())
+            .clientId(new UUID(random.nextLong(), random.nextLong()))
+            .messageType(type)
+            .placement(new Placement(anySeq(sent), anySeq(sent), oneIn(2), oneIn(6)))
+            .fileIds(files)
+            .buttons(
+                oneIn(8)
+                    ? List.of(
+                        new Button("ok", "OK", Button.Style.PRIMARY), new Button("no", "No", null))
+                    : List.of())
+            .build());
   }
 }

@@ -33,11 +33,11 @@ import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Forwarded;
-import io.kodama.model.Placement;
 import io.kodama.model.Poll;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -65,7 +65,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -169,16 +168,10 @@ final class TestTeam implements AutoCloseable {
 
   Message send(RoomId room, UserId user, String type, String text, FileId... files) {
     return send(
-        new Draft(
-            room,
-            user,
-            UUID.randomUUID(),
-            type,
-            text,
-            now(),
-            null,
-            Placement.PLAIN,
-            List.of(files)));
+        new DraftBuilder(room, user, text, now())
+            .messageType(type)
+            .fileIds(List.of(files))
+            .build());
   }
 
   Message send(Draft draft) {

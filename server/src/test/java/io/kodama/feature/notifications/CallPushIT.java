@@ -19,6 +19,7 @@ import io.kodama.feature.notifications.store.DirectPushStore.DirectPush;
 import io.kodama.feature.notifications.store.PushResult;
 import io.kodama.model.DeviceId;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.NotificationLevel;
 import io.kodama.model.PushKind;
@@ -31,7 +32,6 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -221,7 +221,7 @@ class CallPushIT {
   void shouldNotifyOfMissedCallInDeviceLanguage() {
     subscribeJapaneseTablet();
     FIXTURE.disconnect(List.of(bob));
-    Draft draft = new Draft(room, ann, UUID.randomUUID(), "call", "text", FIXTURE.now(), null);
+    Draft draft = new DraftBuilder(room, ann, "text", FIXTURE.now()).messageType("call").build();
     MessageExtras.Call missed = new MessageExtras.Call(0, List.of(ann), true);
     FIXTURE.messages.append(List.of(draft.asImported(MessageExtras.NONE.withCall(missed))));
 

@@ -30,7 +30,7 @@ import io.kodama.feature.notifications.store.MessageConsumer.Purpose;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.model.DeviceId;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Placement;
 import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
@@ -51,7 +51,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -264,15 +263,13 @@ final class NotifierFixture implements AutoCloseable {
   void send(RoomId room, UserId writer, String... contents) {
     messages.append(
         Arrays.stream(contents)
-            .map(
-                content -> new Draft(room, writer, UUID.randomUUID(), "text", content, now(), null))
+            .map(content -> new DraftBuilder(room, writer, content, now()).build())
             .toList());
   }
 
   void send(RoomId room, UserId writer, String content, Placement placement) {
     messages.append(
-        List.of(
-            new Draft(room, writer, UUID.randomUUID(), "text", content, now(), null, placement)));
+        List.of(new DraftBuilder(room, writer, content, now()).placement(placement).build()));
   }
 
   void delete(RoomId room, long seq, UserId writer) {

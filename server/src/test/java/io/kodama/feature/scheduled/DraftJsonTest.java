@@ -3,6 +3,7 @@ package io.kodama.feature.scheduled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
@@ -26,16 +27,11 @@ class DraftJsonTest {
   @Test
   void shouldReadASavedDraft() {
     Draft draft =
-        new Draft(
-            new RoomId(1),
-            new UserId(2),
-            new UUID(0, 3),
-            "text",
-            "hello",
-            Instant.EPOCH,
-            null,
-            new Placement(4L, 5L, true, true),
-            List.of(new FileId(6)));
+        new DraftBuilder(new RoomId(1), new UserId(2), "hello", Instant.EPOCH)
+            .clientId(new UUID(0, 3))
+            .placement(new Placement(4L, 5L, true, true))
+            .fileIds(List.of(new FileId(6)))
+            .build();
 
     assertThat(DraftJson.read(SAVED)).isEqualTo(draft);
     assertThat(DraftJson.read(DraftJson.write(draft))).isEqualTo(draft);

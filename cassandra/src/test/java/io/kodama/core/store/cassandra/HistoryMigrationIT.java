@@ -16,7 +16,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.user.UserStore.NewUser;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -33,7 +33,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -153,7 +152,7 @@ class HistoryMigrationIT {
         .messages()
         .append(
             IntStream.range(0, count)
-                .mapToObj(i -> new Draft(room, ANN, UUID.randomUUID(), "text", "m" + i, NOW, null))
+                .mapToObj(i -> new DraftBuilder(room, ANN, "m" + i, NOW).build())
                 .toList());
   }
 

@@ -326,7 +326,10 @@ final class ImportMessageWriter {
                   null,
                   placement,
                   files.subList(attached, next),
-                  own == null || !drafts.isEmpty() ? List.of() : own.buttons())
+                  own == null || !drafts.isEmpty() ? List.of() : own.buttons(),
+                  MessageExtras.NONE,
+                  /* imported= */ false,
+                  /* keepsThreadUnread= */ false)
               .asImported(drafts.isEmpty() ? extras : MessageExtras.NONE));
       from = to;
       attached = next;

@@ -10,6 +10,7 @@ import io.kodama.core.ingest.rabbit.IngestFrameCodec.Decoded;
 import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
@@ -106,14 +107,10 @@ class FrameCodecTest {
   @Test
   void shouldKeepWireFormatStable() {
     Draft withOrigin =
-        new Draft(
-            new RoomId(1),
-            new UserId(2),
-            UUID.fromString("00000000-0000-0003-0000-000000000004"),
-            "text",
-            "木",
-            Instant.ofEpochMilli(5),
-            new Draft.Origin("g", 6));
+        new DraftBuilder(new RoomId(1), new UserId(2), "木", Instant.ofEpochMilli(5))
+            .clientId(UUID.fromString("00000000-0000-0003-0000-000000000004"))
+            .origin(new Draft.Origin("g", 6))
+            .build();
     byte[] frame =
         HexFormat.of()
             .parseHex(
@@ -142,15 +139,12 @@ class FrameCodecTest {
     Draft plain = draft(ROOM, 1);
     Placement placement = new Placement(7L, 258L, true, true);
     Draft reply =
-        new Draft(
-            plain.roomId(),
-            plain.userId(),
-            plain.clientId(),
-            plain.messageType(),
-            plain.content(),
-            plain.acceptedAt(),
-            plain.origin(),
-            placement);
+        new DraftBuilder(plain.roomId(), plain.userId(), plain.content(), plain.acceptedAt())
+            .clientId(plain.clientId())
+            .messageType(plain.messageType())
+            .origin(plain.origin())
+            .placement(placement)
+            .build();
     byte[] before = IngestFrameCodec.encode(plain);
     byte[] added = HexFormat.of().parseHex("0f" + "0000000000000007" + "0000000000000102");
     byte[] expected = Arrays.copyOf(before, before.length + added.length);
@@ -179,17 +173,12 @@ class FrameCodecTest {
   void shouldEncodeButtonsLast() {
     Draft plain = draft(ROOM, 1);
     Draft withButtons =
-        new Draft(
-            plain.roomId(),
-            plain.userId(),
-            plain.clientId(),
-            plain.messageType(),
-            plain.content(),
-            plain.acceptedAt(),
-            plain.origin(),
-            Placement.PLAIN,
-            List.of(),
-            List.of(new Button("a", "木", Button.Style.DANGER)));
+        new DraftBuilder(plain.roomId(), plain.userId(), plain.content(), plain.acceptedAt())
+            .clientId(plain.clientId())
+            .messageType(plain.messageType())
+            .origin(plain.origin())
+            .buttons(List.of(new Button("a", "木", Button.Style.DANGER)))
+            .build();
     byte[] before = IngestFrameCodec.encode(plain);
     byte[] added = HexFormat.of().parseHex("20" + "01" + "02" + "0161" + "03e69ca8");
     byte[] expected = Arrays.copyOf(before, before.length + added.length);
@@ -204,19 +193,23 @@ class FrameCodecTest {
   }
 
   private static Draft someDraft(Random random) {
-    return new Draft(
-        new RoomId(random.nextLong(1, Long.MAX_VALUE)),
-        new UserId(random.nextLong(1, Long.MAX_VALUE)),
-        new UUID(random.nextLong(), random.nextLong()),
-        randomText(random),
-        randomText(random),
-        Instant.ofEpochMilli(random.nextLong()),
-        random.nextInt(3) == 0 ? null : new Draft.Origin(randomText(random), random.nextLong()),
-        random.nextBoolean() ? Placement.PLAIN : somePlacement(random),
-        random.nextBoolean() ? List.of() : List.of(new FileId(random.nextLong(1, Long.MAX_VALUE))),
-        random.nextBoolean() ? List.of() : List.of(someButton(random), someButton(random)),
-        random.nextBoolean() ? MessageExtras.NONE : RandomExtras.next(random),
-        false);
+    return new DraftBuilder(
+            new RoomId(random.nextLong(1, Long.MAX_VALUE)),
+            new UserId(random.nextLong(1, Long.MAX_VALUE)),
+            randomText(random),
+            Instant.ofEpochMilli(random.nextLong()))
+        .clientId(new UUID(random.nextLong(), random.nextLong()))
+        .messageType(randomText(random))
+        .origin(
+            random.nextInt(3) == 0 ? null : new Draft.Origin(randomText(random), random.nextLong()))
+        .placement(random.nextBoolean() ? Placement.PLAIN : somePlacement(random))
+        .fileIds(
+            random.nextBoolean()
+                ? List.of()
+                : List.of(new FileId(random.nextLong(1, Long.MAX_VALUE))))
+        .buttons(random.nextBoolean() ? List.of() : List.of(someButton(random), someButton(random)))
+        .extras(random.nextBoolean() ? MessageExtras.NONE : RandomExtras.next(random))
+        .build();
   }
 
   private static Button someButton(Random random) {

@@ -19,10 +19,9 @@ import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.compliance.RetentionStore.ExpiryResult;
 import io.kodama.feature.mentions.MentionStore;
 import io.kodama.feature.users.UserAdminStore;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
-import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
@@ -33,7 +32,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -66,19 +64,9 @@ public abstract class LargeMessagesContractTest {
             SEQS.stream()
                 .map(
                     _ ->
-                        new Draft(
-                            room,
-                            author,
-                            UUID.randomUUID(),
-                            "text",
-                            content,
-                            NOW,
-                            null,
-                            Placement.PLAIN,
-                            List.of(),
-                            List.of(),
-                            MessageExtras.NONE.withSource(SOURCE),
-                            false))
+                        new DraftBuilder(room, author, content, NOW)
+                            .extras(MessageExtras.NONE.withSource(SOURCE))
+                            .build())
                 .toList());
   }
 

@@ -15,6 +15,7 @@ import io.kodama.feature.attachments.FileStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
@@ -22,7 +23,6 @@ import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
 import io.kodama.model.MessageKey;
-import io.kodama.model.Placement;
 import io.kodama.model.Poll;
 import io.kodama.model.Revision;
 import io.kodama.model.RoomId;
@@ -39,7 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,19 +60,7 @@ public abstract class MessageExtrasContractTest {
   }
 
   private Draft draft(String content, MessageExtras extras, FileId... files) {
-    return new Draft(
-        room,
-        ann,
-        UUID.randomUUID(),
-        "text",
-        content,
-        NOW,
-        null,
-        Placement.PLAIN,
-        List.of(files),
-        List.of(),
-        extras,
-        false);
+    return new DraftBuilder(room, ann, content, NOW).fileIds(List.of(files)).extras(extras).build();
   }
 
   private void append(Draft... drafts) {

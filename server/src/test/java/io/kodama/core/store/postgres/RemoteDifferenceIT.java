@@ -30,6 +30,7 @@ import io.kodama.feature.threads.ThreadStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
@@ -272,19 +273,13 @@ public class RemoteDifferenceIT {
         random.nextInt(12) == 0 ? List.of(new Button("ok", "了解", Button.Style.PRIMARY)) : List.of();
     String content = !files.isEmpty() && random.nextBoolean() ? "" : text();
     Draft draft =
-        new Draft(
-            room,
-            user,
-            new UUID(SEED, step),
-            "text",
-            content,
-            now(),
-            null,
-            placement,
-            files,
-            buttons,
-            content.isEmpty() ? MessageExtras.NONE : extras(user),
-            false);
+        new DraftBuilder(room, user, content, now())
+            .clientId(new UUID(SEED, step))
+            .placement(placement)
+            .fileIds(files)
+            .buttons(buttons)
+            .extras(content.isEmpty() ? MessageExtras.NONE : extras(user))
+            .build();
     assertSameResult("append", store -> store.messages.append(List.of(draft)));
     drafts.add(draft);
   }

@@ -10,7 +10,7 @@ import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.feature.mentions.MentionStore;
 import io.kodama.feature.threads.ThreadStore;
 import io.kodama.feature.threads.ThreadStore.ThreadWithUnread;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
@@ -18,7 +18,6 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,8 +43,7 @@ class RemoteListsIT {
       Message question = store.send(room, ann, "question");
       Placement inThread = new Placement(null, question.seq(), false, false);
       store.messages.append(
-          List.of(
-              new Draft(room, ben, UUID.randomUUID(), "text", "@user" + ann, NOW, null, inThread)));
+          List.of(new DraftBuilder(room, ben, "@user" + ann, NOW).placement(inThread).build()));
     }
     store.elapse(Duration.ofMinutes(1));
     sweep();

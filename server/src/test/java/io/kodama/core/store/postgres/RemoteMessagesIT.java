@@ -26,6 +26,7 @@ import io.kodama.feature.search.PostgresSearchStore;
 import io.kodama.feature.threads.ThreadStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.Placement;
@@ -40,7 +41,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +81,7 @@ class RemoteMessagesIT {
 
   private static Draft quiet(RoomId room, UserId user, String content) {
     Placement quiet = new Placement(null, null, false, true);
-    return new Draft(room, user, UUID.randomUUID(), "text", content, NOW, null, quiet);
+    return new DraftBuilder(room, user, content, NOW).placement(quiet).build();
   }
 
   private void sweep() {

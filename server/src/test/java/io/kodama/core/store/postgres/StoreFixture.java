@@ -16,6 +16,7 @@ import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.signin.RegistrationGrant;
 import io.kodama.feature.signin.RegistrationStore;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -175,7 +176,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   }
 
   static Draft draft(RoomId room, UserId user, UUID clientId, String content) {
-    return new Draft(room, user, clientId, "text", content, NOW, null);
+    return new DraftBuilder(room, user, content, NOW).clientId(clientId).build();
   }
 
   public Message send(RoomId room, UserId user, String content) {

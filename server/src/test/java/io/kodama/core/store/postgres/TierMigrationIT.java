@@ -26,6 +26,7 @@ import io.kodama.feature.compliance.LegalHoldStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
@@ -232,7 +233,7 @@ class TierMigrationIT {
     Placement reply = new Placement(null, 1L, false, false);
     for (int i = 0; i < 3; i++) {
       store.messages.append(
-          List.of(new Draft(room, ann, UUID.randomUUID(), "text", "answer", NOW, null, reply)));
+          List.of(new DraftBuilder(room, ann, "answer", NOW).placement(reply).build()));
     }
     change(room, 2, ann, new Change.Delete());
     sweep();

@@ -20,10 +20,9 @@ import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.AddResult;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.ConfirmResult;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.OutgoingWebhook;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.PauseReason;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.StreamState;
-import io.kodama.model.Placement;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -41,7 +40,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -112,7 +110,7 @@ class OutgoingWebhookDeliveryIT {
   }
 
   private void send(RoomId in, UserId author, String text) {
-    messages.append(List.of(new Draft(in, author, UUID.randomUUID(), "text", text, now, null)));
+    messages.append(List.of(new DraftBuilder(in, author, text, now).build()));
   }
 
   private void send(String text) {
@@ -270,19 +268,9 @@ class OutgoingWebhookDeliveryIT {
     add(room, ann, HOOK);
     messages.append(
         List.of(
-            new Draft(
-                room,
-                ann,
-                UUID.randomUUID(),
-                "text",
-                "…",
-                now,
-                null,
-                Placement.PLAIN,
-                List.of(),
-                List.of(),
-                MessageExtras.NONE.withStream(new StreamState.Open()),
-                false)));
+            new DraftBuilder(room, ann, "…", now)
+                .extras(MessageExtras.NONE.withStream(new StreamState.Open()))
+                .build()));
     send("later");
     change(new Change.React("x", true));
     deliver();

@@ -12,7 +12,7 @@ import io.kodama.app.Server;
 import io.kodama.app.TestServers;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.postgres.PostgresMessageStore;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.outbound.StandardWebhook;
@@ -216,14 +216,12 @@ class OutgoingWebhookDispatcherIT {
     new PostgresMessageStore(stores.database(), installation.ids())
         .append(
             List.of(
-                new Draft(
-                    id,
-                    stores.users().findCredentials(username).orElseThrow().user().userId(),
-                    UUID.randomUUID(),
-                    "text",
-                    text,
-                    Instant.now().minus(Duration.ofDays(2)),
-                    null)));
+                new DraftBuilder(
+                        id,
+                        stores.users().findCredentials(username).orElseThrow().user().userId(),
+                        text,
+                        Instant.now().minus(Duration.ofDays(2)))
+                    .build()));
   }
 
   @Test

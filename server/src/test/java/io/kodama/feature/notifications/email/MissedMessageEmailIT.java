@@ -8,6 +8,7 @@ import com.icegreen.greenmail.util.ServerSetup;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Sql;
@@ -30,7 +31,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -150,7 +150,7 @@ class MissedMessageEmailIT {
   @Test
   void shouldNameMissedCall() throws Exception {
     Draft draft =
-        new Draft(direct, ann.userId(), UUID.randomUUID(), "call", "x", ApiFixture.now(), null);
+        new DraftBuilder(direct, ann.userId(), "x", ApiFixture.now()).messageType("call").build();
     MessageExtras.Call missed = new MessageExtras.Call(0, List.of(ann.userId()), true);
     api.messages.append(List.of(draft.asImported(MessageExtras.NONE.withCall(missed))));
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.model.Draft;
+import io.kodama.model.DraftBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,14 +76,12 @@ class HistoryMethodsIT extends ChatFixture {
         IntStream.range(0, 9)
             .mapToObj(
                 i ->
-                    new Draft(
-                        room,
-                        ann.userId(),
-                        UUID.randomUUID(),
-                        "text",
-                        "" + i,
-                        Instant.ofEpochSecond(start + i, 500_000_000),
-                        null))
+                    new DraftBuilder(
+                            room,
+                            ann.userId(),
+                            "" + i,
+                            Instant.ofEpochSecond(start + i, 500_000_000))
+                        .build())
             .toList());
 
     assertThat(texts(ok(HISTORY, "oldest", start + 2, "latest", (start + 4) + ".7")))

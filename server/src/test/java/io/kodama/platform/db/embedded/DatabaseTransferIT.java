@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.core.store.postgres.TestPostgres;
-import io.kodama.model.Draft;
-import io.kodama.model.Placement;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.DbConfig;
 import java.io.IOException;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,18 +32,7 @@ class DatabaseTransferIT {
       assertThat(transfer.canReplaceTarget()).isTrue();
 
       for (StoreFixture store : List.of(target, source)) {
-        store.messages.append(
-            List.of(
-                new Draft(
-                    room,
-                    ann,
-                    UUID.randomUUID(),
-                    "text",
-                    "x",
-                    StoreFixture.NOW,
-                    null,
-                    Placement.PLAIN,
-                    List.of())));
+        store.messages.append(List.of(new DraftBuilder(room, ann, "x", StoreFixture.NOW).build()));
       }
 
       assertThat(transfer.canReplaceTarget()).isFalse();

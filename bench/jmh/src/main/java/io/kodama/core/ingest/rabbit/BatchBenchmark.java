@@ -1,6 +1,8 @@
 package io.kodama.core.ingest.rabbit;
 
 import io.kodama.model.Draft;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
@@ -48,7 +50,13 @@ public class BatchBenchmark {
               "text",
               "x".repeat(100),
               Instant.ofEpochMilli(1_767_225_600_000L + i),
-              new Draft.Origin("gateway-1-5f2c", 40_000 + i)));
+              new Draft.Origin("gateway-1-5f2c", 40_000 + i),
+              Placement.PLAIN,
+              List.of(),
+              List.of(),
+              MessageExtras.NONE,
+              /* imported= */ false,
+              /* keepsThreadUnread= */ false));
     }
     batch = List.copyOf(created);
     frame = encode();
