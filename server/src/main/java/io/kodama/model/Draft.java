@@ -39,112 +39,6 @@ public record Draft(
     boolean imported,
     boolean keepsThreadUnread) {
 
-  /** Creates a draft that, as a reply, marks its thread as read. */
-  public Draft(
-      RoomId roomId,
-      UserId userId,
-      UUID clientId,
-      String messageType,
-      String content,
-      Instant acceptedAt,
-      @Nullable Origin origin,
-      Placement placement,
-      List<FileId> fileIds,
-      List<Button> buttons,
-      MessageExtras extras,
-      boolean imported) {
-    this(
-        roomId,
-        userId,
-        clientId,
-        messageType,
-        content,
-        acceptedAt,
-        origin,
-        placement,
-        fileIds,
-        buttons,
-        extras,
-        imported,
-        false);
-  }
-
-  /** Creates a draft without extras. */
-  public Draft(
-      RoomId roomId,
-      UserId userId,
-      UUID clientId,
-      String messageType,
-      String content,
-      Instant acceptedAt,
-      @Nullable Origin origin,
-      Placement placement,
-      List<FileId> fileIds,
-      List<Button> buttons) {
-    this(
-        roomId,
-        userId,
-        clientId,
-        messageType,
-        content,
-        acceptedAt,
-        origin,
-        placement,
-        fileIds,
-        buttons,
-        MessageExtras.NONE,
-        false);
-  }
-
-  /** Creates a draft without buttons. */
-  public Draft(
-      RoomId roomId,
-      UserId userId,
-      UUID clientId,
-      String messageType,
-      String content,
-      Instant acceptedAt,
-      @Nullable Origin origin,
-      Placement placement,
-      List<FileId> fileIds) {
-    this(
-        roomId,
-        userId,
-        clientId,
-        messageType,
-        content,
-        acceptedAt,
-        origin,
-        placement,
-        fileIds,
-        List.of());
-  }
-
-  /** Creates a draft without files. */
-  public Draft(
-      RoomId roomId,
-      UserId userId,
-      UUID clientId,
-      String messageType,
-      String content,
-      Instant acceptedAt,
-      @Nullable Origin origin,
-      Placement placement) {
-    this(roomId, userId, clientId, messageType, content, acceptedAt, origin, placement, List.of());
-  }
-
-  /** Creates a top-level draft that is not a reply. */
-  public Draft(
-      RoomId roomId,
-      UserId userId,
-      UUID clientId,
-      String messageType,
-      String content,
-      Instant acceptedAt,
-      @Nullable Origin origin) {
-    this(roomId, userId, clientId, messageType, content, acceptedAt, origin, Placement.PLAIN);
-  }
-
   public Draft asScheduled(Instant timestamp, boolean threadIsUnread) {
     return new Draft(
         roomId,
@@ -175,7 +69,8 @@ public record Draft(
         fileIds,
         buttons,
         importedExtras,
-        true);
+        /* imported= */ true,
+        /* keepsThreadUnread= */ false);
   }
 
   /**
