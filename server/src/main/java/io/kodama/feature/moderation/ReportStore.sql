@@ -37,7 +37,12 @@ UPDATE reports SET content = NULL WHERE room_deleted AND content IS NOT NULL
   AND accepted_at < :now::timestamptz - nullif(coalesce(retention_days, :days::integer), 0) * interval '24 hours'
 
 -- name: erase_user
-UPDATE reports SET reason = CASE WHEN reporter_id <> :user_id THEN reason END, snapshot = snapshot_without_user(snapshot, :user_id)
+-- A reaction can be any word, so one that only this user made is removed as well.
+UPDATE reports SET reason = CASE WHEN reporter_id <> :user_id THEN reason END, snapshot = (
+  SELECT jsonb_set(rest, ARRAY['details', 'reactions'], to_jsonb(ARRAY(
+    SELECT total FROM jsonb_array_elements(rest -> 'details' -> 'reactions') total
+    WHERE rest -> 'responses' @> to_jsonb(ARRAY[[total ->> 0]]))), false)
+  FROM snapshot_without_user(snapshot, :user_id) rest)
 WHERE reporter_id = :user_id OR strpos(snapshot::text, :user_id::bigint::text) > 0
 
 -- name: delete_closed

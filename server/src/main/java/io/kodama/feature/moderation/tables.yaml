@@ -15,7 +15,7 @@ room_bans:
   expiry: job data-expiry. When the ban ends.
 
 reports:
-  erasure: cleared. The reporter's reason, and with `messages=delete` the author's message.
+  erasure: cleared. The reporter's reason, the user's responses, and with `messages=delete` the author's message.
   retention: cleared
   hold: preserved
   export: omitted

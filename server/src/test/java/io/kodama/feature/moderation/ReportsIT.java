@@ -149,13 +149,15 @@ class ReportsIT extends ModerationScenario {
     body.put("forward", Map.of("room_id", roomId.toString(), "seq", 1));
     ben.post(room + "/messages", body);
     expect(204, owner.put(forward + "/reactions/ok", ""));
+    ann.put(forward + "/reactions/ok", "");
+    owner.put(forward + "/reactions/mine", "");
     id = expect(201, ann.post(forward + "/report", SPAM)).text("report_id");
     ben.delete(forward);
 
     JsonNode report = admin.patch("/admin/reports/" + id, Map.of("state", "open")).json();
     assertThat(report.at("/message/forwarded/content").asText()).isEqualTo("buy now");
     assertThat(report.at("/responses/0/user_id").asText()).isEqualTo(owner.id());
-    assertThat(stored().texts()).containsExactly("FYI", "buy now", "ok");
+    assertThat(stored().texts()).containsExactly("FYI", "buy now", "ok", "mine");
 
     String row = "SELECT reports::text FROM reports WHERE report_id = " + id;
     expect(204, admin.delete("/admin/users/" + owner.id() + "?messages=delete"));
