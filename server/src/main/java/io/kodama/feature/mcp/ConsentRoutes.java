@@ -37,7 +37,7 @@ public record ConsentRoutes(
     return List.of(
         Endpoint.of("GET", PATH, Permission.USER_READ, this::describe),
         Endpoint.of("POST", PATH, Permission.USER_READ_WRITE, this::approve)
-            .audited(Action.ASSISTANT_ADDED));
+            .audited(Action.ASSISTANT_ADDED, Action.ASSISTANT_REMOVED));
   }
 
   /**

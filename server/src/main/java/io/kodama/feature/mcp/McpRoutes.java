@@ -60,7 +60,7 @@ public final class McpRoutes implements Routes {
     return List.of(
         Endpoint.of("GET", "/auth/assistants", USER_READ, this::list),
         Endpoint.of("POST", "/auth/assistants", USER_READ_WRITE, this::create)
-            .audited(Action.ASSISTANT_ADDED),
+            .audited(Action.ASSISTANT_ADDED, Action.ASSISTANT_REMOVED),
         Endpoint.of("DELETE", "/auth/assistants/:assistant_id", USER_WRITE, this::revoke)
             .audited(Action.ASSISTANT_REMOVED),
         Endpoint.unauthenticated("POST", PATH, this::handleMcpRequest)
