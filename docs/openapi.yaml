@@ -7456,15 +7456,17 @@ paths:
       tags: [administration]
       summary: List audit log entries
       description: |
-        Returns administrative actions, registrations and rejected sign-ins, newest first. Each entry is written atomically with the
+        Returns administrative actions, sign-ins, changes of access and exports, newest first. Each entry is written atomically with the
         change that it records.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - name: user_id
           in: query
-          description: Returns only entries in which this user is the actor or the target.
+          description: Returns only entries in which this user is the actor, the target, or the issuer of the actor's token.
           schema: {$ref: "#/components/schemas/Id"}
         - {name: action, in: query, schema: {type: string, example: settings_changed}}
+        - {name: exclude, in: query, description: "Actions to leave out, separated by commas.", schema: {type: string, example: "signed_in,signed_out"}}
+        - {name: room_id, in: query, description: Returns only entries that affect this room., schema: {$ref: "#/components/schemas/Id"}}
         - {name: since, in: query, description: "The start of the time range, inclusive.", schema: {type: string, format: date-time}}
         - {name: until, in: query, description: "The end of the time range, exclusive.", schema: {type: string, format: date-time}}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
@@ -10492,6 +10494,7 @@ components:
         file_quota: {type: integer, format: int64, minimum: 0, description: "The storage quota for all files, in bytes. The default, 0, means unlimited."}
         file_quota_per_person:
           {type: integer, format: int64, minimum: 0, description: "The storage quota per user, in bytes. The default, 0, means unlimited."}
+        audit_retention_days: {type: integer, description: "The days after which audit log entries expire. 0, the default, keeps them."}
         link_previews: {type: boolean, description: Whether the server fetches previews of links in messages. Defaults to false.}
         meeting_url_template: {type: string, description: The template for links to external meetings. Absent if there is none.}
         blocked_words: {type: array, maxItems: 1000, items: {type: string}, description: The words and phrases that messages must not contain.}
@@ -10523,6 +10526,7 @@ components:
           items: {type: string, maxLength: 256}
         file_quota: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
         file_quota_per_person: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
+        audit_retention_days: {type: [integer, "null"], minimum: 0, maximum: 36500}
         link_previews: {type: [boolean, "null"]}
         meeting_url_template:
           description: |
@@ -10689,33 +10693,39 @@ components:
         user_id:
           description: The user who performed the action. Null if no user was signed in.
           oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
-        application: {type: string, description: "The name of the API key that performed the action, `kodama` for the command line, or `mail` for email delivery."}
+        application: {type: string, description: "The name of the API key that performed the action or issued the user's token, `kodama` for the command line, or `mail` for email delivery."}
         action:
           type: string
           description: |
-            The action. Later versions may add more.
-
-            - Settings and data: `settings_changed`, `retention_changed`, `import_started`, `rooms_exported`, `data_exported`,
-              `mail_refused`
-            - Users: `user_registered`, `user_created`, `user_changed`, `user_deactivated`, `user_reactivated`, `user_removed`,
-              `admin_named`, `admin_ended`, `invite_made`, `invite_ended`
-            - Sign-in: `reset_made`, `password_reset`, `identity_linked`, `identity_removed`, `second_step_on`, `second_step_off`,
-              `recovery_code_used`, `passkey_added`, `passkey_removed`, `sign_in_refused`, `sign_in_ended`, `sign_in_code_created`,
-              `sign_in_code_used`
-            - Credentials: `api_key_made`, `api_key_revoked`, `token_issued`, `credential_revoked`, `assistant_added`,
-              `assistant_removed`
-            - Rooms: `room_archived`, `room_restored`, `room_handed_over`, `room_deleted`
-            - Legal holds: `hold_made`, `hold_released`, `hold_exported`
-            - Incoming webhooks: `webhook_made`, `webhook_ended`
-            - Outgoing webhooks: `listener_added`, `listener_confirmed`, `listener_removed`
-            - Bots: `bot_added`, `bot_changed`, `bot_renewed`, `bot_removed`
-            - User groups: `group_created`, `group_changed`, `group_deleted`, `group_member_added`, `group_member_removed`
-            - LDAP: `directory_synced`, `directory_sync_stopped`
-            - Moderation: `user_blocked`, `user_unblocked`, `message_reported`, `report_closed`, `report_reopened`, `user_banned`,
-              `user_unbanned`, `slow_mode_changed`, `reported_message_deleted`
+            The action, such as `settings_changed`. `docs/reference/audit-actions.md` lists all of them. Later versions may add more.
         target: {type: string, description: "The ID of the action's target, or its name if there is no ID. Empty if the target is the server."}
         address: {type: string, description: The client's address. Empty for actions on the server's own machine.}
         detail: {type: string, description: Human-readable details.}
+        operation: {type: string, description: "The endpoint, Slack method or command, such as `POST /auth/login`. Absent for background work."}
+        issuer_id: {$ref: "#/components/schemas/Id", description: The administrator who issued the acting user's token.}
+        rooms:
+          type: array
+          description: The affected rooms.
+          items:
+            type: object
+            required: [room_id]
+            properties:
+              room_id: {$ref: "#/components/schemas/Id"}
+              name: {type: string, description: The current name. Absent if the room has none or was deleted.}
+        changes:
+          type: array
+          description: |
+            The old and new values. A value is absent if there is none, or if it is not recorded or was erased. A list is separated by
+            `, `. After 1,000 items, it ends with the number of omitted ones, such as `+25`.
+          items:
+            type: object
+            required: [field]
+            properties:
+              field: {type: string}
+              before: {type: string}
+              after: {type: string}
+        repeats: {type: integer, description: "The number of similar later actions that have no entry of their own, because the user reached a daily limit."}
+        last_repeated_at: {$ref: "#/components/schemas/Timestamp"}
     AuditPage:
       type: object
       required: [entries]

@@ -179,7 +179,8 @@ async function* offices(visitor: Visitor): AsyncGenerator<string> {
   await page.getByLabel("Team name").waitFor();
   yield "settings of the server";
   await page.getByRole("radio", { name: "Audit log" }).click();
-  await page.getByRole("listitem").getByText("User registered").first().waitFor();
+  const entry = /^(User registered|Conversation created|Member added)$/;
+  await page.getByRole("listitem").getByText(entry).first().waitFor();
   yield "log";
 }
 

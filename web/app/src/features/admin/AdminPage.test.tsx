@@ -41,6 +41,7 @@ const SETTINGS = {
   roomRetention: "admins",
   emailDomains: [],
   linkPreviews: false,
+  auditRetentionDays: 0,
   fileQuota: 0,
   fileQuotaPerPerson: 0,
   fixed: ["registration"],
@@ -294,6 +295,38 @@ it("filters the audit log by user, action and inclusive dates", async () => {
       expect.anything(),
     ),
   );
+});
+
+it("shows old and new values, and hides sign-ins at first", async () => {
+  const { api } = show();
+  const entry = {
+    timestamp: "2026-01-02T03:00:00.000Z",
+    userId: SELF,
+    action: "member_role_changed",
+    target: "u-ben",
+    address: "192.0.2.1",
+    detail: "role: member → admin; room_id: 7",
+    rooms: [{ roomId: "7", name: "Payroll" }],
+    changes: [{ field: "role", before: "member", after: "admin" }],
+  };
+  api.audit.mockResolvedValue({ entries: [entry] });
+  await userEvent.click(screen.getByRole("radio", { name: "Audit log" }));
+  expect(await screen.findByText("Payroll")).toBeVisible();
+  expect(screen.getByRole("listitem")).toHaveTextContent("Role: Member → Admin");
+  expect(screen.getByRole("listitem")).not.toHaveTextContent("room_id");
+  expect(api.audit).toHaveBeenLastCalledWith(
+    expect.objectContaining({ exclude: ["signed_in", "signed_out"] }),
+    expect.anything(),
+  );
+});
+
+it("asks for confirmation before audit log entries expire", async () => {
+  const { api } = show();
+  await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
+  await userEvent.selectOptions(await screen.findByLabelText("Audit log retention"), "3 years");
+  expect(api.changeSettings).not.toHaveBeenCalled();
+  await userEvent.click(screen.getByRole("button", { name: "Delete older entries" }));
+  expect(api.changeSettings).toHaveBeenLastCalledWith({ auditRetentionDays: 1095 });
 });
 
 it("pages through the audit log", async () => {

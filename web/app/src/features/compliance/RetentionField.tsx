@@ -9,18 +9,25 @@ const PRESETS = [FOREVER, 30, 90, 180, YEAR, 3 * YEAR, 5 * YEAR, 10 * YEAR];
 /** The select value for "use the server default". */
 const SERVER_DEFAULT = "server";
 
-/**
- * A select for the message retention period. Asks for confirmation if the new period would delete
- * messages.
- */
+/** The texts for other data than messages. */
+interface RetentionTexts {
+  readonly hint: string;
+  readonly title: string;
+  readonly warning: (time: string) => string;
+  readonly confirm: string;
+}
+
+/** A select for a retention period. Asks for confirmation if the new period would delete data. */
 export function RetentionField({
   label,
+  texts,
   days,
   serverDays,
   backupDays,
   onChange,
 }: {
   readonly label: string;
+  readonly texts?: RetentionTexts;
   /** 0 means forever. Undefined means the server default. */
   readonly days: number | undefined;
   /** The server default, if a room can inherit it. */
@@ -51,7 +58,7 @@ export function RetentionField({
       label={label}
       hint={
         backupDays === undefined
-          ? t("retention.hint")
+          ? (texts?.hint ?? t("retention.hint"))
           : t("retention.hint.backups", { time: formatRetention(backupDays, language) })
       }
     >
@@ -74,9 +81,12 @@ export function RetentionField({
       </select>
       {requested !== undefined && (
         <ConfirmDialog
-          title={t("retention.sure.title")}
-          hint={t("retention.sure.hint", { time: say(held(requested.days)) })}
-          action={t("retention.sure")}
+          title={texts?.title ?? t("retention.sure.title")}
+          hint={
+            texts?.warning(say(held(requested.days))) ??
+            t("retention.sure.hint", { time: say(held(requested.days)) })
+          }
+          action={texts?.confirm ?? t("retention.sure")}
           onClose={() => setRequested(undefined)}
           onConfirm={() => onChange(requested.days)}
         />

@@ -13,7 +13,10 @@ export interface AuditQuery {
   readonly to: string;
 }
 
-export const EMPTY_QUERY: AuditQuery = { user: "", action: "", from: "", to: "" };
+/** The value of `action` that hides successful sign-ins and sign-outs, the most frequent entries. */
+const NO_SIGN_INS = "-";
+
+export const DEFAULT_QUERY: AuditQuery = { user: "", action: NO_SIGN_INS, from: "", to: "" };
 
 const BOX = "h-11 w-full rounded-lg border border-edge bg-raise px-2.5 text-base md:h-9 md:text-sm";
 
@@ -28,7 +31,14 @@ function startOfDay(day: string, after = 0): string | undefined {
 
 /** Converts the filter to a server query. Both dates are inclusive. */
 export function rangeOf({ action, from, to }: AuditQuery, userId?: string): AuditRange {
-  return { userId, action: action || undefined, since: startOfDay(from), until: startOfDay(to, 1) };
+  return {
+    userId,
+    ...(action === NO_SIGN_INS
+      ? { exclude: ["signed_in", "signed_out"] }
+      : { action: action || undefined }),
+    since: startOfDay(from),
+    until: startOfDay(to, 1),
+  };
 }
 
 export function AuditFilter({
@@ -62,12 +72,15 @@ export function AuditFilter({
             onChange={(event) => change({ action: event.target.value })}
             className={BOX}
           >
+            <option value={NO_SIGN_INS}>{t("audit.anyButSignIns")}</option>
             <option value="">{t("audit.any")}</option>
-            {ACTIONS.map((item) => (
-              <option key={item} value={item}>
-                {t(`audit.${item}`)}
-              </option>
-            ))}
+            {[...ACTIONS]
+              .sort((a, b) => t(`audit.${a}`).localeCompare(t(`audit.${b}`)))
+              .map((item) => (
+                <option key={item} value={item}>
+                  {t(`audit.${item}`)}
+                </option>
+              ))}
           </select>
         )}
       </Labelled>

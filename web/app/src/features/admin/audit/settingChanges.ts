@@ -9,7 +9,7 @@ export interface Formatters {
 }
 
 /** Formats the label and value of each setting, keyed by the wire name that the audit log uses. */
-const SETTINGS: Readonly<
+export const SETTINGS: Readonly<
   Record<string, (value: string, formatters: Formatters) => readonly string[]>
 > = {
   name: (value, { t }) => [t("team.name"), value],
@@ -29,6 +29,10 @@ const SETTINGS: Readonly<
   max_file_size: (value, { t, size }) => [t("team.size"), size(Number(value))],
   retention_days: (value, { t, language }) => [
     t("retention.label"),
+    value === "0" ? t("retention.forever") : formatRetention(Number(value), language),
+  ],
+  audit_retention_days: (value, { t, language }) => [
+    t("audit.retention"),
     value === "0" ? t("retention.forever") : formatRetention(Number(value), language),
   ],
   room_retention: (value, formatters) => [
@@ -73,6 +77,6 @@ function quota(value: string, { t, size }: Formatters): string {
   return value === "0" ? t("team.quota.none") : size(Number(value));
 }
 
-function isOneOf<const T extends string>(value: string, known: readonly T[]): value is T {
+export function isOneOf<const T extends string>(value: string, known: readonly T[]): value is T {
   return (known as readonly string[]).includes(value);
 }

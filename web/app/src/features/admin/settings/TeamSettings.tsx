@@ -186,6 +186,19 @@ export function TeamSettings() {
         ]}
         onChange={(roomRetention) => void change({ roomRetention })}
       />
+      {settings.auditRetentionDays !== undefined && (
+        <RetentionField
+          texts={{
+            hint: t("audit.retention.hint"),
+            title: t("audit.retention.title"),
+            warning: (time) => t("audit.retention.warning", { time }),
+            confirm: t("audit.retention.confirm"),
+          }}
+          label={t("audit.retention")}
+          days={settings.auditRetentionDays}
+          onChange={(auditRetentionDays = 0) => change({ auditRetentionDays })}
+        />
+      )}
     </div>
   );
 }

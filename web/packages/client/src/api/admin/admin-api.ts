@@ -97,8 +97,13 @@ export class AdminApi extends ApiBase {
    * `limit` is 1 to 200, default 50.
    */
   audit(range: AuditRange = {}, options?: CallOptions): Promise<AuditPage> {
-    const { userId, ...rest } = range;
-    const path = withQuery("/admin/audit", { user_id: userId, ...rest });
+    const { userId, roomId, exclude, ...rest } = range;
+    const path = withQuery("/admin/audit", {
+      user_id: userId,
+      room_id: roomId,
+      exclude: exclude?.join(","),
+      ...rest,
+    });
     return this.http.get(path, options);
   }
 

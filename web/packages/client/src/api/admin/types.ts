@@ -29,6 +29,8 @@ export interface EditableSettings {
   readonly blockedWords?: readonly string[];
   /** Whether the server fetches link previews. Older servers omit the field. */
   readonly linkPreviews?: boolean;
+  /** The days after which audit log entries expire; 0 means never. Older servers omit the field. */
+  readonly auditRetentionDays?: number;
   /** The URL of external meetings, in which `{id}` becomes a random id. `""` removes it. */
   readonly meetingUrlTemplate?: string;
 }
@@ -53,6 +55,23 @@ export interface AuditEntry {
   readonly target: string;
   readonly address: string;
   readonly detail?: string;
+  /** The endpoint, Slack method or command, such as `POST /auth/login`. */
+  readonly operation?: string;
+  /** The administrator who issued the acting user's token. */
+  readonly issuerId?: string;
+  /** The affected rooms, with their current names. */
+  readonly rooms?: readonly { readonly roomId: string; readonly name?: string }[];
+  readonly changes?: readonly AuditChange[];
+  /** The number of similar later actions that have no entry of their own. */
+  readonly repeats?: number;
+  readonly lastRepeatedAt?: string;
+}
+
+/** The old and new value of a field. A value is absent if there is none, or if it is not recorded. */
+export interface AuditChange {
+  readonly field: string;
+  readonly before?: string;
+  readonly after?: string;
 }
 
 /** Filters for the audit log. The default is all entries. */
@@ -60,6 +79,9 @@ export interface AuditRange extends PageRange {
   /** Selects entries in which this user is the actor or the target. */
   readonly userId?: string | undefined;
   readonly action?: string | undefined;
+  /** Actions to leave out. */
+  readonly exclude?: readonly string[] | undefined;
+  readonly roomId?: string | undefined;
   /** The time range: `since` is inclusive and `until` is exclusive. */
   readonly since?: string | undefined;
   readonly until?: string | undefined;

@@ -3,6 +3,7 @@ package io.kodama.app;
 import io.kodama.app.backup.PreUpgradeBackup;
 import io.kodama.app.demo.DemoSettings;
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.AuditEvent;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -176,5 +178,10 @@ public final class Installation implements AutoCloseable {
     }
     throw new StartupException(
         "The server that uses %s is starting or stopping. Try again.".formatted(dataFolder));
+  }
+
+  /** Adds an audit log entry for a command whose work is not one transaction. */
+  public void audit(AuditEvent event) {
+    stores().audit().add(event, Instant.now());
   }
 }

@@ -50,7 +50,14 @@ public final class ReleaseArchiveVerifier {
       Response now = calls.get(recorded.get(), server.token(recorded.username()));
       String location = recorded.username() + " GET " + recorded.get();
       if (now.status() == recorded.status()) {
-        compare(location, recorded.answer(), now.body(), violations);
+        JsonNode body = now.body();
+        if (recorded.get().startsWith("/admin/audit")) {
+          // Signing in, a backup and a restore add entries.
+          String newest = recorded.answer().at("/entries/0/timestamp").asText();
+          body.withArrayProperty("entries")
+              .removeIf(entry -> entry.get("timestamp").asText().compareTo(newest) > 0);
+        }
+        compare(location, recorded.answer(), body, violations);
       } else {
         violations.add(
             "%s: %d, now %d %s".formatted(location, recorded.status(), now.status(), now.body()));

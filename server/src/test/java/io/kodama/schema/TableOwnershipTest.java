@@ -34,7 +34,7 @@ class TableOwnershipTest {
       feature.search: installation
       feature.signin: assistant_tokens bot_tokens codes issued_tokens refresh_families users
       feature.threads: thread_followers
-      feature.users: audit_log device_cursors pictures profiles refresh_families reports thread_followers users
+      feature.users: device_cursors pictures profiles refresh_families reports thread_followers users
       """;
 
   /** Imports write whole rooms and accounts in bulk. */

@@ -160,6 +160,31 @@ public final class AdminApi {
   }
 
   /**
+   * Like {@link #audit}, with old and new values. {@code roomId} selects the entries of one room.
+   */
+  public DetailedAuditPage detailedAudit(
+      @Nullable String roomId, @Nullable Integer limit, @Nullable String cursor) {
+    QueryBuilder path =
+        new QueryBuilder("/admin/audit")
+            .with("room_id", roomId)
+            .with("limit", limit)
+            .with("cursor", cursor);
+    return transport.call("GET", path, null, DetailedAuditPage.class);
+  }
+
+  /** Returns the days after which audit log entries expire, or 0 if they never do. */
+  public int auditRetentionDays() {
+    return transport.call("GET", "/admin/settings", null, AuditSetting.class).auditRetentionDays();
+  }
+
+  /**
+   * Permanently deletes entries after this many days, except those under a legal hold. 0 keeps all.
+   */
+  public void setAuditRetentionDays(int days) {
+    transport.call("PATCH", "/admin/settings", new AuditSetting(days));
+  }
+
+  /**
    * Publishes up to 1,000 live events to the watchers of their rooms, in order. Either all are
    * accepted or none.
    */
@@ -216,6 +241,8 @@ public final class AdminApi {
   }
 
   private record PreviewSetting(boolean linkPreviews) {}
+
+  private record AuditSetting(int auditRetentionDays) {}
 
   private record MeetingSetting(@Nullable String meetingUrlTemplate) {}
 

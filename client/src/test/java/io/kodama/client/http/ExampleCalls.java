@@ -219,8 +219,12 @@ final class ExampleCalls {
                 AdminLdapApi ldap = api.admin().ldap();
                 return withoutResult(b.has("force") ? ldap::forceSync : ldap::dryRun);
               }),
-          entry("vote", (api, b) -> withoutResult(() -> api.posts().vote("5", 12, List.of(0, 1), "Lunch?"))),
-entry("confirmMessage", (api, b) -> withoutResult(() -> api.posts().confirm("5", 12, "Read this"))),
+          entry(
+              "vote",
+              (api, b) -> withoutResult(() -> api.posts().vote("5", 12, List.of(0, 1), "Lunch?"))),
+          entry(
+              "confirmMessage",
+              (api, b) -> withoutResult(() -> api.posts().confirm("5", 12, "Read this"))),
           entry("listReaders", (api, b) -> api.posts().readers("5", 12, ReaderState.READ, null)),
           entry("getSidebar", (api, b) -> api.account().sidebar()),
           entry(
@@ -257,7 +261,7 @@ entry("confirmMessage", (api, b) -> withoutResult(() -> api.posts().confirm("5",
           entry(
               "signInByCode",
               (api, b) -> api.signInCodes().signIn(text(b, "code"), text(b, "device_id"))),
-          entry("listAudit", (api, b) -> api.admin().audit(null, null)),
+          entry("listAudit", (api, b) -> api.admin().detailedAudit(null, null, null)),
           entry("getStats", (api, b) -> api.stats()),
           entry(
               "createUsers",
@@ -304,6 +308,8 @@ entry("confirmMessage", (api, b) -> withoutResult(() -> api.posts().confirm("5",
       admin.setBlockedWords(texts(body.get("blocked_words")));
     } else if (body.has("link_previews")) {
       admin.setLinkPreviews(true);
+    } else if (body.has("audit_retention_days")) {
+      admin.setAuditRetentionDays(body.get("audit_retention_days").intValue());
     } else if (body.has("meeting_url_template")) {
       admin.setMeetingUrlTemplate(text(body, "meeting_url_template"));
     } else {

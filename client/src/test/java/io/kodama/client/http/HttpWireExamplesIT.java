@@ -49,6 +49,7 @@ class HttpWireExamplesIT {
           "slow_mode_s",
           "blocked_words",
           "link_previews",
+          "audit_retention_days",
           "meeting_url_template",
           "topic",
           "posts_from",

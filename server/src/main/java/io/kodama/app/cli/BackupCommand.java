@@ -5,6 +5,7 @@ import io.kodama.app.backup.BackupSettings;
 import io.kodama.app.backup.BackupWriter;
 import io.kodama.core.audit.Action;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -28,6 +29,14 @@ final class BackupCommand extends InstallationCommand {
 
   @Override
   int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+    try {
+      installation.audit(Action.BACKUP_STARTED.on("").with("file", file.toAbsolutePath()));
+    } catch (StoreUnavailableException e) {
+      // A backup matters most when the database cannot write, for example on a full disk.
+      printToStderr(
+          "warning: failed to record the backup in the audit log: "
+              + StartupException.rootMessage(e));
+    }
     long bytes = BackupWriter.write(config, file);
     out.printf(
         "Wrote %s (%,d MB before compression%s). It does not include the configuration.%n",

@@ -61,6 +61,7 @@ final class FilesCommand implements Runnable {
 
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      installation.audit(Action.DATA_MOVE_STARTED.on("files").with("destination", to));
       boolean isComplete =
           FileMigration.run(
               installation, config, to == Destination.S3, deleteSource, linePrinter(out));

@@ -57,6 +57,7 @@ final class HistoryCommand implements Runnable {
 
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      installation.audit(Action.DATA_MOVE_STARTED.on("messages").with("destination", to));
       boolean isComplete =
           HistoryMigration.run(installation, config, to == Destination.CASSANDRA, linePrinter(out));
       return isComplete ? 0 : 1;
@@ -85,7 +86,11 @@ final class HistoryCommand implements Runnable {
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       OptionalLong count = giveUp == null ? OptionalLong.empty() : OptionalLong.of(giveUp);
-      return HistoryCheck.run(installation, config, count, linePrinter(out)) ? 0 : 1;
+      boolean isComplete = HistoryCheck.run(installation, config, count, linePrinter(out));
+      if (isComplete && giveUp != null) {
+        installation.audit(Action.LOST_MESSAGES_DELETED.on("").with("count", giveUp));
+      }
+      return isComplete ? 0 : 1;
     }
   }
 }

@@ -101,6 +101,9 @@ final class ImportCommand extends InstallationCommand {
         host == null
             ? ImportFileFetcher.NONE
             : new ImportFileFetcher(host, dryRun ? "" : token(host));
+    if (!dryRun) {
+      installation.audit(Action.IMPORT_STARTED.on(""));
+    }
     ImportReport report =
         ImportRunner.run(
             installation.stores(),

@@ -45,6 +45,7 @@ final class MoveCommand extends InstallationCommand {
     Config cluster =
         TargetClusterConfig.load(
             to, System.getenv(), Objects.requireNonNull(command).commandLine().getParseResult());
+    installation.audit(Action.DATA_MOVE_STARTED.on("").with("destination", "cluster"));
     new ClusterMigration(installation, config, cluster, linePrinter(out)).run();
     out.println(
         installation.isServerRunning()

@@ -61,6 +61,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
     line.getErr().flush();
     try (Installation installation = Installation.open(config)) {
+      installation.audit(Action.BACKUP_RESTORED.on("").with("file", location));
       out.printf(
           "Restored %,d messages to %s. %s%n",
           installation.stores().rooms().totals().messages(),

@@ -1,5 +1,8 @@
 package io.kodama.core.api;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
@@ -28,6 +31,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -129,9 +134,10 @@ public final class MessageChangeService {
   }
 
   /** Deletes a message for a server administrator, who need not be a member of the room. */
-  public void deleteAsAdministrator(Message message) {
+  public void deleteAsAdministrator(Message message, AuditEvent event) {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    submit(
+    deleteAudited(
+        _ -> Optional.of(event),
         new ChangeRequest(
             message.roomId(),
             message.seq(),
@@ -149,7 +155,38 @@ public final class MessageChangeService {
     return window.isZero() ? Instant.EPOCH : now.minus(window);
   }
 
+  /**
+   * Bypasses the batches, so that the audit log entry is written for this caller and with the
+   * deletion.
+   */
+  private Message deleteAudited(
+      Function<Message, Optional<AuditEvent>> event, ChangeRequest requested) {
+    Outcome outcome =
+        store.apply(
+            requested,
+            message ->
+                AuditLogWriter.writing(
+                    event.apply(message).stream()
+                        .map(
+                            one ->
+                                one.in(message.roomId())
+                                    .with("author_id", message.userId())
+                                    .with("seq", message.seq()))
+                        .toList(),
+                    clock.instant()));
+    publish(List.of(outcome));
+    return toMessage(outcome);
+  }
+
   private Message submit(ChangeRequest requested) {
+    if (requested.isModerator() && requested.change() instanceof Change.Delete) {
+      return deleteAudited(
+          message ->
+              message.userId().equals(requested.userId())
+                  ? Optional.empty()
+                  : Optional.of(Action.MESSAGE_DELETED.on(message.messageId())),
+          requested);
+    }
     Outcome outcome;
     try {
       outcome = lanes.get(Math.floorMod(requested.roomId().hashCode(), LANES)).submit(requested);
@@ -157,6 +194,10 @@ public final class MessageChangeService {
       Thread.currentThread().interrupt();
       throw ApiException.busy("The server is shutting down. Try again later.", RETRY_AFTER);
     }
+    return toMessage(outcome);
+  }
+
+  private static Message toMessage(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Done(Message message) -> message;
       case Outcome.Conflict(Message message) -> throw ApiException.editConflict(message);
@@ -165,7 +206,10 @@ public final class MessageChangeService {
   }
 
   private List<Outcome> apply(List<ChangeRequest> requested) {
-    List<Outcome> outcomes = store.apply(requested);
+    return publish(store.apply(requested));
+  }
+
+  private List<Outcome> publish(List<Outcome> outcomes) {
     Map<RoomId, Long> revs = new HashMap<>();
     for (Outcome outcome : outcomes) {
       if (outcome instanceof Outcome.Done(Message message) && message.revision().rev() > 0) {

@@ -28,12 +28,24 @@ public record AuditEvent(
     List<RoomId> rooms,
     List<FieldChange> changes) {
 
+  /** A longer list ends with the number of omitted items. */
+  private static final int MAX_LISTED_ITEMS = 1_000;
+
   /**
    * A field's value before and after the action. Null means that it has none, or that it is not
    * recorded.
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record FieldChange(String field, @Nullable String before, @Nullable String after) {}
+  public record FieldChange(String field, @Nullable String before, @Nullable String after) {
+
+    /** Returns text such as {@code role: member → admin}. */
+    public String describe() {
+      if (before == null) {
+        return after == null ? field : field + ": " + after;
+      }
+      return "%s: %s → %s".formatted(field, before, Objects.toString(after, "none"));
+    }
+  }
 
   public AuditEvent withDetail(@Nullable String text) {
     return new AuditEvent(action, target, text, rooms, changes);
@@ -73,11 +85,20 @@ public record AuditEvent(
       case null -> null;
       case Enum<?> constant -> SqlValues.toColumnValue(constant);
       case OptionalInt number -> number.isEmpty() ? null : Integer.toString(number.getAsInt());
-      case Collection<?> items ->
-          items.isEmpty()
-              ? null
-              : items.stream().map(AuditEvent::format).sorted().collect(Collectors.joining(", "));
+      case Collection<?> items -> items.isEmpty() ? null : join(items);
       default -> value.toString();
     };
+  }
+
+  private static String join(Collection<?> items) {
+    String listed =
+        items.stream()
+            .map(AuditEvent::format)
+            .sorted()
+            .limit(MAX_LISTED_ITEMS)
+            .collect(Collectors.joining(", "));
+    return items.size() > MAX_LISTED_ITEMS
+        ? listed + ", +" + (items.size() - MAX_LISTED_ITEMS)
+        : listed;
   }
 }

@@ -5,6 +5,7 @@ import io.kodama.core.store.Credential;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.runtime.Json;
@@ -48,6 +49,14 @@ public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
   /** Writes entries for the caller of the current {@link AuditScope}. */
   public AuditLogWriter(Connection connection, Instant now) {
     this(connection, AuditScope.currentActor(), now);
+  }
+
+  /** Returns the work of writing entries, for a transaction that another store runs. */
+  public static Database.Work<Boolean> writing(List<AuditEvent> events, Instant now) {
+    return connection -> {
+      new AuditLogWriter(connection, now).addAll(events);
+      return true;
+    };
   }
 
   public void add(Action action, String target) throws SQLException {

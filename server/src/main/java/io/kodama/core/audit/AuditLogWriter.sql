@@ -1,12 +1,11 @@
 -- name: insert_audit_entries
--- A token that an API key issued is attributed to that key.
+-- A token that a stored API key issued is attributed to that key.
 -- In 24 hours, a user who is no administrator gets for each action 10 identical entries, 50 for one target, and 1,000 in
 -- all, so that repeating one action hides no other. Beyond that, the most similar entry counts the action. Locked entries
 -- are skipped, because the transaction holds other locks.
 WITH event AS (
   SELECT :issuer_id::bigint AS issuer_id, :address::text AS address,
-         coalesce(:application::text, (SELECT name FROM api_keys WHERE key_id = :key_id),
-                  CASE WHEN :key_id <> 0 THEN 'configured' END) AS application,
+         coalesce(:application::text, (SELECT name FROM api_keys WHERE key_id = :key_id)) AS application,
          action, target, detail, room_ids::bigint[], changes::jsonb
   FROM unnest(:actions::text[], :targets::text[], :details::text[], :rooms::text[], :changes::text[])
     AS e (action, target, detail, room_ids, changes)),

@@ -1,6 +1,7 @@
 package io.kodama.core.audit;
 
 import io.kodama.core.store.Actor;
+import io.kodama.model.UserId;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,17 @@ public record AuditScope(String operation, AuditDeclaration declaration, Supplie
   /** Returns the caller of the current operation. Background work is attributed to the operator. */
   public static Actor currentActor() {
     return CURRENT.isBound() ? CURRENT.get().actor().get() : Actor.OPERATOR;
+  }
+
+  /**
+   * Like {@link #currentActor}, but a request without a credential, such as a sign-in, is
+   * attributed to the user.
+   */
+  public static Actor currentActorOr(UserId user) {
+    Actor actor = currentActor();
+    return actor.userId() == null && actor.application() == null
+        ? new Actor(user, null, actor.address())
+        : actor;
   }
 
   static @Nullable String currentOperation() {

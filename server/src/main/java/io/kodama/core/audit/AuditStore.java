@@ -1,23 +1,33 @@
 package io.kodama.core.audit;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
+import io.kodama.platform.runtime.Json;
+import java.io.UncheckedIOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The audit log of administrative actions, registrations and rejected sign-ins. The other stores
- * audit a change in the transaction that makes it. Only events that change nothing are added here.
+ * The audit log. The other stores audit a change in the transaction that makes it. Only events that
+ * change nothing are added here.
  */
 public record AuditStore(ChatDatabase database) {
+
+  public static final Sql ERASE_USER = Sql.of("erase_user");
+  public static final Sql DELETE_EXPIRED = Sql.of("delete_expired_entries");
 
   private static final Sql LIST_AUDIT_ENTRIES = Sql.of("list_audit_entries");
 
@@ -25,6 +35,11 @@ public record AuditStore(ChatDatabase database) {
   private static final Instant MIN_TIME = Instant.EPOCH;
 
   private static final Instant MAX_TIME = Instant.parse("9999-01-01T00:00:00Z");
+
+  /** Adds an entry for the caller of the current {@link AuditScope}. */
+  public void add(AuditEvent event, Instant now) {
+    add(AuditScope.currentActor(), event, now);
+  }
 
   public void add(Actor actor, AuditEvent event, Instant now) {
     database.autocommit(
@@ -35,22 +50,23 @@ public record AuditStore(ChatDatabase database) {
         });
   }
 
-  public void add(Actor actor, Action action, String target, Instant now) {
-    add(actor, action.on(target), now);
-  }
-
   /**
    * Lists entries, newest first.
    *
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<Entry> list(Filter filter, @Nullable String cursor, int limit) {
+    return ReadBudget.fit(limit, size -> read(filter, cursor, size));
+  }
+
+  private Slice<Entry> read(Filter filter, @Nullable String cursor, int limit) {
     long before = KeysetPagination.upperBound(cursor);
     return KeysetPagination.slice(
         database.read(
             "read the audit log",
             connection -> {
               UserId user = filter.person();
+              RoomId room = filter.room();
               Instant since = filter.since();
               Instant until = filter.until();
               return LIST_AUDIT_ENTRIES
@@ -59,6 +75,8 @@ public record AuditStore(ChatDatabase database) {
                   .set("since", since == null ? MIN_TIME : since)
                   .set("until", until == null ? MAX_TIME : until)
                   .set("action", filter.action())
+                  .setTexts("excluded", filter.excluded(), action -> action)
+                  .setOrNull("room_id", room == null ? null : room.value())
                   .setOrNull("person", user == null ? null : user.value())
                   .set("limit", limit + 1)
                   .all(AuditStore::readEntry);
@@ -69,13 +87,28 @@ public record AuditStore(ChatDatabase database) {
 
   private static Entry readEntry(ResultSet row) throws SQLException {
     Long user = SqlValues.longOrNull(row, 3);
+    Long issuer = SqlValues.longOrNull(row, 10);
     return new Entry(
         row.getLong(1),
         SqlValues.instant(row, 2),
         new Actor(user == null ? null : new UserId(user), row.getString(4), row.getString(7)),
         row.getString(5),
         row.getString(6),
-        row.getString(8));
+        row.getString(8),
+        row.getString(9),
+        issuer == null ? null : new UserId(issuer),
+        readList(row.getString(11), RoomName[].class),
+        readList(row.getString(12), AuditEvent.FieldChange[].class),
+        row.getInt(13),
+        SqlValues.instantOrNull(row, 14));
+  }
+
+  private static <T> List<T> readList(@Nullable String json, Class<T[]> type) {
+    try {
+      return json == null ? List.of() : List.of(Json.JSON.readValue(json, type));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**
@@ -83,12 +116,15 @@ public record AuditStore(ChatDatabase database) {
    *
    * @param person the user who is the actor or the target; null for all
    * @param action the action's name in the API; null for all
+   * @param excluded the names of actions to leave out
    * @param since the inclusive lower bound; null for none
    * @param until the exclusive upper bound; null for none
    */
   public record Filter(
       @Nullable UserId person,
+      @Nullable RoomId room,
       @Nullable String action,
+      List<String> excluded,
       @Nullable Instant since,
       @Nullable Instant until) {}
 
@@ -98,6 +134,8 @@ public record AuditStore(ChatDatabase database) {
    * @param action the action's name in the API
    * @param target an ID or a name; empty for the server itself
    * @param detail human-readable text
+   * @param issuerId the administrator who issued the actor's token
+   * @param repeats the number of similar later actions that have no entry of their own
    */
   public record Entry(
       long number,
@@ -105,5 +143,15 @@ public record AuditStore(ChatDatabase database) {
       Actor actor,
       String action,
       String target,
-      @Nullable String detail) {}
+      @Nullable String detail,
+      @Nullable String operation,
+      @Nullable UserId issuerId,
+      List<RoomName> rooms,
+      List<AuditEvent.FieldChange> changes,
+      int repeats,
+      @Nullable Instant lastRepeatedAt) {}
+
+  /** A room with its current name, which is null if the room has none or was deleted. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record RoomName(String roomId, @Nullable String name) {}
 }

@@ -3,6 +3,6 @@
 audit_log:
   erasure: cleared. The actions remain, without names and addresses.
   retention: none
-  hold: none
+  hold: preserved. Except rejected sign-ins, and the names of a deleted user.
   export: omitted
-  expiry: grows. Rejected sign-ins expire after 90 days.
+  expiry: grows. Job `data-expiry` applies `audit_retention_days`, if an administrator sets it. Rejected sign-ins expire after 90 days.

@@ -60,10 +60,13 @@ record LiveEventAccessStore(ChatDatabase database) {
   }
 
   boolean setPublishers(RoomId room, EventPublishers from) {
-    return database
-        .query(UPDATE_PUBLISHERS)
-        .set("room_id", room)
-        .set("events_from", from)
-        .updateAny();
+    return new RoomSettingsChange(database, room)
+        .apply(
+            connection ->
+                UPDATE_PUBLISHERS
+                    .on(connection)
+                    .set("room_id", room)
+                    .set("events_from", from)
+                    .updateAny());
   }
 }

@@ -1,5 +1,9 @@
 package io.kodama.core.room;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditScope;
 import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.core.store.RoomStore.RemoveMemberResult;
 import io.kodama.core.store.RoomStore.SetDirectResult;
@@ -69,7 +73,7 @@ public final class MembershipChange {
 
   PutMemberResult put(Role role, UserId by, Instant now) throws SQLException {
     return findMembership().isPresent()
-        ? changeRole(role)
+        ? changeRole(role, now)
         : add(new MembershipRow(role, false), by, now);
   }
 
@@ -95,6 +99,7 @@ public final class MembershipChange {
         .update();
     adjustMemberCount(1);
     new RoomEventLog(connection, room).recordJoin(user, by, now);
+    audit(Action.MEMBER_ADDED.on(user).with("role", membership.role()), by, now);
     return PutMemberResult.ADDED;
   }
 
@@ -106,8 +111,11 @@ public final class MembershipChange {
     REMOVE_MEMBER.on(connection).set("now", now).set("room_id", room).set("user_id", user).update();
     adjustMemberCount(-1);
     new RoomEventLog(connection, room).recordLeave(user, by, now);
+    audit(Action.MEMBER_REMOVED.on(user).changed("role", membership.get().role(), null), by, now);
     return new RemoveMemberResult.Left(
-        membership.get().role() == Role.OWNER ? passOwnership(connection, room) : Optional.empty());
+        membership.get().role() == Role.OWNER
+            ? passOwnership(connection, room, now)
+            : Optional.empty());
   }
 
   /** Removes a member who has no source left. Returns empty if nothing changed. */
@@ -117,7 +125,7 @@ public final class MembershipChange {
         : Optional.empty();
   }
 
-  SetDirectResult setDirect(boolean direct) throws SQLException {
+  SetDirectResult setDirect(boolean direct, Instant now) throws SQLException {
     Optional<MembershipRow> membership = findMembership();
     if (membership.isEmpty()) {
       return SetDirectResult.NOT_MEMBER;
@@ -134,6 +142,7 @@ public final class MembershipChange {
         .set("room_id", room)
         .set("user_id", user)
         .update();
+    audit(Action.MEMBER_SOURCE_CHANGED.on(user).changed("direct", !direct, direct), user, now);
     return SetDirectResult.CHANGED;
   }
 
@@ -142,15 +151,26 @@ public final class MembershipChange {
   }
 
   /** Promotes and returns the successor, if any, of a removed owner. The room must be locked. */
-  public static Optional<UserId> passOwnership(Connection connection, RoomId room)
+  public static Optional<UserId> passOwnership(Connection connection, RoomId room, Instant now)
       throws SQLException {
-    return PROMOTE_SUCCESSOR
-        .on(connection)
-        .set("room_id", room)
-        .one(row -> new UserId(row.getLong(1)));
+    record Successor(UserId user, String formerRole) {}
+    Optional<Successor> successor =
+        PROMOTE_SUCCESSOR
+            .on(connection)
+            .set("room_id", room)
+            .one(row -> new Successor(new UserId(row.getLong(1)), row.getString(2)));
+    if (successor.isPresent()) {
+      new AuditLogWriter(connection, now)
+          .add(
+              Action.MEMBER_ROLE_CHANGED
+                  .on(successor.get().user())
+                  .in(room)
+                  .changed("role", successor.get().formerRole(), Role.OWNER));
+    }
+    return successor.map(Successor::user);
   }
 
-  PutMemberResult changeRole(Role role) throws SQLException {
+  PutMemberResult changeRole(Role role, Instant now) throws SQLException {
     Role current = findMembership().map(MembershipRow::role).orElse(null);
     if (current == null) {
       return PutMemberResult.UNKNOWN_USER;
@@ -162,6 +182,7 @@ public final class MembershipChange {
       return PutMemberResult.OWNS_IT;
     }
     SET_ROLE.on(connection).set("role", role).set("room_id", room).set("user_id", user).update();
+    audit(Action.MEMBER_ROLE_CHANGED.on(user).changed("role", current, role), user, now);
     return PutMemberResult.ROLE_CHANGED;
   }
 
@@ -184,5 +205,9 @@ public final class MembershipChange {
 
   private void adjustMemberCount(int delta) throws SQLException {
     ADJUST_MEMBER_COUNT.on(connection).set("change", delta).set("room_id", room).update();
+  }
+
+  private void audit(AuditEvent event, UserId by, Instant now) throws SQLException {
+    new AuditLogWriter(connection, AuditScope.currentActorOr(by), now).add(event.in(room));
   }
 }

@@ -26,11 +26,12 @@ UPDATE rooms SET members_count = members_count + :change WHERE room_id = :room_i
 
 -- name: promote_successor
 -- The longest-standing admin, else member, becomes owner. If only guests, bots and deactivated users are left, the room has no owner.
-UPDATE room_members SET role = 'owner' WHERE (room_id, user_id) = (
+UPDATE room_members promoted SET role = 'owner' WHERE (room_id, user_id) = (
   SELECT m.room_id, m.user_id FROM room_members m JOIN users u ON u.user_id = m.user_id
   WHERE m.room_id = :room_id AND m.left_at IS NULL AND NOT u.is_bot AND NOT u.is_guest AND NOT u.deactivated
   ORDER BY (m.role = 'admin') DESC, m.joined_at, m.user_id LIMIT 1)
-RETURNING user_id
+-- The subquery sees the row as it was before the update.
+RETURNING user_id, (SELECT role FROM room_members WHERE room_id = :room_id AND user_id = promoted.user_id)
 
 -- name: is_banned
 SELECT is_banned(:room_id, :user_id)

@@ -211,22 +211,22 @@ public final class PostgresRoomStore implements RoomStore {
 
   @Override
   public void rename(RoomId room, String name, UserId by, Instant now) {
-    database.transact(
-        "rename room " + room,
-        connection -> {
-          boolean updated =
-              RENAME
-                  .on(connection)
-                  .set("name", name)
-                  .set("name_key", SqlValues.nameKey(name))
-                  .set("search_key", NameSearchKey.of(name))
-                  .set("room_id", room)
-                  .updateAny();
-          if (updated) {
-            new RoomEventLog(connection, room).recordRename(by, name, now);
-          }
-          return true;
-        });
+    new RoomSettingsChange(database, room)
+        .apply(
+            connection -> {
+              boolean updated =
+                  RENAME
+                      .on(connection)
+                      .set("name", name)
+                      .set("name_key", SqlValues.nameKey(name))
+                      .set("search_key", NameSearchKey.of(name))
+                      .set("room_id", room)
+                      .updateAny();
+              if (updated) {
+                new RoomEventLog(connection, room).recordRename(by, name, now);
+              }
+              return updated;
+            });
   }
 
   @Override
@@ -265,17 +265,17 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
-  public PutMemberResult changeRole(RoomId room, UserId user, Role role) {
+  public PutMemberResult changeRole(RoomId room, UserId user, Role role, Instant now) {
     return database.transact(
         "change a role in room " + room,
-        connection -> new MembershipChange(connection, room, user).changeRole(role));
+        connection -> new MembershipChange(connection, room, user).changeRole(role, now));
   }
 
   @Override
-  public SetDirectResult setDirect(RoomId room, UserId user, boolean direct) {
+  public SetDirectResult setDirect(RoomId room, UserId user, boolean direct, Instant now) {
     return database.transact(
         "change a membership source in room " + room,
-        connection -> new MembershipChange(connection, room, user).setDirect(direct));
+        connection -> new MembershipChange(connection, room, user).setDirect(direct, now));
   }
 
   @Override

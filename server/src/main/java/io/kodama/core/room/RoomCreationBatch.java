@@ -1,5 +1,8 @@
 package io.kodama.core.room;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.Rows;
@@ -87,6 +90,16 @@ final class RoomCreationBatch {
       return pair == null ? null : pair.high();
     }
 
+    AuditEvent toEvent() {
+      return Action.ROOM_CREATED
+          .on(id())
+          .in(id())
+          .with("name", requested.name())
+          .with("room_type", requested.type())
+          .with("owner_id", requested.owner())
+          .with("member_ids", members);
+    }
+
     CreateResult created() {
       Instant now = Instant.ofEpochMilli(requested.now().toEpochMilli());
       return new CreateResult.New(
@@ -105,7 +118,9 @@ final class RoomCreationBatch {
     Set<UserId> known = existingUsers(plans);
     List<Plan> valid = plans.stream().filter(plan -> known.containsAll(plan.members())).toList();
     Set<RoomId> inserted = insertRooms(valid);
-    insertMembers(valid.stream().filter(plan -> inserted.contains(plan.id())).toList());
+    List<Plan> created = valid.stream().filter(plan -> inserted.contains(plan.id())).toList();
+    insertMembers(created);
+    audit(created);
     Map<UserPair, Room> existing =
         findDirect(
             valid.stream()
@@ -198,5 +213,14 @@ final class RoomCreationBatch {
         .setTexts("roles", members, member -> SqlValues.toColumnValue(member.role()))
         .setTimes("now", members, NewMember::now)
         .update();
+  }
+
+  /** Direct rooms are not audited, because the log would show who talks to whom. */
+  private void audit(List<Plan> created) throws SQLException {
+    List<AuditEvent> events =
+        created.stream().filter(plan -> plan.pair() == null).map(Plan::toEvent).toList();
+    if (!events.isEmpty()) {
+      new AuditLogWriter(connection, created.getFirst().requested().now()).addAll(events);
+    }
   }
 }

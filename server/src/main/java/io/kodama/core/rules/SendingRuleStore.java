@@ -35,6 +35,7 @@ public record SendingRuleStore(Database database) {
   private static final Sql FIND_USER_FACTS = Sql.of("find_user_facts");
   private static final Sql FIND_BLOCKED_WORDS = Sql.of("find_blocked_words");
   private static final Sql SET_BLOCKED_WORDS = Sql.of("set_blocked_words");
+  private static final Sql LOCK_BLOCKED_WORDS = Sql.of("lock_blocked_words");
 
   /**
    * The latest version of all rules and of the blocked words, the database's time, and the handles
@@ -133,9 +134,23 @@ public record SendingRuleStore(Database database) {
     database.transact(
         "set the blocked words",
         connection -> {
+          List<String> before =
+              LOCK_BLOCKED_WORDS
+                  .on(connection)
+                  .single(row -> List.of((String[]) row.getArray(1).getArray()));
           if (SET_BLOCKED_WORDS.on(connection).setTexts("words", words, word -> word).updateAny()) {
             new AuditLogWriter(connection, by, now)
-                .add(Action.SETTINGS_CHANGED, "", "blocked_words: " + words.size());
+                .add(
+                    Action.SETTINGS_CHANGED
+                        .on("")
+                        .withDetail("blocked_words: " + words.size())
+                        .changed("blocked_words", before.size(), words.size())
+                        .with(
+                            "added_words",
+                            words.stream().filter(word -> !before.contains(word)).toList())
+                        .with(
+                            "removed_words",
+                            before.stream().filter(word -> !words.contains(word)).toList()));
           }
           return true;
         });

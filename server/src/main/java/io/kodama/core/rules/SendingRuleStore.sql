@@ -34,6 +34,9 @@ SELECT EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_guest),
 -- name: find_blocked_words
 SELECT blocked_words FROM team_settings
 
+-- name: lock_blocked_words
+SELECT blocked_words FROM team_settings FOR UPDATE
+
 -- name: set_blocked_words
 UPDATE team_settings SET blocked_words = :words::text[] WHERE blocked_words <> :words::text[]
 

@@ -7,12 +7,14 @@ import io.kodama.model.MessageExtras;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -245,6 +247,12 @@ public interface MessageChangeStore {
    * @throws StoreUnavailableException if the outcome is unknown; the call can be retried
    */
   List<Outcome> apply(List<ChangeRequest> changes);
+
+  /**
+   * Applies one change. If it changes the message, the work for that message runs in the same
+   * transaction.
+   */
+  Outcome apply(ChangeRequest change, Function<Message, Database.Work<?>> work);
 
   /**
    * Returns the current state of the messages that changed after a {@code rev}, ascending by {@code

@@ -161,10 +161,10 @@ public interface RoomStore {
   }
 
   /** Like {@link #putMember}, but returns {@code UNKNOWN_USER} instead of adding a member. */
-  PutMemberResult changeRole(RoomId room, UserId user, Role role);
+  PutMemberResult changeRole(RoomId room, UserId user, Role role, Instant now);
 
   /** Sets whether a membership is direct, which means that it outlasts the member's groups. */
-  SetDirectResult setDirect(RoomId room, UserId user, boolean direct);
+  SetDirectResult setDirect(RoomId room, UserId user, boolean direct, Instant now);
 
   /**
    * Removes a member and records the time and a room event. If the owner leaves, the

@@ -1,9 +1,11 @@
 package io.kodama.core.user;
 
 import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamConfig.PermittedUsers;
 import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import io.kodama.platform.config.TeamConfig.RoomOverridePolicy;
@@ -36,6 +38,8 @@ public record TeamSettingsStore(ChatDatabase database) {
   private static final Sql SET_LINK_PREVIEWS = Sql.of("set_link_previews");
   private static final Sql FIND_MEETING_URL_TEMPLATE = Sql.of("find_meeting_url_template");
   private static final Sql SET_MEETING_URL_TEMPLATE = Sql.of("set_meeting_url_template");
+  private static final Sql GET_AUDIT_RETENTION = Sql.of("get_audit_retention");
+  private static final Sql SET_AUDIT_RETENTION = Sql.of("set_audit_retention");
   private static final Sql REVOKE_SELF_REGISTRATIONS = Sql.of("revoke_self_registrations");
 
   public TeamOverrides read() {
@@ -55,8 +59,7 @@ public record TeamSettingsStore(ChatDatabase database) {
                 || !after.emailDomains().equals(before.emailDomains())) {
               revokeSelfRegistrations(connection);
             }
-            new AuditLogWriter(connection, by, now)
-                .add(Action.SETTINGS_CHANGED, "", after.describeChangesFrom(before));
+            new AuditLogWriter(connection, by, now).add(toEvent(before, after));
           }
           return true;
         });
@@ -73,7 +76,11 @@ public record TeamSettingsStore(ChatDatabase database) {
         connection -> {
           if (SET_LINK_PREVIEWS.on(connection).set("enabled", enabled).updateAny()) {
             new AuditLogWriter(connection, by, now)
-                .add(Action.SETTINGS_CHANGED, "", "link_previews: " + enabled);
+                .add(
+                    Action.SETTINGS_CHANGED
+                        .on("")
+                        .withDetail("link_previews: " + enabled)
+                        .changed("link_previews", !enabled, enabled));
           }
           return true;
         });
@@ -91,15 +98,58 @@ public record TeamSettingsStore(ChatDatabase database) {
     database.transact(
         "set the meeting link template",
         connection -> {
+          LOCK.on(connection).run();
+          String before =
+              FIND_MEETING_URL_TEMPLATE.on(connection).one(row -> row.getString(1)).orElse(null);
           if (SET_MEETING_URL_TEMPLATE.on(connection).set("template", text).updateAny()) {
             new AuditLogWriter(connection, by, now)
                 .add(
-                    Action.SETTINGS_CHANGED,
-                    "",
-                    "meeting_url_template: " + Objects.toString(text, "none"));
+                    Action.SETTINGS_CHANGED
+                        .on("")
+                        .withDetail("meeting_url_template: " + Objects.toString(text, "none"))
+                        .changed("meeting_url_template", before, text));
           }
           return true;
         });
+  }
+
+  /** Returns the days after which audit log entries expire, or 0 if they never do. */
+  public int auditRetentionDays() {
+    return database.query(GET_AUDIT_RETENTION).single(row -> row.getInt(1));
+  }
+
+  public void setAuditRetentionDays(int days, Actor by, Instant now) {
+    database.transact(
+        "set the retention period of the audit log",
+        connection -> {
+          LOCK.on(connection).run();
+          int before = GET_AUDIT_RETENTION.on(connection).single(row -> row.getInt(1));
+          if (before != days) {
+            SET_AUDIT_RETENTION.on(connection).set("days", days).update();
+            new AuditLogWriter(connection, by, now)
+                .add(Action.SETTINGS_CHANGED.on("").changed("audit_retention_days", before, days));
+          }
+          return true;
+        });
+  }
+
+  private static AuditEvent toEvent(TeamOverrides stored, TeamOverrides updated) {
+    TeamConfig before = TeamConfig.DEFAULT.with(stored);
+    TeamConfig after = TeamConfig.DEFAULT.with(updated);
+    return Action.SETTINGS_CHANGED
+        .on("")
+        .withDetail(updated.describeChangesFrom(stored))
+        .changed("name", before.name(), after.name())
+        .changed("registration", before.registration(), after.registration())
+        .changed("invites", before.invites(), after.invites())
+        .changed("emoji", before.emoji(), after.emoji())
+        .changed("edit_window_s", before.editWindow().toSeconds(), after.editWindow().toSeconds())
+        .changed("max_file_size", before.maxFileSize(), after.maxFileSize())
+        .changed("retention_days", before.retentionDays(), after.retentionDays())
+        .changed("room_retention", before.roomRetention(), after.roomRetention())
+        .changed("email_domains", before.emailDomains(), after.emailDomains())
+        .changed("file_quota", before.fileQuota(), after.fileQuota())
+        .changed("file_quota_per_person", before.fileQuotaPerPerson(), after.fileQuotaPerPerson());
   }
 
   private static TeamOverrides read(Connection connection, Sql sql) throws SQLException {

@@ -29,3 +29,9 @@ SELECT meeting_url_template FROM team_settings WHERE meeting_url_template IS NOT
 
 -- name: set_meeting_url_template
 UPDATE team_settings SET meeting_url_template = :template WHERE meeting_url_template IS DISTINCT FROM :template
+
+-- name: get_audit_retention
+SELECT audit_retention_days FROM team_settings
+
+-- name: set_audit_retention
+UPDATE team_settings SET audit_retention_days = :days

@@ -2,6 +2,7 @@ package io.kodama.core.user;
 
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.audit.AuditScope;
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Right;
@@ -64,6 +65,7 @@ public record TokenStore(ChatDatabase database) {
           }
           RefreshTokenRotation.insert(
               connection, session.hash(), session.id(), session.expiresAt());
+          audit(connection, Action.SIGNED_IN, session.userId(), now);
           return true;
         });
   }
@@ -75,14 +77,33 @@ public record TokenStore(ChatDatabase database) {
    */
   public RotationResult rotate(RotationRequest exchange) {
     return database.transact(
-        "rotate token", connection -> RefreshTokenRotation.rotate(connection, exchange));
+        "rotate token",
+        connection -> {
+          RotationResult result = RefreshTokenRotation.rotate(connection, exchange);
+          if (result instanceof RotationResult.Reused(UserId user)) {
+            new AuditLogWriter(connection, exchange.now())
+                .add(Action.SIGNED_OUT.on(user).with("reason", "token_reused"));
+          }
+          return result;
+        });
   }
 
-  /** Revokes the family of a token. Returns false if the token is unknown. */
+  /** Revokes the family of a token. Returns false if the token is unknown or already revoked. */
   public boolean revokeFamily(TokenHash hash, Instant now) {
-    return database.autocommit(
+    return database.transact(
         "revoke token family",
-        connection -> revoke(connection, REVOKE_FAMILY_BY_TOKEN, now, "hash", hash.value()));
+        connection -> {
+          Optional<UserId> user =
+              REVOKE_FAMILY_BY_TOKEN
+                  .on(connection)
+                  .set("now", now)
+                  .set("hash", hash.value())
+                  .one(row -> new UserId(row.getLong(1)));
+          if (user.isPresent()) {
+            audit(connection, Action.SIGNED_OUT, user.get(), now);
+          }
+          return user.isPresent();
+        });
   }
 
   /** Returns up to 200 active sessions of a user, most recently used first. */
@@ -103,13 +124,27 @@ public record TokenStore(ChatDatabase database) {
   }
 
   /** Revokes a session. Returns false if the user has no such active session. */
-  public boolean revokeSession(UserId user, long sessionId, Instant now) {
-    return database
-        .query(REVOKE_SESSION)
-        .set("now", now)
-        .set("user_id", user)
-        .set("family_id", sessionId)
-        .updateAny();
+  public boolean revokeSession(UserId user, long sessionId, Action action, Instant now) {
+    return database.transact(
+        "revoke a session",
+        connection -> {
+          boolean revoked =
+              REVOKE_SESSION
+                  .on(connection)
+                  .set("now", now)
+                  .set("user_id", user)
+                  .set("family_id", sessionId)
+                  .updateAny();
+          if (revoked) {
+            audit(connection, action, user, now);
+          }
+          return revoked;
+        });
+  }
+
+  private static void audit(Connection connection, Action action, UserId user, Instant now)
+      throws SQLException {
+    new AuditLogWriter(connection, AuditScope.currentActorOr(user), now).add(action.on(user));
   }
 
   /** Returns the user's current {@link AccountStatus#epoch}, or 0 if the user does not exist. */
@@ -179,7 +214,8 @@ public record TokenStore(ChatDatabase database) {
               .setTexts("rights", rights, TokenStore::toColumnValue)
               .set("now", now)
               .update();
-          new AuditLogWriter(connection, Actor.OPERATOR, now).add(Action.API_KEY_MADE, name);
+          new AuditLogWriter(connection, Actor.OPERATOR, now)
+              .add(Action.API_KEY_MADE.on(name).with("rights", rights));
           return true;
         });
   }
@@ -211,18 +247,12 @@ public record TokenStore(ChatDatabase database) {
     return database.transact(
         "revoke API key",
         connection -> {
-          boolean revoked = revoke(connection, REVOKE_KEY, now, "name", name);
+          boolean revoked = REVOKE_KEY.on(connection).set("now", now).set("name", name).updateAny();
           if (revoked) {
             new AuditLogWriter(connection, Actor.OPERATOR, now).add(Action.API_KEY_REVOKED, name);
           }
           return revoked;
         });
-  }
-
-  private static boolean revoke(
-      Connection connection, Sql sql, Instant now, String parameter, String text)
-      throws SQLException {
-    return sql.on(connection).set("now", now).set(parameter, text).updateAny();
   }
 
   /**

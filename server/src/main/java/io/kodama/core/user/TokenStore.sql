@@ -21,8 +21,9 @@ SELECT :family_id, user_id, :device_id, :client, :network, :now FROM users
 WHERE user_id = :user_id AND NOT deactivated AND NOT is_bot AND credential_epoch <= :epoch FOR SHARE
 
 -- name: revoke_family_by_token
-UPDATE refresh_families f SET revoked_at = coalesce(f.revoked_at, :now)
-FROM refresh_tokens t WHERE t.hash = :hash AND f.family_id = t.family_id
+UPDATE refresh_families f SET revoked_at = :now
+FROM refresh_tokens t WHERE t.hash = :hash AND f.family_id = t.family_id AND f.revoked_at IS NULL
+RETURNING f.user_id
 
 -- name: list_sessions
 -- Sessions that can still be refreshed, most recently used first.

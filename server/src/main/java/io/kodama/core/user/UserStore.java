@@ -196,8 +196,18 @@ public record UserStore(ChatDatabase database) {
         .toList();
   }
 
-  public Optional<User> rename(UserId id, String displayName) {
-    return database.autocommit("rename user", connection -> rename(connection, id, displayName));
+  public Optional<User> rename(UserId id, String displayName, Instant now) {
+    return database.transact(
+        "rename user",
+        connection -> {
+          AccountNames before = AccountNames.lock(connection, id);
+          Optional<User> user = rename(connection, id, displayName);
+          if (user.isPresent()) {
+            new AuditLogWriter(connection, now)
+                .add(before.changes(connection, Action.USER_CHANGED));
+          }
+          return user;
+        });
   }
 
   public static Optional<User> rename(Connection connection, UserId id, String displayName)
@@ -250,7 +260,12 @@ public record UserStore(ChatDatabase database) {
    */
   public void changePassword(UserId id, String passwordHash, Credential kept, Instant now) {
     database.transact(
-        "change password", connection -> changePassword(connection, id, passwordHash, kept, now));
+        "change password",
+        connection -> {
+          changePassword(connection, id, passwordHash, kept, now);
+          new AuditLogWriter(connection, now).add(Action.PASSWORD_CHANGED.on(id));
+          return true;
+        });
   }
 
   public static int changePassword(

@@ -1,6 +1,7 @@
 package io.kodama.feature.admin;
 
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.AuditStore;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
@@ -16,8 +17,10 @@ import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.platform.config.AuthConfig;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.StartupException;
 import java.time.InstantSource;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +48,16 @@ public record AdminFeature(
     if (core.hasRole(ServerRole.API)) {
       appointAdmins(core.config().auth());
     }
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(AuditStore.ERASE_USER);
+  }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(AuditStore.DELETE_EXPIRED);
   }
 
   @Override

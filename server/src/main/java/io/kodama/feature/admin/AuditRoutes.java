@@ -3,6 +3,7 @@ package io.kodama.feature.admin;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.audit.AuditEvent.FieldChange;
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.audit.AuditStore.Entry;
 import io.kodama.core.audit.AuditStore.Filter;
@@ -12,14 +13,17 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.model.RoomId;
 import io.kodama.model.Times;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the audit log: administrative actions, sign-ins and rejected sign-ins. */
+/** Lists the audit log. */
 record AuditRoutes(AuditStore audit) implements Routes {
 
   @Override
@@ -37,7 +41,13 @@ record AuditRoutes(AuditStore audit) implements Routes {
       String action,
       String target,
       String address,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String detail) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String detail,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String operation,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserId issuerId,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<AuditStore.RoomName> rooms,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FieldChange> changes,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int repeats,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant lastRepeatedAt) {
 
     static EntryView of(Entry entry) {
       return new EntryView(
@@ -47,7 +57,26 @@ record AuditRoutes(AuditStore audit) implements Routes {
           entry.action(),
           entry.target(),
           entry.actor().address(),
-          entry.detail());
+          describe(entry),
+          entry.operation(),
+          entry.issuerId(),
+          entry.rooms(),
+          entry.changes(),
+          entry.repeats(),
+          entry.lastRepeatedAt());
+    }
+
+    /**
+     * Without a stored detail, summarizes the changes and rooms for clients that show only the
+     * detail.
+     */
+    private static @Nullable String describe(Entry entry) {
+      String summary =
+          Stream.concat(
+                  entry.changes().stream().map(FieldChange::describe),
+                  entry.rooms().stream().map(room -> "room_id: " + room.roomId()))
+              .collect(Collectors.joining("; "));
+      return entry.detail() != null || summary.isEmpty() ? entry.detail() : summary;
     }
   }
 
@@ -57,9 +86,16 @@ record AuditRoutes(AuditStore audit) implements Routes {
 
   private static Filter parseFilter(ApiRequest request) {
     String userId = request.queryText("user_id");
+    String roomId = request.queryText("room_id");
+    String excluded = request.queryText("exclude");
     return new Filter(
         userId == null ? null : RequestFields.user(userId, "user_id"),
+        roomId == null
+            ? null
+            : RoomId.parse(roomId)
+                .orElseThrow(() -> ApiException.invalid("room_id must be the ID of a room")),
         request.queryText("action"),
+        excluded == null ? List.of() : List.of(excluded.split(",", -1)),
         parseTime(request, "since"),
         parseTime(request, "until"));
   }

@@ -110,7 +110,7 @@ public record ProvisioningRoutes(
 
   private void rename(User user, String displayName) {
     if (!displayName.equals(user.displayName())) {
-      users.rename(user.userId(), displayName);
+      users.rename(user.userId(), displayName, clock.instant());
     }
   }
 

@@ -58,6 +58,7 @@ public record ServerSettingsRoutes(
       long fileQuotaPerPerson,
       List<String> blockedWords,
       boolean linkPreviews,
+      int auditRetentionDays,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String meetingUrlTemplate,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {
 
@@ -66,6 +67,7 @@ public record ServerSettingsRoutes(
         TeamOverrides fixed,
         List<String> blockedWords,
         boolean linkPreviews,
+        int auditRetentionDays,
         String meetingUrlTemplate) {
       return new SettingsView(
           config.name(),
@@ -81,6 +83,7 @@ public record ServerSettingsRoutes(
           config.fileQuotaPerPerson(),
           blockedWords,
           linkPreviews,
+          auditRetentionDays,
           meetingUrlTemplate,
           SettingsUpdate.fieldNames(fixed));
     }
@@ -101,6 +104,9 @@ public record ServerSettingsRoutes(
 
   public record MeetingsUpdate(@Nullable String meetingUrlTemplate) {}
 
+  /** The audit log's part of a settings update. */
+  public record AuditUpdate(@Nullable Long auditRetentionDays) {}
+
   private ApiResponse get(ApiRequest request) {
     return ApiResponse.ok(
         SettingsView.of(
@@ -108,6 +114,7 @@ public record ServerSettingsRoutes(
             teamSettings.fixed(),
             rules.store().findBlockedWords(),
             store.linkPreviewsEnabled(),
+            store.auditRetentionDays(),
             teamSettings.meetingUrlTemplate().map(MeetingUrlTemplate::text).orElse("")));
   }
 
@@ -121,8 +128,16 @@ public record ServerSettingsRoutes(
     List<String> words = request.body(BlockedWordsUpdate.class).validated();
     Boolean linkPreviews = request.body(LinkPreviewsUpdate.class).linkPreviews();
     String template = request.body(MeetingsUpdate.class).meetingUrlTemplate();
+    Long auditDays = request.body(AuditUpdate.class).auditRetentionDays();
+    if (auditDays != null && (auditDays < 0 || auditDays > TeamConfig.MAX_RETENTION_DAYS)) {
+      throw ApiException.invalid(
+          "audit_retention_days must be between 0 and " + TeamConfig.MAX_RETENTION_DAYS);
+    }
     if (template != null) {
       store.setMeetingUrlTemplate(parseTemplate(template), request.actor(), clock.instant());
+    }
+    if (auditDays != null) {
+      store.setAuditRetentionDays(auditDays.intValue(), request.actor(), clock.instant());
     }
     if (linkPreviews != null) {
       store.setLinkPreviews(linkPreviews, request.actor(), clock.instant());

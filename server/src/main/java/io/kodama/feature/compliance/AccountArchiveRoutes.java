@@ -39,11 +39,12 @@ record AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSou
   private ApiResponse exportUser(ApiRequest request) {
     UserId user = request.userInPath();
     UserProfile person = archive.findUser(user).orElseThrow(() -> ApiException.notFound("user"));
-    audit.add(request.actor(), Action.DATA_EXPORTED, user.toString(), clock.instant());
+
     return toResponse(person);
   }
 
   private ApiResponse toResponse(UserProfile person) {
+    audit.add(Action.DATA_EXPORTED.on(person.user().userId()), clock.instant());
     return new ApiResponse(
         200,
         new ApiResponse.Stream(ZipArchiveWriter.CONTENT_TYPE, out -> archive.write(person, out)),

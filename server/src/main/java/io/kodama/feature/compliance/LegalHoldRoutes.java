@@ -124,7 +124,7 @@ public final class LegalHoldRoutes implements Routes {
             .find(request.idInPath("hold_id"))
             .orElseThrow(() -> ApiException.notFound("legal hold"));
     String target = String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
-    audit.add(request.actor(), Action.HOLD_EXPORTED, target, clock.instant());
+    audit.add(Action.HOLD_EXPORTED.on(target), clock.instant());
     return new ApiResponse(
         200,
         new ApiResponse.Stream(ZipArchiveWriter.CONTENT_TYPE, out -> write(hold, out)),

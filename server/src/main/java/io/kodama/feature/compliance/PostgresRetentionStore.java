@@ -55,7 +55,8 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
     database.transact(
         "set the retention period of room " + room,
         connection -> {
-          if (findRetentionDays(connection, room).equals(days)) {
+          OptionalInt before = findRetentionDays(connection, room);
+          if (before.equals(days)) {
             return false;
           }
           Query statement =
@@ -68,7 +69,12 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
           statement.update();
           String detail = days.isPresent() ? "days: " + days.getAsInt() : "as the server's";
           new AuditLogWriter(connection, by, now)
-              .add(Action.RETENTION_CHANGED, room.toString(), detail);
+              .add(
+                  Action.RETENTION_CHANGED
+                      .on(room)
+                      .in(room)
+                      .withDetail(detail)
+                      .changed("retention_days", before, days));
           return true;
         });
   }

@@ -154,7 +154,7 @@ public record EmailOutbox(ChatDatabase database) {
     }
     AuditLogWriter audit = new AuditLogWriter(connection, by, now);
     for (Invite invite : invites) {
-      audit.add(Action.INVITE_MADE, Long.toString(invite.id()));
+      audit.add(invite.toAuditEvent());
     }
     return new EnqueueResult.Enqueued();
   }

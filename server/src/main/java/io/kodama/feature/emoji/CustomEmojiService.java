@@ -59,6 +59,10 @@ public final class CustomEmojiService {
     };
   }
 
+  void delete(EmojiName name) {
+    store.delete(name, clock.instant());
+  }
+
   /** Returns an unguessable id that changes with the image. */
   private static String imageId(EmojiName name, ByteBuffer image) {
     try {

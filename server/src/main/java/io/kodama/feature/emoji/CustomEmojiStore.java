@@ -1,5 +1,7 @@
 package io.kodama.feature.emoji;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.EmojiName;
 import io.kodama.model.UserId;
@@ -65,6 +67,7 @@ public record CustomEmojiStore(ChatDatabase database) {
               .set("user_id", emoji.addedBy())
               .set("now", now)
               .update();
+          new AuditLogWriter(connection, now).add(Action.EMOJI_SAVED.on(emoji.name().text()));
           return true;
         });
   }
@@ -74,8 +77,15 @@ public record CustomEmojiStore(ChatDatabase database) {
   }
 
   /** Deletes an emoji, if it exists. */
-  public void delete(EmojiName name) {
-    database.query(DELETE).set("name", name.text()).update();
+  public void delete(EmojiName name, Instant now) {
+    database.transact(
+        "delete an emoji",
+        connection -> {
+          if (DELETE.on(connection).set("name", name.text()).updateAny()) {
+            new AuditLogWriter(connection, now).add(Action.EMOJI_DELETED.on(name.text()));
+          }
+          return true;
+        });
   }
 
   public Optional<Image> findImage(String pictureId) {

@@ -122,7 +122,7 @@ final class EmojiRoutes implements Routes {
   private ApiResponse delete(ApiRequest request) {
     EmojiName name = nameInPath(request);
     requirePermission(request, name);
-    store.delete(name);
+    emojiService.delete(name);
     return ApiResponse.noContent();
   }
 

@@ -53,7 +53,7 @@ public record GroupWriter(Connection connection, AuditLogWriter audit) {
     if (!reserve(handle)) {
       return Optional.empty();
     }
-    insert(id, handle, name, GroupSource.LOCAL, null);
+    insert(id, handle, name, GroupSource.LOCAL, null, Set.of());
     return Optional.of(read(id));
   }
 
@@ -65,8 +65,7 @@ public record GroupWriter(Connection connection, AuditLogWriter audit) {
       long id, GroupSource source, @Nullable String externalId, String name, Set<UserId> members)
       throws SQLException {
     String handle = Usernames.allocate(connection, List.of(Group.suggestHandle(name))).getFirst();
-    insert(id, handle, name, source, externalId);
-    insertMembers(id, members);
+    insert(id, handle, name, source, externalId, members);
     return read(id);
   }
 
@@ -76,14 +75,24 @@ public record GroupWriter(Connection connection, AuditLogWriter audit) {
   }
 
   private void insert(
-      long id, String handle, String name, GroupSource source, @Nullable String externalId)
+      long id,
+      String handle,
+      String name,
+      GroupSource source,
+      @Nullable String externalId,
+      Set<UserId> members)
       throws SQLException {
     withNames(INSERT_GROUP, id, handle, name)
         .set("source", source)
         .set("external_id", externalId)
         .set("now", audit.now())
         .update();
-    audit.add(Action.GROUP_CREATED, Long.toString(id), handle);
+    audit.add(
+        Action.GROUP_CREATED
+            .on(id)
+            .withDetail(handle)
+            .with("name", name)
+            .with("member_ids", insertMembers(id, members)));
   }
 
   private Query withNames(Sql sql, long id, String handle, String name) {
@@ -104,7 +113,12 @@ public record GroupWriter(Connection connection, AuditLogWriter audit) {
       return Optional.empty();
     }
     withNames(RENAME_GROUP, group.id(), handle, name).update();
-    audit.add(Action.GROUP_CHANGED, Long.toString(group.id()), handle);
+    audit.add(
+        Action.GROUP_CHANGED
+            .on(group.id())
+            .withDetail(handle)
+            .changed("handle", group.handle(), handle)
+            .changed("name", group.name(), name));
     return Optional.of(read(group.id()));
   }
 
@@ -119,8 +133,18 @@ public record GroupWriter(Connection connection, AuditLogWriter audit) {
     if (changed.isEmpty()) {
       return group;
     }
-    enqueue(changed, members(group));
-    audit.add(Action.GROUP_CHANGED, Long.toString(group.id()), group.handle());
+    Set<UserId> members = members(group);
+    enqueue(changed, members);
+    audit.add(
+        Action.GROUP_CHANGED
+            .on(group.id())
+            .withDetail(group.handle())
+            .in(changed)
+            .with("linked_room_ids", changed.stream().filter(rooms::contains).toList())
+            .with(
+                "unlinked_room_ids",
+                changed.stream().filter(room -> !rooms.contains(room)).toList())
+            .with("member_ids", members));
     return read(group.id());
   }
 
@@ -128,7 +152,13 @@ public record GroupWriter(Connection connection, AuditLogWriter audit) {
     Set<UserId> members = members(group);
     DELETE_GROUP.on(connection).set("group_id", group.id()).update();
     enqueue(group.rooms(), members);
-    audit.add(Action.GROUP_DELETED, Long.toString(group.id()), group.handle());
+    audit.add(
+        Action.GROUP_DELETED
+            .on(group.id())
+            .withDetail(group.handle())
+            .in(group.rooms())
+            .with("unlinked_room_ids", group.rooms())
+            .with("member_ids", members));
   }
 
   public Set<UserId> members(Group group) throws SQLException {
@@ -182,7 +212,10 @@ public record GroupWriter(Connection connection, AuditLogWriter audit) {
   private int recordChange(Group group, Action action, List<UserId> users) throws SQLException {
     if (!users.isEmpty()) {
       enqueue(group.rooms(), users);
-      audit.addAll(action, users, group.handle());
+      audit.addAll(
+          users.stream()
+              .map(user -> action.on(user).withDetail(group.handle()).in(group.rooms()))
+              .toList());
     }
     return users.size();
   }

@@ -74,7 +74,7 @@ record RoomSyncStore(Database database) {
               added,
               removed,
               owner.filter(removed::contains).isPresent()
-                  ? MembershipChange.passOwnership(connection, room)
+                  ? MembershipChange.passOwnership(connection, room, now)
                   : Optional.empty());
         });
   }

@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport;
 
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.feature.attachments.BlobStores;
 import io.kodama.feature.attachments.FileStore;
@@ -70,6 +71,15 @@ public final class ExportRunner {
           BlobStores.open(config, new Metrics(), clock, lifecycle).orElse(null);
       UserId member = username == null ? null : findUser(stores, username);
       Scope scope = username != null ? Scope.MEMBER : rooms.isEmpty() ? Scope.SERVER : Scope.ROOMS;
+      List<RoomId> selected = selectRooms(stores, rooms, member);
+      stores
+          .audit()
+          .add(
+              Action.ROOMS_EXPORTED
+                  .on(member == null ? "" : member)
+                  .in(rooms.isEmpty() ? List.of() : selected)
+                  .with("format", format),
+              clock.instant());
       Summary summary =
           write(
               stores,
@@ -79,7 +89,7 @@ public final class ExportRunner {
                   : new SharedBlobStore(storage.files(), new FileStore(stores.database())),
               out,
               format,
-              new Selection(scope, member, selectRooms(stores, rooms, member)),
+              new Selection(scope, member, selected),
               done -> progress.accept(done.toString()));
       Files.move(partFile, file);
       return summary;

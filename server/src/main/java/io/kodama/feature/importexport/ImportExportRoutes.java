@@ -17,6 +17,8 @@ import io.kodama.core.rest.BodyStream;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestAuthenticator;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
 import io.kodama.feature.attachments.FileLinkSigner;
 import io.kodama.feature.importexport.ImportExportService.Export;
 import io.kodama.feature.importexport.ImportExportService.ExportFormat;
@@ -89,7 +91,7 @@ record ImportExportRoutes(
               request.queryFlag("dry_run"),
               parseTimeZone(request));
       if (!request.queryFlag("dry_run")) {
-        audit.add(request.actor(), Action.IMPORT_STARTED, Long.toString(id), clock.instant());
+        audit.add(Action.IMPORT_STARTED.on(id), clock.instant());
       }
       return ApiResponse.accepted(ImportView.of(importExport.findImport(id).orElseThrow()));
     } catch (ImportExportService.NoSpaceException e) {
@@ -138,6 +140,7 @@ record ImportExportRoutes(
     access.requireMember(room, request.userId());
     ExportFormat format =
         parseFormat(Objects.requireNonNullElse(request.queryText("format"), "html"));
+    audit.add(Action.ROOM_EXPORTED.on(room).in(room).with("format", format), clock.instant());
     return zipResponse(
         format,
         room.toString(),
@@ -165,7 +168,9 @@ record ImportExportRoutes(
     long id =
         importExport.createExport(
             parseFormat(Objects.requireNonNullElse(request.queryText("format"), "kodama")));
-    audit.add(request.actor(), Action.ROOMS_EXPORTED, "", clock.instant());
+    audit.add(
+        Action.ROOMS_EXPORTED.on("").with("export_id", id).with("format", requireExport(id).kind()),
+        clock.instant());
     String key = links.sign(linkSubject(id), request.caller().credential());
     String url = "%s/exports/%d?key=%s".formatted(Api.BASE, id, key);
     return ApiResponse.created(ExportView.of(id, requireExport(id), url));
@@ -190,13 +195,19 @@ record ImportExportRoutes(
   private ApiResponse downloadExport(ApiRequest request) {
     long id = request.idInPath("export_id");
     String key = request.query().getOrDefault("key", "");
-    if (links.verify(linkSubject(id), key).filter(authenticator::mayAdminister).isEmpty()) {
-      throw ApiException.notFound("export");
-    }
+    Credential owner =
+        links
+            .verify(linkSubject(id), key)
+            .filter(authenticator::mayAdminister)
+            .orElseThrow(() -> ApiException.notFound("export"));
     Export export = requireExport(id);
     if (!export.downloadable()) {
       throw linkUsed();
     }
+    Actor actor =
+        new Actor(
+            owner.users().stream().findFirst().orElse(null), null, request.clientAddress(), owner);
+    audit.add(actor, Action.EXPORT_DOWNLOADED.on("").with("export_id", id), clock.instant());
     return zipResponse(
         export.kind(),
         "kodama",

@@ -1,6 +1,7 @@
 package io.kodama.feature.invitations;
 
 import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
@@ -44,8 +45,7 @@ public record InviteStore(ChatDatabase database) {
           if (!insert(connection, invite, code, by)) {
             return false;
           }
-          new AuditLogWriter(connection, by, invite.createdAt())
-              .add(Action.INVITE_MADE, Long.toString(invite.id()));
+          new AuditLogWriter(connection, by, invite.createdAt()).add(invite.toAuditEvent());
           return true;
         });
   }
@@ -200,7 +200,20 @@ public record InviteStore(ChatDatabase database) {
       Instant expiresAt,
       @Nullable String email,
       @Nullable String undeliverable,
-      GuestTerms guestTerms) {}
+      GuestTerms guestTerms) {
+
+    public AuditEvent toAuditEvent() {
+      return Action.INVITE_MADE
+          .on(id)
+          .in(roomIds)
+          .with("inviter_id", userId)
+          .with("email", email)
+          .with("max_uses", usesLeft)
+          .with("expires_at", expiresAt)
+          .with("guest", guestTerms.guest())
+          .with("guest_expires_in", guestTerms.guestExpiresIn());
+    }
+  }
 
   /**
    * The recipient of an email invitation.

@@ -1,10 +1,12 @@
 package io.kodama.feature.ldap;
 
 import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.AccountDeactivation;
+import io.kodama.core.user.AccountNames;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.Usernames;
@@ -93,9 +95,10 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
     if (matches.stream().anyMatch(Match::loginChanged)) {
       Usernames.lock(connection); // before any row lock, to avoid deadlocks
     }
-    List<UserId> updated = new ArrayList<>();
+    List<AuditEvent> updated = new ArrayList<>();
     for (Match match : matches) {
       DirectoryUser entry = match.entry();
+      AccountNames before = AccountNames.lock(connection, match.id());
       if (UPDATE_USER
           .on(connection)
           .set("user_id", match.id())
@@ -110,10 +113,10 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
               Usernames.allocate(connection, List.of(entry.login())).getFirst());
         }
         UserStore.rename(connection, match.id(), entry.displayName());
-        updated.add(match.id());
+        updated.add(before.changes(connection, Action.USER_CHANGED).withDetail(AUDIT_DETAIL));
       }
     }
-    audit(connection, Action.USER_CHANGED, updated);
+    new AuditLogWriter(connection, by, clock.instant()).addAll(updated);
   }
 
   private void link(Connection connection, List<Match> matches) throws SQLException {

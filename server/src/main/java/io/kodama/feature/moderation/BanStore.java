@@ -47,7 +47,12 @@ public record BanStore(Database database) {
               .set("now", now)
               .updateAny()) {
             new AuditLogWriter(connection, by, now)
-                .add(Action.USER_BANNED, user.toString(), room.toString());
+                .add(
+                    Action.USER_BANNED
+                        .on(user)
+                        .in(room)
+                        .withDetail(room.toString())
+                        .with("expires_at", ban.until()));
           }
           return membership.remove(Objects.requireNonNullElse(by.userId(), user), now);
         });
@@ -59,7 +64,7 @@ public record BanStore(Database database) {
         connection -> {
           if (DELETE.on(connection).set("room_id", room).set("user_id", user).updateAny()) {
             new AuditLogWriter(connection, by, now)
-                .add(Action.USER_UNBANNED, user.toString(), room.toString());
+                .add(Action.USER_UNBANNED.on(user).in(room).withDetail(room.toString()));
           }
           return true;
         });

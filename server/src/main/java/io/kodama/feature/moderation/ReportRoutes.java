@@ -128,11 +128,8 @@ public record ReportRoutes(
             .find(report.roomId())
             .flatMap(room -> findMessage(room.roomId(), report.seq()));
     if (message.isPresent() && !message.get().isDeleted()) {
-      changes.deleteAsAdministrator(message.get());
-      stores
-          .audit()
-          .add(
-              request.actor(), Action.REPORTED_MESSAGE_DELETED, report.reportId(), clock.instant());
+      changes.deleteAsAdministrator(
+          message.get(), Action.REPORTED_MESSAGE_DELETED.on(report.reportId()));
     }
     return ApiResponse.noContent();
   }

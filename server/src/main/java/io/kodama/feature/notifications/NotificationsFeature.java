@@ -154,7 +154,9 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             new TestNotifications(core.database(), core.clock()),
             core.stores().users(),
             api.access(),
-            api.limits()));
+            api.limits(),
+            core.stores().audit(),
+            core.clock()));
   }
 
   @Override

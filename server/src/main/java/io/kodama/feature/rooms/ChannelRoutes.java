@@ -28,7 +28,7 @@ record ChannelRoutes(RoomStore rooms, MembershipService memberships) implements 
     return List.of(
         Endpoint.of("GET", "/channels", USER_READ, this::search),
         Endpoint.of("POST", "/rooms/:room_id/join", USER_WRITE, this::join)
-            .audited(Action.MEMBER_ADDED),
+            .audited(Action.MEMBER_ADDED, Action.MEMBER_SOURCE_CHANGED),
         Endpoint.of("POST", "/rooms/:room_id/leave", WRITE, this::leave)
             .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED));
   }

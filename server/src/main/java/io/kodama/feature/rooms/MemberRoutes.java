@@ -52,13 +52,13 @@ public record MemberRoutes(
             .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED),
         Endpoint.of(
                 "PUT", "/rooms/:room_id/direct-members/:user_id", USER_WRITE, this::addDirectSource)
-            .audited(Action.MEMBER_ADDED),
+            .audited(Action.MEMBER_SOURCE_CHANGED),
         Endpoint.of(
                 "DELETE",
                 "/rooms/:room_id/direct-members/:user_id",
                 USER_WRITE,
                 this::removeDirectSource)
-            .audited(Action.MEMBER_REMOVED));
+            .audited(Action.MEMBER_SOURCE_CHANGED));
   }
 
   public record PutMemberRequest(@Nullable String role) {}

@@ -64,7 +64,7 @@ public record MembershipService(
 
   /** Changes a role, and never adds back a member who was removed concurrently. */
   PutMemberResult changeRole(RoomId room, UserId user, Role role) {
-    PutMemberResult result = rooms.changeRole(room, user, role);
+    PutMemberResult result = rooms.changeRole(room, user, role, clock.instant());
     if (result == PutMemberResult.ROLE_CHANGED) {
       roomChanges.publish(new RoomChange.RoleChanged(room, user, role));
     }
@@ -73,7 +73,7 @@ public record MembershipService(
 
   /** Adds or removes the direct source. The caller must have checked the actor's permissions. */
   SetDirectResult setDirect(RoomId room, UserId user, boolean direct) {
-    SetDirectResult result = rooms.setDirect(room, user, direct);
+    SetDirectResult result = rooms.setDirect(room, user, direct, clock.instant());
     if (result == SetDirectResult.CHANGED) {
       publisher.membershipNotifier().membersChanged(room);
     }

@@ -41,8 +41,8 @@ public record RoomAdminService(
     }
   }
 
-  void setSlowMode(RoomId room, int seconds, Actor actor) {
-    if (store.setSlowMode(room, seconds, actor, clock.instant())) {
+  void setSlowMode(RoomId room, int seconds) {
+    if (store.setSlowMode(room, seconds)) {
       publishUpdate(room);
     }
   }

@@ -3,6 +3,7 @@ package io.kodama.feature.rooms;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.room.MembershipChange;
+import io.kodama.core.room.RoomSettingsChange;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -181,11 +182,14 @@ public record RoomAdminStore(ChatDatabase database) {
                   == PutMemberResult.BANNED) {
             return new TransferResult.Banned();
           }
+          Owner previous = found.get().owner();
           new AuditLogWriter(connection, by, now)
               .add(
-                  Action.ROOM_HANDED_OVER,
-                  to.toString(),
-                  "%s (%s)".formatted(found.get().room().name(), room));
+                  Action.ROOM_HANDED_OVER
+                      .on(to)
+                      .in(room)
+                      .withDetail("%s (%s)".formatted(found.get().room().name(), room))
+                      .changed("owner_id", previous == null ? null : previous.user().userId(), to));
           return new TransferResult.Done(replaceOwner(connection, room, to), joins);
         });
   }
@@ -230,32 +234,35 @@ public record RoomAdminStore(ChatDatabase database) {
   }
 
   /** Sets the interval of slow mode; 0 turns it off. Returns whether it changed. */
-  public boolean setSlowMode(RoomId room, int seconds, Actor by, Instant now) {
-    return database.transact(
-        "set slow mode of room " + room,
-        connection -> {
-          boolean changed =
-              SET_SLOW_MODE.on(connection).set("room_id", room).set("seconds", seconds).updateAny();
-          if (changed) {
-            new AuditLogWriter(connection, by, now)
-                .add(Action.SLOW_MODE_CHANGED, room.toString(), Integer.toString(seconds));
-          }
-          return changed;
-        });
+  public boolean setSlowMode(RoomId room, int seconds) {
+    return new RoomSettingsChange(database, room)
+        .apply(
+            connection ->
+                SET_SLOW_MODE
+                    .on(connection)
+                    .set("room_id", room)
+                    .set("seconds", seconds)
+                    .updateAny());
   }
 
   /** Sets the topic; an empty one removes it. Returns whether it changed. */
   public boolean setTopic(RoomId room, String topic) {
-    return database.write(SET_TOPIC).set("room_id", room).set("topic", topic).updateAny();
+    return new RoomSettingsChange(database, room)
+        .apply(
+            connection ->
+                SET_TOPIC.on(connection).set("room_id", room).set("topic", topic).updateAny());
   }
 
   /** Returns whether the setting changed. */
   public boolean setPostsFrom(RoomId room, PostsFrom from) {
-    return database
-        .write(SET_POSTS_FROM)
-        .set("room_id", room)
-        .set("admins_only", from == PostsFrom.ADMINS)
-        .updateAny();
+    return new RoomSettingsChange(database, room)
+        .apply(
+            connection ->
+                SET_POSTS_FROM
+                    .on(connection)
+                    .set("room_id", room)
+                    .set("admins_only", from == PostsFrom.ADMINS)
+                    .updateAny());
   }
 
   /** Filters rooms by state. */

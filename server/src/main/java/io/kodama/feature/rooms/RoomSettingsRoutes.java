@@ -66,7 +66,7 @@ public record RoomSettingsRoutes(
     PostsFrom postsFrom = body.postsFrom() == null ? null : parsePostsFrom(body.postsFrom());
     authorize(membership, body, name, topic);
     if (slowMode != null) {
-      roomAdmin.setSlowMode(id, slowMode.intValue(), request.actor());
+      roomAdmin.setSlowMode(id, slowMode.intValue());
     }
     if (topic != null) {
       roomAdmin.setTopic(id, topic);

@@ -6,6 +6,7 @@ import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.store.Actor;
+import io.kodama.core.user.AccountNames;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.Usernames;
 import io.kodama.feature.groups.Group;
@@ -176,9 +177,13 @@ record ScimUserStore(
               }
               if (user.needsNewUsername(userName)) {
                 String username = Usernames.allocate(connection, List.of(userName)).getFirst();
+                AccountNames before = AccountNames.lock(connection, user.id());
                 Usernames.rename(connection, user.id(), username);
                 new AuditLogWriter(connection, by, clock.instant())
-                    .add(Action.USER_CHANGED, user.id().toString(), "username: " + username);
+                    .add(
+                        before
+                            .changes(connection, Action.USER_CHANGED)
+                            .withDetail("username: " + username));
               }
               return save(connection, user, resource, by);
             }));

@@ -1,5 +1,6 @@
 package io.kodama.feature.signin;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.AccountRules;
@@ -232,8 +233,8 @@ public final class AccountService {
   }
 
   /** Revokes one of the user's sessions. Returns false if it does not exist. */
-  public boolean revokeSession(UserId user, long sessionId) {
-    return tokens.revokeSession(user, sessionId, clock.instant());
+  public boolean revokeSession(UserId user, long sessionId, Action action) {
+    return tokens.revokeSession(user, sessionId, action, clock.instant());
   }
 
   /** Returns whether the user has ever signed in from this network. */

@@ -4,7 +4,6 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import io.kodama.core.audit.Action;
-import io.kodama.core.audit.AuditStore;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -15,12 +14,10 @@ import io.kodama.feature.signin.SessionRoutes.SessionList;
 import io.kodama.feature.signin.SessionRoutes.SessionView;
 import io.kodama.feature.signin.session.CredentialRegistry;
 import io.kodama.model.UserId;
-import java.time.InstantSource;
 import java.util.List;
 
 /** Lets administrators list and revoke a user's sessions. */
-record AdminSessionRoutes(
-    AccountService accounts, CredentialRegistry credentials, AuditStore audit, InstantSource clock)
+record AdminSessionRoutes(AccountService accounts, CredentialRegistry credentials)
     implements Routes {
 
   /** Matches no session, so none is marked as current. */
@@ -52,10 +49,10 @@ record AdminSessionRoutes(
 
   private ApiResponse revoke(ApiRequest request) {
     UserId user = request.userInPath();
-    if (!accounts.revokeSession(user, request.idInPath("sign_in_id"))) {
+    if (!accounts.revokeSession(user, request.idInPath("sign_in_id"), Action.SIGN_IN_ENDED)) {
       throw ApiException.notFound("session");
     }
-    audit.add(request.actor(), Action.SIGN_IN_ENDED, user.toString(), clock.instant());
+
     return ApiResponse.noContent();
   }
 }

@@ -4,7 +4,6 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import io.kodama.core.api.RoomViews.UserView;
 import io.kodama.core.audit.Action;
-import io.kodama.core.audit.AuditStore;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.auth.SignInOrigin;
 import io.kodama.core.rest.ApiException;
@@ -24,7 +23,6 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.http.ClientAddress;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sign-in, password reset, token refresh and sign-out. */
-public record AuthRoutes(
-    AccountService accounts, SignInRateLimits limits, AuditStore audit, InstantSource clock)
+public record AuthRoutes(AccountService accounts, SignInRateLimits limits, SignInFailures failures)
     implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuthRoutes.class);
@@ -109,8 +106,7 @@ public record AuthRoutes(
   }
 
   private ApiException rejectSignIn(ApiRequest request, String username) {
-    SecurityLog.failedSignIn(request, username, !username.isEmpty());
-    audit.add(request.actor(), Action.SIGN_IN_REFUSED, username, clock.instant());
+    failures.record(request, username);
     return ApiException.of(Code.WRONG_CREDENTIALS, "Incorrect username or password.");
   }
 

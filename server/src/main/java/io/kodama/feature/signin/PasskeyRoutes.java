@@ -35,7 +35,8 @@ public record PasskeyRoutes(
     TeamSettingsService teamSettings,
     Reauthenticator reauthenticator,
     SignInRateLimits limits,
-    PublicUrls links)
+    PublicUrls links,
+    SignInFailures failures)
     implements Routes {
 
   @Override
@@ -90,7 +91,7 @@ public record PasskeyRoutes(
     limits.checkNetwork(request);
     Optional<UserId> user = passkeys.verify(links.origin(request), ticket, credential);
     if (user.isEmpty()) {
-      SecurityLog.failedSignIn(request, "", false);
+      failures.record(request, "");
       throw passkeyRejected();
     }
     SessionTokens grant =
@@ -98,9 +99,8 @@ public record PasskeyRoutes(
             .signIn(user.get(), AuthRoutes.origin(request, device))
             .orElseThrow(
                 () ->
-                    ApiException.of(
-                        Code.DEACTIVATED,
-                        "This account has been deactivated. Contact an administrator."));
+                    failures.deactivated(
+                        request, users.find(user.get()).map(UserStore.User::username).orElse("")));
     return ApiResponse.ok(AuthRoutes.SessionResponse.of(grant));
   }
 

@@ -88,7 +88,8 @@ public record SessionRoutes(
   }
 
   private ApiResponse revoke(ApiRequest request) {
-    if (!accounts.revokeSession(request.userId(), request.idInPath("sign_in_id"))) {
+    if (!accounts.revokeSession(
+        request.userId(), request.idInPath("sign_in_id"), Action.SIGNED_OUT)) {
       throw ApiException.notFound("session");
     }
     return ApiResponse.noContent();

@@ -36,7 +36,8 @@ public record SignInCodeRoutes(
     Reauthenticator reauthenticator,
     SignInRateLimits limits,
     PublicUrls urls,
-    InstantSource clock)
+    InstantSource clock,
+    SignInFailures failures)
     implements Routes {
 
   private static final Duration LIFETIME = Duration.ofMinutes(2);
@@ -50,7 +51,7 @@ public record SignInCodeRoutes(
         Endpoint.of("DELETE", "/auth/qr-code", USER_WRITE, this::revoke)
             .notAudited(Exemption.AUTHENTICATION_STEP),
         Endpoint.unauthenticated("POST", "/auth/qr-code/account", this::account)
-            .notAudited(Exemption.AUTHENTICATION_STEP),
+            .audited(Action.SIGN_IN_REFUSED),
         Endpoint.unauthenticated("POST", "/auth/qr-code/sign-in", this::signIn)
             .audited(Action.SIGN_IN_CODE_USED, Action.SIGNED_IN, Action.SIGN_IN_REFUSED));
   }
@@ -114,8 +115,8 @@ public record SignInCodeRoutes(
     };
   }
 
-  private static ApiException reject(ApiRequest request) {
-    SecurityLog.failedSignIn(request, "", false);
+  private ApiException reject(ApiRequest request) {
+    failures.record(request, "");
     return ApiException.of(
         Code.NOT_FOUND,
         "This sign-in code is invalid, has expired or was already used. Create a new one.");

@@ -1,6 +1,5 @@
 package io.kodama.feature.signin;
 
-import io.kodama.core.audit.AuditStore;
 import io.kodama.core.auth.SignInTickets;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.feature.ApiContext;
@@ -132,7 +131,7 @@ public final class SignInFeature implements Feature {
     InstantSource clock = core.clock();
     TeamSettingsService teamSettings = core.teamSettings();
     UserStore users = core.stores().users();
-    AuditStore audit = core.stores().audit();
+    SignInFailures failures = new SignInFailures(core.stores().audit(), clock);
     AccountService accounts = accounts();
     SignInRateLimits limits = limits(api);
     SignInTickets tickets = core.accessTokens().tickets(core.stores().tokens());
@@ -163,17 +162,24 @@ public final class SignInFeature implements Feature {
             core.config().get(MailSettings.GROUP).isPresent(),
             limits,
             api.membershipPublisher()));
-    api.add(new AuthRoutes(accounts, limits, audit, clock));
+    api.add(new AuthRoutes(accounts, limits, failures));
     api.add(new SessionRoutes(accounts, credentials(), proof, api.limits()));
     api.add(
         new SignInCodeRoutes(
-            new SignInCodeStore(core.database()), accounts, proof, limits, api.urls(), clock));
-    api.add(new AdminSessionRoutes(accounts, credentials(), audit, clock));
+            new SignInCodeStore(core.database()),
+            accounts,
+            proof,
+            limits,
+            api.urls(),
+            clock,
+            failures));
+    api.add(new AdminSessionRoutes(accounts, credentials()));
     api.add(
         new TwoFactorRoutes(
-            twoFactor, accounts, users, teamSettings, proof, api.limits(), limits, audit, clock));
+            twoFactor, accounts, users, teamSettings, proof, api.limits(), limits, failures));
     api.add(
-        new PasskeyRoutes(passkeys, identities, users, teamSettings, proof, limits, api.urls()));
+        new PasskeyRoutes(
+            passkeys, identities, users, teamSettings, proof, limits, api.urls(), failures));
     api.add(
         new PasskeyRegistrationRoutes(
             passkeys, accounts, teamSettings, limits, api.membershipPublisher(), api.urls()));
@@ -186,7 +192,8 @@ public final class SignInFeature implements Feature {
             limits,
             api.membershipPublisher(),
             groups,
-            api.urls()));
+            api.urls(),
+            failures));
     api.add(new AdminExternalIdentityRoutes(identities, groups, providers, users));
   }
 

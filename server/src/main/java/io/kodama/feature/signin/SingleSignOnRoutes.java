@@ -52,7 +52,8 @@ public record SingleSignOnRoutes(
     SignInRateLimits limits,
     MembershipPublisher membershipPublisher,
     GroupSynchronizer groups,
-    PublicUrls links)
+    PublicUrls links,
+    SignInFailures failures)
     implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(SingleSignOnRoutes.class);
@@ -66,7 +67,12 @@ public record SingleSignOnRoutes(
             .notAudited(Exemption.AUTHENTICATION_STEP),
         Endpoint.unauthenticated(
                 "POST", "/auth/providers/:provider_id/identity", this::handleCallback)
-            .audited(Action.IDENTITY_LINKED),
+            .audited(
+                Action.IDENTITY_LINKED,
+                Action.GROUP_CREATED,
+                Action.GROUP_CHANGED,
+                Action.GROUP_MEMBER_ADDED,
+                Action.GROUP_MEMBER_REMOVED),
         Endpoint.unauthenticated("POST", "/auth/identity", this::signIn)
             .audited(
                 Action.SIGNED_IN,
@@ -253,11 +259,7 @@ public record SingleSignOnRoutes(
     SessionTokens grant =
         identities
             .signIn(user, AuthRoutes.origin(request, device))
-            .orElseThrow(
-                () ->
-                    ApiException.of(
-                        Code.DEACTIVATED,
-                        "This account has been deactivated. Contact an administrator."));
+            .orElseThrow(() -> failures.deactivated(request, link.user().username()));
     Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
     groups.mirror(user, externalIdentity, actor);
     identities.recordSignIn(

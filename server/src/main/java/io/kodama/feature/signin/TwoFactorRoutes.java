@@ -5,7 +5,6 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import io.kodama.core.audit.Action;
-import io.kodama.core.audit.AuditStore;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
@@ -24,7 +23,6 @@ import io.kodama.feature.signin.twofactor.TwoFactorService.EnrollmentDetails;
 import io.kodama.feature.signin.twofactor.TwoFactorService.PendingSignIn;
 import io.kodama.feature.signin.twofactor.TwoFactorStore.Enrollment;
 import io.kodama.model.UserId;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +36,7 @@ public record TwoFactorRoutes(
     Reauthenticator reauthenticator,
     ApiRateLimits limits,
     SignInRateLimits signInLimits,
-    AuditStore audit,
-    InstantSource clock)
+    SignInFailures failures)
     implements Routes {
 
   @Override
@@ -87,8 +84,7 @@ public record TwoFactorRoutes(
     Optional<SessionTokens> grant =
         twoFactor.signIn(ticket, pending, code, AuthRoutes.origin(request, pending.device()));
     if (grant.isEmpty()) {
-      SecurityLog.failedSignIn(request, username, true);
-      audit.add(request.actor(), Action.SIGN_IN_REFUSED, username, clock.instant());
+      failures.record(request, username);
       throw wrongCode();
     }
     return ApiResponse.ok(AuthRoutes.SessionResponse.of(grant.get()));

@@ -1,6 +1,7 @@
 package io.kodama.feature.users;
 
 import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
@@ -220,6 +221,7 @@ public record UserAdminStore(ChatDatabase database) {
   private static void auditChanges(AuditLogWriter log, UserDetails before, UserDetails after)
       throws SQLException {
     String user = after.user().userId().toString();
+    AuditEvent changed = Action.USER_CHANGED.on(user);
     if (before.deactivated() != after.deactivated()) {
       log.add(after.deactivated() ? Action.USER_DEACTIVATED : Action.USER_REACTIVATED, user);
     }
@@ -227,19 +229,25 @@ public record UserAdminStore(ChatDatabase database) {
       log.add(after.user().admin() ? Action.ADMIN_NAMED : Action.ADMIN_ENDED, user);
     }
     if (!before.user().displayName().equals(after.user().displayName())) {
-      log.add(Action.USER_CHANGED, user, "display_name: " + after.user().displayName());
+      log.add(
+          changed
+              .withDetail("display_name: " + after.user().displayName())
+              .changed("display_name", before.user().displayName(), after.user().displayName()));
     }
     if (before.access().guest() != after.access().guest()) {
-      log.add(Action.USER_CHANGED, user, "guest: " + after.access().guest());
+      log.add(
+          changed
+              .withDetail("guest: " + after.access().guest())
+              .changed("guest", before.access().guest(), after.access().guest()));
     }
     if (!Objects.equals(before.access().expiresAt(), after.access().expiresAt())) {
       log.add(
-          Action.USER_CHANGED,
-          user,
-          "expires_at: " + Objects.toString(after.access().expiresAt(), "never"));
+          changed
+              .withDetail("expires_at: " + Objects.toString(after.access().expiresAt(), "never"))
+              .changed("expires_at", before.access().expiresAt(), after.access().expiresAt()));
     }
     if (!Objects.equals(before.email(), after.email())) {
-      log.add(Action.USER_CHANGED, user, "email");
+      log.add(changed.withDetail("email").changed("email", before.email(), after.email()));
     }
   }
 

@@ -11,16 +11,12 @@ UPDATE users SET username = '', username_key = chr(1114111) || user_id, display_
 WHERE user_id = :user_id
 
 -- name: delete_personal_data
--- Deletes the user's sessions, read state and profile, and the personal details in the audit log other than the
--- user's actions. Each feature deletes the rest: see Feature.userErasureStatements.
+-- Deletes the user's sessions, read state and profile. Each feature deletes the rest: see Feature.userErasureStatements.
 WITH deleted_sessions AS (DELETE FROM refresh_families WHERE user_id = :user_id),
   deleted_cursors AS (DELETE FROM device_cursors WHERE user_id = :user_id),
   deleted_follows AS (DELETE FROM thread_followers WHERE user_id = :user_id),
-  deleted_avatars AS (DELETE FROM pictures WHERE user_id = :user_id),
-  deleted_profile AS (DELETE FROM profiles WHERE user_id = :user_id),
-  cleared_details AS (UPDATE audit_log SET detail = NULL WHERE target = :user_id::bigint::text
-    AND action IN ('user_changed', 'mail_refused'))
-UPDATE audit_log SET address = '' WHERE user_id = :user_id
+  deleted_avatars AS (DELETE FROM pictures WHERE user_id = :user_id)
+DELETE FROM profiles WHERE user_id = :user_id
 
 -- name: list_all_user_rooms
 SELECT room_id FROM room_members WHERE user_id = :user_id ORDER BY room_id

@@ -7,6 +7,7 @@ import io.kodama.app.Features;
 import io.kodama.app.ProcessStatus;
 import io.kodama.app.SettingsCatalog;
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.AuditDeclaration;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.ApiKeyMonitor;
 import io.kodama.core.auth.ApiKeyService;
@@ -516,6 +517,10 @@ public final class ApiFixture {
   }
 
   /** Returns all endpoints of the API. */
+  Map<String, AuditDeclaration> auditDeclarations() {
+    return api(new Options()).auditDeclarations();
+  }
+
   List<Endpoint> endpoints() {
     return api(new Options()).endpoints();
   }

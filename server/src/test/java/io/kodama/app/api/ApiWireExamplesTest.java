@@ -200,6 +200,7 @@ class ApiWireExamplesTest {
           List.of(
               ServerSettingsRoutes.BlockedWordsUpdate.class,
               ServerSettingsRoutes.LinkPreviewsUpdate.class,
+              ServerSettingsRoutes.AuditUpdate.class,
               ServerSettingsRoutes.MeetingsUpdate.class),
           "scheduleMessage",
           List.of(MessageRoutes.SendMessageRequest.class));

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.auth.SigningKeys;
@@ -406,7 +407,7 @@ final class GatewayFixture implements AutoCloseable {
   void signOut(UserId user) {
     sessions
         .listSessions(user, Instant.now())
-        .forEach(one -> sessions.revokeSession(user, one.id(), Instant.now()));
+        .forEach(one -> sessions.revokeSession(user, one.id(), Action.SIGNED_OUT, Instant.now()));
     revocations.refresh();
   }
 

@@ -44,7 +44,7 @@ class SendingRulesGatewayIT {
 
   @BeforeEach
   void enableSlowMode() {
-    new RoomAdminStore(fixture.database).setSlowMode(room, 3_600, Actor.OPERATOR, Instant.now());
+    new RoomAdminStore(fixture.database).setSlowMode(room, 3_600);
     fixture.rules.refresh();
   }
 
@@ -116,7 +116,7 @@ class SendingRulesGatewayIT {
                         _ -> CompletableFuture.completedStage(new Receipt.Durable())))) {
       List<UserId> users = node.users(2);
       RoomId slow = node.group(users);
-      new RoomAdminStore(node.database).setSlowMode(slow, 3_600, Actor.OPERATOR, Instant.now());
+      new RoomAdminStore(node.database).setSlowMode(slow, 3_600);
       node.rules.store().setBlockedWords(List.of("plonk"), Actor.OPERATOR, Instant.now());
       node.rules.refresh();
       try (RawConnection connection = node.connect(users.getLast())) {

@@ -241,7 +241,7 @@ class PostgresRoomStoreIT {
     store.rooms.rename(tea, "お茶の会", ann, NOW);
     RoomId direct = newId();
     store.rooms.getOrCreateDirect(direct, ann, bob, NOW);
-    store.users.rename(bob, "Bób Brown");
+    store.users.rename(bob, "Bób Brown", Instant.now());
     RoomId foreign = store.group(List.of(eve));
     store.rooms.rename(foreign, "お茶", eve, NOW);
 

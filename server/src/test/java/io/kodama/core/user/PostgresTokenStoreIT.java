@@ -4,6 +4,7 @@ import static io.kodama.core.store.postgres.StoreFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.core.audit.Action;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
@@ -127,9 +128,10 @@ class PostgresTokenStoreIT {
             new Session(one.id(), PHONE, "a phone", "192.0.2.7", NOW, NOW));
     assertThat(store.tokens.listSessions(one.user(), EXPIRY)).isEmpty();
 
-    assertThat(store.tokens.revokeSession(store.user(), one.id(), NOW)).isFalse();
-    assertThat(store.tokens.revokeSession(one.user(), one.id(), NOW)).isTrue();
-    assertThat(store.tokens.revokeSession(one.user(), one.id(), NOW)).isFalse();
+    assertThat(store.tokens.revokeSession(store.user(), one.id(), Action.SIGNED_OUT, NOW))
+        .isFalse();
+    assertThat(store.tokens.revokeSession(one.user(), one.id(), Action.SIGNED_OUT, NOW)).isTrue();
+    assertThat(store.tokens.revokeSession(one.user(), one.id(), Action.SIGNED_OUT, NOW)).isFalse();
     assertThat(store.tokens.listSessions(one.user(), NOW))
         .extracting(Session::id)
         .containsExactly(other.id());

@@ -11,6 +11,7 @@ import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.PromotionResult;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -172,10 +173,10 @@ class PostgresUserStoreIT {
   void shouldRename() {
     User ann = store.register(newUser("ann", "Ann")).orElseThrow();
 
-    assertThat(store.users.rename(ann.userId(), "Annie").orElseThrow().displayName())
+    assertThat(store.users.rename(ann.userId(), "Annie", Instant.now()).orElseThrow().displayName())
         .isEqualTo("Annie");
     assertThat(names("annie")).containsExactly("ann");
-    assertThat(store.users.rename(new UserId(1), "x")).isEmpty();
+    assertThat(store.users.rename(new UserId(1), "x", Instant.now())).isEmpty();
   }
 
   @Test

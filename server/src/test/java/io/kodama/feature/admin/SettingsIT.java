@@ -97,12 +97,12 @@ class SettingsIT {
 
     assertThat(api.admin().get(ofAnn).json().get("entries"))
         .extracting(entry -> entry.get("action").textValue())
-        .containsExactly("sign_in_ended", "user_changed", "user_registered");
+        .containsExactly("sign_in_ended", "user_changed", "signed_in", "user_registered");
     assertThat(api.admin().get(ofAnn + "&action=user_changed").json().get("entries")).hasSize(1);
     assertThat(api.admin().get(ofAnn + "&until=2026-01-01T00:00:00Z").json().get("entries"))
         .isEmpty();
     assertThat(api.admin().get(ofAnn + "&since=2026-01-01T00:00:00Z").json().get("entries"))
-        .hasSize(3);
+        .hasSize(4);
     assertThat(api.admin().get("/admin/audit?since=yesterday").status()).isEqualTo(422);
     assertThat(api.admin().get("/admin/users/" + ann.id() + "/sign-ins").json().get("sign_ins"))
         .isEmpty();

@@ -114,8 +114,7 @@ final class RandomTeamGenerator {
     stores.rooms().getOrCreateDirect(direct, users.get(0), users.get(1), team.now());
     history(direct, new ArrayList<>(users.subList(0, 2)), false);
     RoomId empty = team.room(RoomType.CHANNEL, "empty", List.of(any(users)));
-    new RoomAdminStore(stores.database())
-        .setSlowMode(empty, 1 + random.nextInt(21_600), Actor.OPERATOR, team.now());
+    new RoomAdminStore(stores.database()).setSlowMode(empty, 1 + random.nextInt(21_600));
     new SendingRuleStore(stores.database())
         .setBlockedWords(List.of("hello", "予定"), Actor.OPERATOR, team.now());
     ByteArrayOutputStream png = new ByteArrayOutputStream();

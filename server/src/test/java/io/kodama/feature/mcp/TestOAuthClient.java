@@ -22,7 +22,7 @@ import net.minidev.json.JSONObject;
  * A registered client that sends OAuth requests. Arguments are pairs of a name and a value that
  * replace the defaults.
  */
-final class TestOAuthClient {
+public final class TestOAuthClient {
 
   static final String REDIRECT = "https://assistant.example/callback?tenant=1";
   static final String STATE = "a b&c=é+;";
@@ -35,7 +35,7 @@ final class TestOAuthClient {
   final String id;
   private final URI base;
 
-  TestOAuthClient(URI base, String authentication) {
+  public TestOAuthClient(URI base, String authentication) {
     this.base = base;
     Map<String, Object> metadata =
         Map.of(
@@ -95,13 +95,13 @@ final class TestOAuthClient {
     return post("/oauth/token", form(defaults, changes));
   }
 
-  TestResponse connect(ApiUser user, String scope) {
+  public TestResponse connect(ApiUser user, String scope) {
     TestResponse tokens = redeem(code(user, scope));
     assertThat(tokens.status()).as(tokens.body()).isEqualTo(200);
     return tokens;
   }
 
-  TestResponse refresh(TestResponse tokens, String... changes) {
+  public TestResponse refresh(TestResponse tokens, String... changes) {
     return post(
         "/oauth/token",
         form(
@@ -109,7 +109,7 @@ final class TestOAuthClient {
             changes));
   }
 
-  TestResponse revoke(String token, String... changes) {
+  public TestResponse revoke(String token, String... changes) {
     return post("/oauth/revoke", form(Map.of("token", token), changes));
   }
 

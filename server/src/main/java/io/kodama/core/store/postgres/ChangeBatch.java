@@ -18,6 +18,7 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
@@ -97,6 +98,13 @@ public final class ChangeBatch {
   }
 
   public List<Outcome> apply(List<ChangeRequest> requests) throws SQLException {
+    return apply(requests, null);
+  }
+
+  /** If anything changes, also runs the work for each request's message before the commit. */
+  List<Outcome> apply(
+      List<ChangeRequest> requests, @Nullable Function<Message, Database.Work<?>> work)
+      throws SQLException {
     requests.forEach(responses::add);
     onlyResponses =
         !responses.isEmpty()
@@ -111,6 +119,11 @@ public final class ChangeBatch {
       outcomes.add(apply(request));
     }
     if (!changed.isEmpty()) {
+      for (Outcome outcome : outcomes) {
+        if (work != null && outcome instanceof Outcome.Done(Message message)) {
+          work.apply(message).run(connection);
+        }
+      }
       refreshSummaries();
       write();
     }

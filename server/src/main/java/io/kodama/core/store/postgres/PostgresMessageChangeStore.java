@@ -11,6 +11,7 @@ import io.kodama.model.Message;
 import io.kodama.model.Reaction;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
@@ -23,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,16 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
             connection ->
                 new ChangeBatch(connection, database.remoteInTransaction(), database.presence())
                     .apply(changes));
+  }
+
+  @Override
+  public Outcome apply(ChangeRequest change, Function<Message, Database.Work<?>> work) {
+    return database.transact(
+        "change a message",
+        connection ->
+            new ChangeBatch(connection, database.remoteInTransaction(), database.presence())
+                .apply(List.of(change), work)
+                .getFirst());
   }
 
   @Override

@@ -28,7 +28,7 @@ enum OmittedData {
       "Read positions, followed threads, and the recipients of @handle and @here",
       "device_cursors thread_followers mentions"),
   HISTORY(
-      "The audit log, past memberships, and join, leave and rename events",
+      "The audit log with its retention period, past memberships, and join, leave and rename events",
       "audit_log room_members room_events"),
   REPORTS("Reports of messages", "reports"),
   HOLDS(

@@ -1,6 +1,7 @@
 package io.kodama.feature.integrations.bots;
 
 import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
@@ -17,6 +18,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import java.net.URI;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -68,7 +70,12 @@ public record BotStore(ChatDatabase database) {
           String detail =
               account.username() + (bot.grants().isEmpty() ? "" : "; " + bot.auditDetail());
           new AuditLogWriter(connection, by, account.now())
-              .add(Action.BOT_ADDED, user.toString(), detail);
+              .add(
+                  Action.BOT_ADDED
+                      .on(user)
+                      .withDetail(detail)
+                      .with("rights", names(bot.rights(), bot.grants()))
+                      .with("host", hostOf(bot.callback())));
           return true;
         });
   }
@@ -85,6 +92,11 @@ public record BotStore(ChatDatabase database) {
   private static void bind(Query statement, @Nullable CallbackEndpoint endpoint) {
     statement.set("url", endpoint == null ? null : endpoint.url());
     statement.set("secret", endpoint == null ? null : endpoint.secret());
+  }
+
+  /** The rest of a URL can contain a secret. */
+  private static @Nullable String hostOf(@Nullable CallbackEndpoint endpoint) {
+    return endpoint == null ? null : URI.create(endpoint.url()).getHost();
   }
 
   private static void insertToken(Connection connection, UserId user, NewToken token)
@@ -155,16 +167,16 @@ public record BotStore(ChatDatabase database) {
     return database.transact(
         "change a bot",
         connection -> {
+          Bot before = FIND.on(connection).set("user_id", user).one(BotStore::readBot).orElse(null);
           Query statement = UPDATE_BOT.on(connection);
           bind(statement, user, change);
-          if (statement.update() == 0) {
+          if (before == null || statement.update() == 0) {
             return false;
           }
           if (change.displayName() != null) {
             UserStore.rename(connection, user, change.displayName());
           }
-          new AuditLogWriter(connection, by, now)
-              .add(Action.BOT_CHANGED, user.toString(), change.auditDetail());
+          new AuditLogWriter(connection, by, now).add(change.toEvent(before));
           return true;
         });
   }
@@ -178,7 +190,11 @@ public record BotStore(ChatDatabase database) {
             return false;
           }
           new AuditLogWriter(connection, by, now)
-              .add(Action.BOT_CHANGED, user.toString(), "protocol: slack");
+              .add(
+                  Action.BOT_CHANGED
+                      .on(user)
+                      .withDetail("protocol: slack")
+                      .changed("protocol", BotProtocol.KODAMA, BotProtocol.SLACK));
           return true;
         });
   }
@@ -330,6 +346,23 @@ public record BotStore(ChatDatabase database) {
     private String auditDetail() {
       return "rights: %s; protocol: %s"
           .formatted(String.join(", ", names(rights, grants)), SqlValues.toColumnValue(protocol));
+    }
+
+    private AuditEvent toEvent(Bot before) {
+      return Action.BOT_CHANGED
+          .on(before.userId())
+          .withDetail(auditDetail())
+          .changed("rights", before.rightNames(), names(rights, grants))
+          .changed("protocol", before.protocol(), protocol)
+          .changed(
+              "display_name",
+              before.displayName(),
+              displayName == null ? before.displayName() : displayName)
+          .changed("host", hostOf(before.callback()), hostOf(callback))
+          .changed(
+              "commands",
+              before.commands().stream().map(Command::name).toList(),
+              commands.stream().map(Command::name).toList());
     }
   }
 }

@@ -68,7 +68,11 @@ public record IncomingWebhookStore(ChatDatabase database) {
             return false;
           }
           new AuditLogWriter(connection, by, webhook.createdAt())
-              .add(Action.WEBHOOK_MADE, webhook.roomId().toString(), webhook.name());
+              .add(
+                  Action.WEBHOOK_MADE
+                      .on(webhook.roomId())
+                      .in(webhook.roomId())
+                      .withDetail(webhook.name()));
           return true;
         });
   }
@@ -118,7 +122,7 @@ public record IncomingWebhookStore(ChatDatabase database) {
                   .one(row -> row.getString(1));
           if (name.isPresent()) {
             new AuditLogWriter(connection, by, now)
-                .add(Action.WEBHOOK_ENDED, room.toString(), name.get());
+                .add(Action.WEBHOOK_ENDED.on(room).in(room).withDetail(name.get()));
           }
           return name.isPresent();
         });

@@ -78,7 +78,11 @@ public record OutgoingWebhookStore(ChatDatabase database) {
             return AddResult.TOO_MANY;
           }
           new AuditLogWriter(connection, by, webhook.createdAt())
-              .add(Action.LISTENER_ADDED, webhook.roomId().toString(), webhook.url());
+              .add(
+                  Action.LISTENER_ADDED
+                      .on(webhook.roomId())
+                      .in(webhook.roomId())
+                      .withDetail(webhook.url()));
           return AddResult.DONE;
         });
   }
@@ -122,7 +126,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
                   .one(row -> row.getString(1));
           if (url.isPresent()) {
             new AuditLogWriter(connection, by, now)
-                .add(Action.LISTENER_REMOVED, room.toString(), url.get());
+                .add(Action.LISTENER_REMOVED.on(room).in(room).withDetail(url.get()));
           }
           return url.isPresent();
         });
@@ -148,7 +152,7 @@ public record OutgoingWebhookStore(ChatDatabase database) {
             return ConfirmResult.NOT_FOUND;
           }
           new AuditLogWriter(connection, by, now)
-              .add(Action.LISTENER_CONFIRMED, room.toString(), url.get());
+              .add(Action.LISTENER_CONFIRMED.on(room).in(room).withDetail(url.get()));
           return ConfirmResult.DONE;
         });
   }

@@ -2,6 +2,7 @@ package io.kodama.feature.notifications.diagnostics;
 
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditStore;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRateLimits;
@@ -17,6 +18,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.config.Rate;
 import io.kodama.platform.ratelimit.RateLimiter.Decision;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 
@@ -26,7 +28,9 @@ public record DiagnosticsRoutes(
     TestNotifications tests,
     UserStore users,
     RoomAccess access,
-    ApiRateLimits limits)
+    ApiRateLimits limits,
+    AuditStore audit,
+    InstantSource clock)
     implements Routes {
   private static final Rate TEST_RATE = new Rate(3, Duration.ofMinutes(1), 3);
 
@@ -73,13 +77,20 @@ public record DiagnosticsRoutes(
     if (users.findAll(Set.of(user)).isEmpty()) {
       throw ApiException.notFound("user");
     }
-    if (seq == null) {
-      return ApiResponse.ok(new ReportList(reports.listRecent(user, room)));
-    }
-    if (room == null) {
+    if (seq != null && room == null) {
       throw ApiException.invalid("seq requires room_id");
     }
-    return ApiResponse.ok(new ReportList(List.of(report(user, room, seq))));
+    List<DeliveryReport> found =
+        seq == null || room == null
+            ? reports.listRecent(user, room)
+            : List.of(report(user, room, seq));
+    audit.add(
+        Action.DELIVERY_REPORTS_READ
+            .on(user)
+            .in(room == null ? List.of() : List.of(room))
+            .with("seq", seq),
+        clock.instant());
+    return ApiResponse.ok(new ReportList(found));
   }
 
   private DeliveryReport report(UserId user, RoomId room, long seq) {

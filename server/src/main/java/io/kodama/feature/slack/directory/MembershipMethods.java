@@ -36,7 +36,7 @@ record MembershipMethods(
   public List<SlackMethod> methods() {
     return List.of(
         SlackMethod.of("conversations.join", BotGrant.ROOMS, this::join)
-            .audited(Action.MEMBER_ADDED),
+            .audited(Action.MEMBER_ADDED, Action.MEMBER_SOURCE_CHANGED),
         SlackMethod.of("conversations.leave", Right.WRITE, this::leave)
             .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED),
         SlackMethod.of("conversations.invite", BotGrant.ROOMS, this::invite)

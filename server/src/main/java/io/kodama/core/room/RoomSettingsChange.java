@@ -1,0 +1,78 @@
+package io.kodama.core.room;
+
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.model.PostsFrom;
+import io.kodama.model.RoomId;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Updates the settings of a room, and audits the old and new values in the same transaction. */
+public record RoomSettingsChange(Database database, RoomId room) {
+
+  private static final Sql LOCK_SETTINGS = Sql.of("lock_settings");
+
+  private record Settings(
+      @Nullable String name,
+      String topic,
+      PostsFrom postsFrom,
+      String eventsFrom,
+      int slowMode,
+      Instant readAt) {}
+
+  /**
+   * Runs the update, which returns whether it changed anything. Returns false for an unknown room.
+   */
+  public boolean apply(Database.Work<Boolean> update) {
+    return database.transact(
+        "change the settings of room " + room,
+        connection -> {
+          Optional<Settings> before = lock(connection);
+          if (before.isEmpty() || !update.run(connection)) {
+            return false;
+          }
+          Settings after = lock(connection).orElseThrow();
+          AuditEvent event = toEvent(before.get(), after);
+          if (!event.changes().isEmpty()) {
+            new AuditLogWriter(connection, after.readAt()).add(event);
+          }
+          return true;
+        });
+  }
+
+  private AuditEvent toEvent(Settings before, Settings after) {
+    AuditEvent event =
+        before.slowMode() == after.slowMode()
+            ? Action.ROOM_CHANGED.on(room)
+            : Action.SLOW_MODE_CHANGED.on(room).withDetail(Integer.toString(after.slowMode()));
+    // Like a message, a topic is only for the room's members.
+    return (before.topic().equals(after.topic()) ? event : event.changed("topic"))
+        .in(room)
+        .changed("name", before.name(), after.name())
+        .changed("posts_from", before.postsFrom(), after.postsFrom())
+        .changed("events_from", before.eventsFrom(), after.eventsFrom())
+        .changed("slow_mode_s", before.slowMode(), after.slowMode());
+  }
+
+  private Optional<Settings> lock(Connection connection) throws SQLException {
+    return LOCK_SETTINGS
+        .on(connection)
+        .set("room_id", room)
+        .one(
+            row ->
+                new Settings(
+                    row.getString(1),
+                    row.getString(2),
+                    PostsFrom.of(row.getBoolean(3)),
+                    row.getString(4),
+                    row.getInt(5),
+                    SqlValues.instant(row, 6)));
+  }
+}

@@ -1,0 +1,52 @@
+package io.kodama.core.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.docs.GeneratedPage;
+import io.kodama.platform.db.SqlValues;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The manual and the web app list exactly the actions of the catalog. */
+class AuditReferenceTest {
+
+  private static final Path ADMIN = Path.of("../web/app/src/features/admin");
+  private static final List<String> ACTIONS =
+      Stream.of(Action.values()).map(SqlValues::toColumnValue).sorted().toList();
+
+  @Test
+  void shouldListEveryActionInTheWebApp() throws IOException {
+    String source = Files.readString(ADMIN.resolve("audit/actions.ts"));
+
+    assertThat(
+            Pattern.compile("\"(\\w+)\",").matcher(source).results().map(match -> match.group(1)))
+        .as("audit/actions.ts")
+        .containsExactlyInAnyOrderElementsOf(ACTIONS);
+  }
+
+  @Test
+  void shouldListEveryActionWithBothLabelsInTheManual() throws IOException {
+    StringBuilder table = new StringBuilder("\n| Action | English | Japanese |\n|---|---|---|\n");
+    for (String action : ACTIONS) {
+      table.append(
+          "| `%s` | %s | %s |\n"
+              .formatted(action, label(action, "enAdmin.ts"), label(action, "jaAdmin.ts")));
+    }
+
+    GeneratedPage.assertCurrent("audit-actions.md", table.toString());
+  }
+
+  private static String label(String action, String file) throws IOException {
+    Matcher label =
+        Pattern.compile("\"audit\\." + action + "\":\\s+\"(.+)\"")
+            .matcher(Files.readString(ADMIN.resolve("texts").resolve(file)));
+    assertThat(label.find()).as("%s has the text audit.%s", file, action).isTrue();
+    return label.group(1);
+  }
+}

@@ -1,0 +1,147 @@
+import type { AuditChange, AuditEntry } from "@kodama/client";
+import { useDates } from "../../../i18n/dates";
+import { duration } from "../../../i18n/duration";
+import { useCurrentLanguage, useT } from "../../../i18n/i18n";
+import { useFormatSize } from "../../../i18n/size";
+import { RoomName, UserName, UserText } from "./names";
+import { type Formatters, isOneOf, SETTINGS } from "./settingChanges";
+
+/** The fields that have a label. Others are shown by name. */
+const FIELDS = [
+  "name",
+  "username",
+  "display_name",
+  "email",
+  "handle",
+  "topic",
+  "room_type",
+  "role",
+  "direct",
+  "owner_id",
+  "inviter_id",
+  "author_id",
+  "member_ids",
+  "linked_room_ids",
+  "unlinked_room_ids",
+  "posts_from",
+  "events_from",
+  "slow_mode_s",
+  "guest",
+  "guest_expires_in",
+  "expires_at",
+  "max_uses",
+  "rights",
+  "protocol",
+  "host",
+  "commands",
+  "added_words",
+  "removed_words",
+  "seq",
+  "format",
+  "export_id",
+  "file",
+  "destination",
+  "count",
+  "reason",
+] as const;
+
+const MAX_LISTED_USERS = 10;
+
+/** A field with its old and new value. */
+export function FieldChange({
+  entry,
+  change: { field, before, after },
+}: {
+  readonly entry: AuditEntry;
+  readonly change: AuditChange;
+}) {
+  const t = useT();
+  const dates = useDates();
+  const formatters = { t, language: useCurrentLanguage(), size: useFormatSize() };
+  const setting = /^(settings|retention)_changed$/.test(entry.action) ? SETTINGS[field] : undefined;
+  const show = (value: string | undefined) => {
+    if (value === undefined) {
+      return t("audit.unset");
+    }
+    if (field.endsWith("room_ids")) {
+      return value.split(", ").map((roomId, i) => (
+        <span key={roomId}>
+          {i > 0 && <span>{", "}</span>}
+          <RoomName
+            roomId={roomId}
+            name={entry.rooms?.find((room) => room.roomId === roomId)?.name}
+          />
+        </span>
+      ));
+    }
+    if (isOneOf(field, ["owner_id", "inviter_id", "author_id", "member_ids"])) {
+      return <Users list={value} />;
+    }
+    return field === "expires_at" ? (
+      dates.full(new Date(value))
+    ) : (
+      <UserText text={setting?.(value, formatters)[1] ?? formatValue(field, value, formatters)} />
+    );
+  };
+  return (
+    <p className="min-w-0">
+      <span>
+        {setting?.("0", formatters)[0] ??
+          (isOneOf(field, FIELDS) ? t(`audit.field.${field}`) : field)}
+      </span>
+      {(before ?? after) !== undefined && (
+        <>
+          <span>{": "}</span>
+          {before !== undefined && (
+            <>
+              <span>{show(before)}</span>
+              <span>{" → "}</span>
+            </>
+          )}
+          <span className="text-ink">{show(after)}</span>
+        </>
+      )}
+    </p>
+  );
+}
+
+/** The server ends a long list with the number of omitted IDs, such as `+25`. */
+function Users({ list }: { readonly list: string }) {
+  const t = useT();
+  const [listed = "", omitted = 0] = list.split(", +");
+  const ids = listed.split(", ");
+  const count = ids.length + Number(omitted) - MAX_LISTED_USERS;
+  return (
+    <>
+      {ids.slice(0, MAX_LISTED_USERS).map((id, i) => (
+        <span key={id}>
+          {i > 0 && <span>{", "}</span>}
+          <UserName userId={id} />
+        </span>
+      ))}
+      {count > 0 && <span>{` ${t("audit.more", { count })}`}</span>}
+    </>
+  );
+}
+
+function formatValue(field: string, value: string, { t, language }: Formatters): string {
+  switch (field) {
+    case "guest":
+    case "direct":
+      return t(value === "true" ? "audit.yes" : "audit.no");
+    case "slow_mode_s":
+    case "guest_expires_in":
+      return value === "0" ? t("slowMode.off") : duration(Number(value), language);
+    case "role":
+      return isOneOf(value, ["owner", "admin", "member"]) ? t(`role.${value}`) : value;
+    case "posts_from":
+    case "events_from":
+      return isOneOf(value, ["members", "admins"]) ? t(`team.${value}`) : value;
+    case "room_type":
+      return t(value === "channel" ? "audit.public" : "audit.private");
+    case "reason":
+      return value === "token_reused" ? t("audit.tokenReused") : value;
+    default:
+      return value;
+  }
+}

@@ -1,0 +1,32 @@
+import { useChatState } from "../../../chat/context";
+import { roomTitle, useName } from "../../../chat/store/names";
+import { useT } from "../../../i18n/i18n";
+
+export function UserName({ userId }: { readonly userId: string }) {
+  const name = useName(userId);
+  // The target of some actions is the ID of something else.
+  const isUnknown = useChatState((state) => state.hiddenUsers.has(userId));
+  return <UserText text={isUnknown ? userId : name} />;
+}
+
+/** Falls back to the name in the entry, or the ID, for a room that the administrator is not in. */
+export function RoomName({
+  roomId,
+  name,
+}: {
+  readonly roomId: string;
+  readonly name?: string | undefined;
+}) {
+  const t = useT();
+  const room = useChatState((state) => state.rooms.get(roomId));
+  return <UserText text={room ? roomTitle(room, t) : (name ?? t("adminRooms.id", { roomId }))} />;
+}
+
+/** Renders text supplied by a user or an integration. */
+export function UserText({ text }: { readonly text: string }) {
+  return (
+    <bdi translate="no" className="min-w-0 wrap-anywhere">
+      {text}
+    </bdi>
+  );
+}
