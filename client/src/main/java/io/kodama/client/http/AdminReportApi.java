@@ -17,11 +17,12 @@ public final class AdminReportApi {
 
   /** Lists the reports in one state. {@code cursor} comes from the previous page. */
   public ReportPage list(ReportState state, @Nullable String cursor) {
-    QueryBuilder path =
-        new QueryBuilder("/admin/reports")
-            .with("state", state.name().toLowerCase(Locale.ROOT))
-            .with("cursor", cursor);
-    return transport.call("GET", path, null, ReportPage.class);
+    return transport.call("GET", listPath(state, cursor), null, ReportPage.class);
+  }
+
+  /** Like {@link #list}, but returns the whole messages, with their forwards, polls and files. */
+  public ReportedMessagePage listMessages(ReportState state, @Nullable String cursor) {
+    return transport.call("GET", listPath(state, cursor), null, ReportedMessagePage.class);
   }
 
   /** Closes or reopens a report. */
@@ -37,5 +38,11 @@ public final class AdminReportApi {
 
   private static String reportPath(String reportId) {
     return "/admin/reports/" + QueryBuilder.encode(reportId);
+  }
+
+  private static QueryBuilder listPath(ReportState state, @Nullable String cursor) {
+    return new QueryBuilder("/admin/reports")
+        .with("state", state.name().toLowerCase(Locale.ROOT))
+        .with("cursor", cursor);
   }
 }

@@ -34,7 +34,8 @@ public final class PostApi {
   }
 
   /**
-   * Edits one of the caller's messages. Fails with {@code has_responses} while it has a vote or a confirmation.
+   * Edits one of the caller's messages. Fails with {@code has_responses} while it has a vote or a
+   * confirmation.
    *
    * @param rev the expected revision, or null to edit unconditionally; on a conflict, {@link
    *     ProblemException#present} returns the current message
@@ -121,15 +122,20 @@ public final class PostApi {
    * Replaces the caller's vote.
    *
    * @param options the indexes of the chosen options, from 0; empty to withdraw the vote
-   * @throws ProblemException with {@code closed} if voting has ended, or {@code already_voted} if this credential may not replace the user's anonymous vote
+   * @throws ProblemException with {@code closed} if voting has ended, or {@code already_voted} if
+   *     this credential may not replace the user's anonymous vote
    */
   public void vote(String roomId, long seq, List<Integer> options) {
     transport.call("PUT", messagePath(roomId, seq) + "/vote", Map.of("options", options));
   }
 
-/** Votes only if the message still has this text. Otherwise fails with {@code changed}. */
-public void vote(String roomId, long seq, List<Integer> options, String seenContent) {
-transport.call("PUT", messagePath(roomId, seq) + "/vote", Map.of("options", options, "content", seenContent)); }
+  /** Votes only if the message still has this text. Otherwise fails with {@code changed}. */
+  public void vote(String roomId, long seq, List<Integer> options, String seenContent) {
+    transport.call(
+        "PUT",
+        messagePath(roomId, seq) + "/vote",
+        Map.of("options", options, "content", seenContent));
+  }
 
   /** Ends voting permanently. For the author and room admins. */
   public void closePoll(String roomId, long seq) {
@@ -142,10 +148,12 @@ transport.call("PUT", messagePath(roomId, seq) + "/vote", Map.of("options", opti
   }
 
   /** Confirms only if the message still has this text. Otherwise fails with {@code changed}. */
-public void confirm(String roomId, long seq, String seenContent) {
-transport.call("PUT", messagePath(roomId, seq) + "/confirmation", Map.of("content", seenContent)); }
+  public void confirm(String roomId, long seq, String seenContent) {
+    transport.call(
+        "PUT", messagePath(roomId, seq) + "/confirmation", Map.of("content", seenContent));
+  }
 
-/** Withdraws the caller's confirmation. */
+  /** Withdraws the caller's confirmation. */
   public void unconfirm(String roomId, long seq) {
     transport.call("DELETE", messagePath(roomId, seq) + "/confirmation", null);
   }

@@ -127,6 +127,10 @@ class HttpWireExamplesIT {
         // Only an AccountAccess has the end date.
         meaning = WireExamples.without(Set.of("expires_at"), meaning);
       }
+      if (read instanceof ReportPage || read instanceof MessageReport) {
+        // These are in a ReportedMessagePage.
+        meaning = WireExamples.without(Set.of("message", "responses"), meaning);
+      }
       assertThat(differences(meaning, read)).isEmpty();
     }
   }
