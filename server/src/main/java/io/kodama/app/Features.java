@@ -1,17 +1,5 @@
 package io.kodama.app;
 
-import io.kodama.feature.readreceipts.ReadReceiptsFeature;
-
-import io.kodama.feature.threads.ThreadsFeature;
-
-import io.kodama.feature.polls.PollsFeature;
-
-import io.kodama.feature.reactions.ReactionsFeature;
-
-import io.kodama.feature.mentions.MentionsFeature;
-
-import io.kodama.feature.pins.PinsFeature;
-
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.admin.AdminFeature;
@@ -29,8 +17,13 @@ import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.ldap.LdapFeature;
 import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
 import io.kodama.feature.mcp.McpFeature;
+import io.kodama.feature.mentions.MentionsFeature;
 import io.kodama.feature.moderation.ModerationFeature;
 import io.kodama.feature.notifications.NotificationsFeature;
+import io.kodama.feature.pins.PinsFeature;
+import io.kodama.feature.polls.PollsFeature;
+import io.kodama.feature.reactions.ReactionsFeature;
+import io.kodama.feature.readreceipts.ReadReceiptsFeature;
 import io.kodama.feature.rooms.RoomsFeature;
 import io.kodama.feature.saved.SavedMessagesFeature;
 import io.kodama.feature.scheduled.ScheduledMessagesFeature;
@@ -40,6 +33,7 @@ import io.kodama.feature.sidebar.SidebarFeature;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.slack.SlackFeature;
 import io.kodama.feature.streams.StreamsFeature;
+import io.kodama.feature.threads.ThreadsFeature;
 import io.kodama.feature.users.UsersFeature;
 import java.util.ArrayList;
 import java.util.List;

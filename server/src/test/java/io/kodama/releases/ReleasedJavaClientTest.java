@@ -1,7 +1,5 @@
 package io.kodama.releases;
 
-import java.lang.reflect.RecordComponent;
-
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.kodama.client.KodamaClient;
@@ -11,6 +9,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that programs compiled against the Java client of any release run with the current one.
- * Every public class, method and field must keep its signature, and no interface may gain an abstract method. No record may gain a component, because that breaks record patterns.
+ * Every public class, method and field must keep its signature, and no interface may gain an
+ * abstract method. No record may gain a component, because that breaks record patterns.
  */
 class ReleasedJavaClientTest {
 
@@ -35,7 +35,7 @@ class ReleasedJavaClientTest {
   /** Marks a method that an implementation or subclass must provide. */
   private static final String ABSTRACT_PREFIX = "asks for ";
 
-private static final String CANONICAL_PREFIX = "canonical ";
+  private static final String CANONICAL_PREFIX = "canonical ";
 
   @Test
   void shouldKeepEntirePublicApi() throws IllegalAccessException {
@@ -59,8 +59,13 @@ private static final String CANONICAL_PREFIX = "canonical ";
     now.stream()
         .filter(line -> line.startsWith(ABSTRACT_PREFIX) && !released.contains(line))
         .forEach(violations::add);
-    now.stream().filter(line -> line.startsWith(CANONICAL_PREFIX) && !released.contains(line.substring(CANONICAL_PREFIX.length()))).forEach(violations::add);
-return violations;
+    now.stream()
+        .filter(
+            line ->
+                line.startsWith(CANONICAL_PREFIX)
+                    && !released.contains(line.substring(CANONICAL_PREFIX.length())))
+        .forEach(violations::add);
+    return violations;
   }
 
   private static boolean isPublic(Class<?> type) {
@@ -86,8 +91,14 @@ return violations;
     for (Constructor<?> constructor : type.getConstructors()) {
       lines.add("new" + signature(constructor));
     }
-    if (type.isRecord()) { Type[] components = Arrays.stream(type.getRecordComponents()).map(RecordComponent::getGenericType).toArray(Type[]::new); lines.add(CANONICAL_PREFIX + "new(" + names(components) + ")"); }
-boolean open = !type.isSealed() && !Modifier.isFinal(type.getModifiers());
+    if (type.isRecord()) {
+      Type[] components =
+          Arrays.stream(type.getRecordComponents())
+              .map(RecordComponent::getGenericType)
+              .toArray(Type[]::new);
+      lines.add(CANONICAL_PREFIX + "new(" + names(components) + ")");
+    }
+    boolean open = !type.isSealed() && !Modifier.isFinal(type.getModifiers());
     for (Method method : type.getMethods()) {
       if (method.getDeclaringClass().getName().startsWith(CLIENT)
           && !method.isSynthetic()

@@ -1,7 +1,5 @@
 package io.kodama.core.gateway;
 
-import io.kodama.core.gateway.socket.ConnectionRateLimits;
-
 import io.kodama.core.gateway.ConnectionState.AwaitingHello;
 import io.kodama.core.gateway.ConnectionState.Closing;
 import io.kodama.core.gateway.ConnectionState.Identity;
@@ -10,6 +8,7 @@ import io.kodama.core.gateway.ConnectionState.Open;
 import io.kodama.core.gateway.call.CallConnection;
 import io.kodama.core.gateway.live.LiveConnection;
 import io.kodama.core.gateway.live.LiveSession;
+import io.kodama.core.gateway.socket.ConnectionRateLimits;
 import io.kodama.core.gateway.socket.ProtocolConnection;
 import io.kodama.core.intake.SubmissionQueue;
 import io.kodama.core.presence.Presence.Session;

@@ -1,7 +1,5 @@
 package io.kodama.feature.saved;
 
-import io.kodama.feature.saved.reminders.Reminders;
-
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -9,6 +7,7 @@ import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
 import io.kodama.feature.notifications.NotificationsFeature;
+import io.kodama.feature.saved.reminders.Reminders;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Slice;

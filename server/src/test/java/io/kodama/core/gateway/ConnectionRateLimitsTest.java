@@ -1,9 +1,8 @@
 package io.kodama.core.gateway;
 
-import io.kodama.core.gateway.socket.ConnectionRateLimits;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.gateway.socket.ConnectionRateLimits;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.RawJson;
 import io.kodama.platform.config.Rate;
