@@ -3,7 +3,9 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.Chunk;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Range;
+import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.PooledQuery;
@@ -13,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -52,12 +55,43 @@ public record ParticipationErasure(ChatDatabase database, RoomId room, UserId us
       apply(
           chunk.items().stream()
               .map(item -> request(item.seq(), new Change.React(item.reaction(), false))));
-      query(DELETE_REMOVED_REACTIONS)
-          .set("after", after)
-          .set("up_to", Objects.requireNonNullElse(chunk.next(), lastSeq))
-          .update();
+      deleteRemovedReactions(after, Objects.requireNonNullElse(chunk.next(), lastSeq));
       after = chunk.next();
     }
+  }
+
+  /** A removed reaction is kept with its message for synchronization, in either store. */
+  private void deleteRemovedReactions(long after, long upTo) {
+    RemoteTier remote = database.remote();
+    if (remote == null) {
+      deleteRemovedReactions(after, upTo, List.of());
+      return;
+    }
+    List<MessagePosition> chunk =
+        LongStream.rangeClosed(after + 1, Math.min(upTo, after + StoredMessages.CHUNK_SIZE))
+            .mapToObj(seq -> new MessagePosition(room, seq))
+            .toList();
+    List<Long> seqs =
+        remote.reactions().listOwnReactions(chunk, ReactionFilter.of(user)).stream()
+            .map(reaction -> reaction.seq())
+            .distinct()
+            .toList();
+    ReadBudget.batches(seqs, part -> deleteRemovedReactions(after, upTo, part)).forEach(_ -> {});
+  }
+
+  private int deleteRemovedReactions(long after, long upTo, List<Long> seqsToLoad) {
+    return database.transact(
+        "delete the removed reactions of user " + user,
+        connection -> {
+          database.messages().makeLocal(connection, room, seqsToLoad);
+          return DELETE_REMOVED_REACTIONS
+              .on(connection)
+              .set("room_id", room)
+              .set("user_id", user)
+              .set("after", after)
+              .set("up_to", upTo)
+              .update();
+        });
   }
 
   private PooledQuery query(Sql sql) {

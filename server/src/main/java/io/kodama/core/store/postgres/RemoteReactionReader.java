@@ -42,6 +42,10 @@ final class RemoteReactionReader {
       return new ReactionFilter(0, Long.MAX_VALUE, afterRev, toRev);
     }
 
+    static ReactionFilter of(UserId user) {
+      return new ReactionFilter(user.value(), user.value(), 0, Long.MAX_VALUE);
+    }
+
     private boolean matches(MemberReaction given) {
       long user = given.userId().value();
       return user >= fromUser && user <= toUser && given.rev() > afterRev && given.rev() <= toRev;
@@ -71,7 +75,7 @@ final class RemoteReactionReader {
 
   /** Returns a user's current reactions, for the messages that have any. */
   Map<MessagePosition, Set<String>> findByUser(UserId user, Collection<MessagePosition> positions) {
-    ReactionFilter filter = new ReactionFilter(user.value(), user.value(), 0, Long.MAX_VALUE);
+    ReactionFilter filter = ReactionFilter.of(user);
     Map<MessagePosition, Set<String>> active = new HashMap<>();
     for (Map.Entry<MessagePosition, List<MemberReaction>> message :
         read(positions, filter).entrySet()) {

@@ -45,7 +45,7 @@ public record StoredMessages(ChatDatabase database) {
   /** Must match the limit of {@code list_changed_messages}. */
   private static final int MAX_RANGE_SIZE = 10_000;
 
-  private static final int CHUNK_SIZE = 500;
+  static final int CHUNK_SIZE = 500;
 
   /** The positions that PostgreSQL scans for one chunk, because a user's messages may be sparse. */
   private static final int SCAN_WINDOW = 20_000;
