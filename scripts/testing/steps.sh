@@ -115,7 +115,11 @@ java_tests() { # java_tests STEP MAVEN_ARGUMENT…
 server_tests() { java_tests "$@" -pl server -am -DskipTests -DskipServerTests=false; }
 
 remote_store_tests() { # remote_store_tests STEP memory|cassandra: the features' tests, with the messages in that external store
-  server_tests "$1" "-Dkodama.test.remote=$2" '-Dtests.classes=**/feature/**/*IT.java' \
+  local classes='**/feature/**/*IT.java'
+  # These take a third of the time, so only the long tier repeats them.
+  local slow='!KodamaRoundTripIT,!ImportReportIT,!NotifierIT,!DeliveryReportsIT,!ThumbnailRepairIT,!FilesIT,!LinkPreviewsIT,!UnreadStateIT'
+  [ "$2" = cassandra ] || classes+=,$slow
+  server_tests "$1" "-Dkodama.test.remote=$2" "-Dtests.classes=$classes" \
     '-Dtests.excluded=long | cluster | postgres-only' "-Dsurefire.excludesFile=$PWD/scripts/testing/postgres-only.txt"
 }
 

@@ -22,7 +22,7 @@ class MessageTablesTest {
   private static final Map<String, List<String>> EXCEPTIONS =
       Map.of(
           "The caller makes the message local.",
-              List.of("save_message", "follow_thread", "mark_thread_read"),
+              List.of("save_message", "follow_thread", "mark_thread_read", "insert_report"),
           "MessageReference reads the missing messages.",
               List.of("list_followed_threads", "list_user_mentions"),
           "The view movable_messages keeps these messages local.",
