@@ -123,7 +123,13 @@ class JavaClientModerationIT {
     assertThat(closed.content()).isEqualTo("Buy now");
     assertThat(reports.list(ReportState.CLOSED, null).reports()).containsExactly(closed);
     assertThat(
-            reports.listMessages(ReportState.CLOSED, null).reports().getFirst().message().content())
+            reports
+                .listMessages(ReportState.CLOSED, null)
+                .reports()
+                .getFirst()
+                .message()
+                .message()
+                .content())
         .isEqualTo("Buy now");
     assertThat(user.posts().get(room, 1).isDeleted()).isTrue();
   }
