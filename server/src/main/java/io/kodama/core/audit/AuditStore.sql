@@ -36,7 +36,8 @@ UPDATE audit_log a SET
   address = CASE WHEN is_actor OR user_id IS NULL THEN '' ELSE address END,
   detail = CASE WHEN NOT (is_about OR is_named) OR action IN (
     'user_registered', 'user_created', 'user_deactivated', 'user_reactivated', 'user_banned', 'user_unbanned', 'room_handed_over',
-    'group_member_added', 'group_member_removed', 'identity_linked', 'identity_removed', 'token_issued', 'credential_revoked') THEN detail END,
+    'group_member_added', 'group_member_removed', 'identity_linked', 'identity_removed', 'token_issued', 'credential_revoked',
+    'hold_made') THEN detail END,
   changes = (SELECT jsonb_agg(CASE WHEN is_about AND c ->> 'field' IN ('username', 'display_name', 'email') THEN c - 'before' - 'after' ELSE c END)
              FROM jsonb_array_elements(changes) c)
 FROM matches m WHERE m.number = a.number AND (is_actor OR is_named OR is_about)
