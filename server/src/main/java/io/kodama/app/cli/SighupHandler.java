@@ -43,7 +43,7 @@ final class SighupHandler {
   private void install() {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
-      Class<?> handler = Class.forName("sun.misc.ReadMarkerHandler");
+      Class<?> handler = Class.forName("sun.misc.SignalHandler");
       MethodHandle received = MethodHandles.lookup().bind(this, "received", methodType(void.class));
       signal
           .getMethod("handle", signal, handler)
