@@ -160,19 +160,20 @@ public final class PostgresRoomStore implements RoomStore {
   public MemberPage listMemberPage(RoomId room, @Nullable String cursor, int limit) {
     long after =
         cursor == null ? 0 : UserId.parse(cursor).orElseThrow(UnknownCursorException::new).value();
-    record Row(Member member, boolean roomHasGuests) {}
+    record Row(Member member, boolean roomHasGuests, boolean usesGroups) {}
     List<Row> rows =
         database
             .read(LIST_MEMBERS)
             .set("room_id", room)
             .set("after_user", after)
             .set("limit", limit + 1)
-            .all(row -> new Row(readMember(row), row.getBoolean(19)));
+            .all(row -> new Row(readMember(row), row.getBoolean(19), row.getBoolean(20)));
     boolean hasMore = rows.size() > limit;
     List<Member> page = rows.stream().limit(limit).map(Row::member).toList();
     return new MemberPage(
         new Slice<>(page, hasMore ? page.getLast().userId().toString() : null),
-        !rows.isEmpty() && rows.getFirst().roomHasGuests());
+        !rows.isEmpty() && rows.getFirst().roomHasGuests(),
+        rows.stream().anyMatch(Row::usesGroups));
   }
 
   private static Member readMember(ResultSet row) throws SQLException {

@@ -33,11 +33,12 @@ ORDER BY archived_at IS NOT NULL,
               WHEN strpos(names, ' ' || :part) > 0 THEN 2 ELSE 3 END, name_key USING ~<~, room_id LIMIT :limit
 
 -- name: list_members
--- :after_user comes from the last row of the previous page, or is 0. The last column is the same in every row.
+-- :after_user comes from the last row of the previous page, or is 0. Each EXISTS runs once.
 SELECT {profile},
   u.username, u.display_name, m.role, m.joined_at, greatest(m.read_seq, m.furthest_seq),
   EXISTS (SELECT FROM users g JOIN room_members gm ON gm.user_id = g.user_id
-          WHERE g.is_guest AND NOT g.deactivated AND gm.room_id = :room_id AND gm.left_at IS NULL)
+          WHERE g.is_guest AND NOT g.deactivated AND gm.room_id = :room_id AND gm.left_at IS NULL),
+  m.via_group OR EXISTS (SELECT FROM group_rooms WHERE room_id = :room_id)
 FROM room_members m CROSS JOIN LATERAL (SELECT * FROM users WHERE user_id = m.user_id LIMIT 1) u
 LEFT JOIN LATERAL (SELECT * FROM profiles WHERE user_id = m.user_id LIMIT 1) p ON true
 WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.user_id > :after_user

@@ -293,8 +293,13 @@ public interface RoomStore {
       long readSeq,
       Profile profile) {}
 
-  /** A page of members, and whether any page contains an active guest. */
-  record MemberPage(Slice<Member> members, boolean hasGuests) {}
+  /**
+   * A page of members.
+   *
+   * @param hasGuests whether any page contains an active guest
+   * @param usesGroups false if the room has no linked group and all these memberships are direct
+   */
+  record MemberPage(Slice<Member> members, boolean hasGuests, boolean usesGroups) {}
 
   record RoomPosition(RoomId roomId, RoomHead head, long readSeq, boolean archived) {}
 

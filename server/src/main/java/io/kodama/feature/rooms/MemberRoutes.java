@@ -64,7 +64,7 @@ public record MemberRoutes(
   public record PutMemberRequest(@Nullable String role) {}
 
   /**
-   * @param sources null if they are hidden from the caller
+   * @param sources null if they are hidden from the caller, or the page uses no groups
    * @param profile serialized inline
    */
   record MemberView(
@@ -102,7 +102,9 @@ public record MemberRoutes(
         rooms.listMemberPage(id, request.queryText("cursor"), request.limit(500, 100));
     List<Member> found = page.members().items();
     Map<UserId, List<MembershipSource>> visible =
-        sources.list(request.userId(), id, found.stream().map(Member::userId).toList());
+        page.usesGroups()
+            ? sources.list(request.userId(), id, found.stream().map(Member::userId).toList())
+            : Map.of();
     List<MemberView> members =
         found.stream().map(member -> MemberView.of(member, visible.get(member.userId()))).toList();
     return ApiResponse.ok(new Page(members, page.hasGuests(), page.members().nextCursor()));
