@@ -170,15 +170,12 @@ public record MessageExtras(
       @Nullable Long seq) {
 
     /**
-     * Copies everything that a reader of the source sees, as far as it fits in a message. If the
-     * source only forwards another message, the copy is attributed to that one.
+     * Copies the texts and files of the source, as far as they fit in a message. If the source only
+     * forwards another message, the copy is attributed to that one.
      */
     public static Forwarded of(Message source, boolean fromChannel) {
       Forwarded copy = source.extras().forwarded();
-      if (copy == null
-          || !source.ownText().isEmpty()
-          || !source.files().isEmpty()
-          || source.extras().poll() != null) {
+      if (copy == null || !source.ownText().isEmpty() || !source.files().isEmpty()) {
         List<Attachment> files =
             source.allFiles().stream().limit(Attachment.MAX_PER_MESSAGE).toList();
         String text = fullText(source);
@@ -197,22 +194,18 @@ public record MessageExtras(
     }
 
     /**
-     * Returns the text, the poll options as a list, and a quote of the forwarded text and of the
-     * names of the files that do not fit. The quote names no author or room.
+     * Returns the text, and a quote of the forwarded text and of the names of the files that do not
+     * fit. The quote names no author or room.
      */
     private static String fullText(Message source) {
-      Poll poll = source.extras().poll();
-      Stream<String> options =
-          poll == null
-              ? Stream.empty()
-              : poll.options().stream().map(option -> "- " + option.text());
+
       Stream<String> omittedFiles =
           source.allFiles().stream().skip(Attachment.MAX_PER_MESSAGE).map(Attachment::name);
       Stream<String> quote =
           Stream.concat(source.extras().forwardedText().lines(), omittedFiles)
               .map(line -> "> " + line);
       return MessageText.truncateLong(
-          Stream.of(source.ownText(), options.collect(joining("\n")), quote.collect(joining("\n")))
+          Stream.of(source.ownText(), quote.collect(joining("\n")))
               .filter(part -> !part.isEmpty())
               .collect(joining("\n\n")));
     }

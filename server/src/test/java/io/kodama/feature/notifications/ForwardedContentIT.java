@@ -39,13 +39,13 @@ class ForwardedContentIT {
   }
 
   @Test
-  void shouldQuoteAnEarlierForwardWithItsPoll() {
+  void shouldQuoteAnEarlierForwardWithoutItsPollOptions() {
     Message poll =
         send(ken, group, "Lunch?", Map.of("poll", Map.of("options", List.of("Soba", "Curry"))));
 
     Forwarded copy = forward(forward(poll, channel, "FYI"), group, "").extras().forwarded();
 
-    assertThat(copy.content()).isEqualTo("FYI\n\n> Lunch?\n> \n> - Soba\n> - Curry");
+    assertThat(copy.content()).isEqualTo("FYI\n\n> Lunch?");
     assertThat(copy.userId()).isEqualTo(ann.userId());
     assertThat(copy.roomId()).isEqualTo(channel);
   }
