@@ -8849,7 +8849,7 @@ components:
         sources:
           type: array
           maxItems: 20
-          description: Why the user is a member. The membership ends with its last source. Absent if the caller is a guest or a bot.
+          description: Why the user is a member. The membership ends with its last source. Absent for guests and bots, and if the room has no linked group and the page has only direct members.
           items: {$ref: "#/components/schemas/MembershipSource"}
     MembershipSource:
       type: object
@@ -9153,7 +9153,7 @@ components:
         A copy of the forwarded message. The copy and its files belong to the new room, so edits, deletion and retention of the source
         do not affect them. `user_id`, `room_id` and `seq` are present only if the source is a channel.
 
-        `content` is the source's text, followed by its poll options as a list and by any text that it forwarded as a quote. It is cut
+        `content` is the source's text, followed by any text that it forwarded as a quote. It is cut
         at 32,768 bytes. If the source is a forward that adds nothing, this is a copy of the message that it forwarded.
       required: [timestamp, content]
       properties:

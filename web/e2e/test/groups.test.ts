@@ -19,7 +19,7 @@ const open = visitors();
 test("an administrator creates, fills, renames and deletes a group", async () => {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const handle = `sales-${randomUUID().slice(0, 8)}`;
-  await ann.api.createRoom({ roomType: "group", name: `Deals ${handle}` });
+  const { roomId } = await ann.api.createRoom({ roomType: "group", name: `Deals ${handle}` });
   const roomsOfKen = async () => (await ken.api.rooms()).rooms.length;
   const page = await open(admin, "/manage");
   await page.getByRole("radio", { name: "Groups" }).click();
@@ -43,6 +43,9 @@ test("an administrator creates, fills, renames and deletes a group", async () =>
   await checkScreen(page, "group-members");
   await closeDialog(page);
   await expect.poll(roomsOfKen).toBe(1);
+  const owner = await open(ann, `/r/${roomId}/about`);
+  await owner.getByText(`Via @${handle}`).scrollIntoViewIfNeeded();
+  await checkScreen(owner, "group-sources");
 
   await chooseFromMenu(page, "Actions for Sales", "Edit group");
   await page.getByRole("checkbox", { name: handle, checked: true }).waitFor();

@@ -77,7 +77,10 @@ test("a block collapses messages and closes the direct room on all devices", asy
 
 test("a report from a phone reaches an administrator, who deletes the message", async () => {
   const { ann, ken, name, roomId, path } = await channel();
-  await sendMany(url, ken, roomId, ["Send me your <b>password</b>"]);
+  const source = (await direct(ken, ann)).roomId;
+  await sendMany(url, ken, source, ["Send me your <b>password</b>"]);
+  const forward = { roomId: source, seq: 1 };
+  await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "FYI", forward });
   const phone = await open(ann, path, {
     viewport: { width: 390, height: 800 },
     isMobile: true,

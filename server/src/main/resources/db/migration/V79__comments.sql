@@ -138,7 +138,7 @@ COMMENT ON TRIGGER message_group_mentions_changed ON message_changes IS 'Updates
 COMMENT ON TRIGGER message_group_mentions_added ON message_changes IS 'Updates mentions when a message''s first change mentions a group.';
 COMMENT ON TRIGGER message_sent_extras_deleted ON message_changes IS 'Deletes the votes, confirmations and forwarded files of a deleted message.';
 COMMENT ON TRIGGER message_sent_extras_removed ON message_changes IS 'Deletes the votes, confirmations and forwarded files of a removed message.';
-COMMENT ON TRIGGER message_sent_extras_kept ON message_changes IS 'Restores the extras that a server of an earlier release omits in a change.';
+COMMENT ON TRIGGER message_sent_extras_kept ON message_changes IS 'Restores the extras that a server that does not know them omits in a change.';
 COMMENT ON TRIGGER link_images_deleted ON message_changes IS 'Deletes the link preview images of a deleted message.';
 COMMENT ON TRIGGER bot_message_first_changed ON message_changes IS 'Queues the Slack event of a message''s first edit, deletion or pin.';
 COMMENT ON TRIGGER bot_message_changed ON message_changes IS 'Queues the Slack event of a later edit, deletion or pin.';

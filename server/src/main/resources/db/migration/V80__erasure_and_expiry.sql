@@ -9,7 +9,7 @@ CREATE TABLE user_erasures (
   user_id bigint PRIMARY KEY,
   due_at  timestamptz NOT NULL
 );
-COMMENT ON TABLE user_erasures IS 'Deleted users whose erasure must be repeated, to catch what concurrent requests or an earlier release left. Owner: feature.users.';
+COMMENT ON TABLE user_erasures IS 'Deleted users whose erasure must be repeated, to catch what concurrent requests or 0.3.0 and older left. Owner: feature.users.';
 
 CREATE FUNCTION queue_user_erasure() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN

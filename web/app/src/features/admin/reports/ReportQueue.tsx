@@ -122,7 +122,7 @@ function ReportItem({
         dir="auto"
         className="border-l-3 border-line-strong pl-3 text-body whitespace-pre-wrap wrap-anywhere"
       >
-        {report.content}
+        <span>{report.content}</span>
         {report.message && <ReportedParts message={report.message} />}
       </blockquote>
       <div>

@@ -326,7 +326,7 @@ export const texts = {
   "audit.backup_restored": "Backup restored",
   "audit.data_move_started": "Data migration started",
   "audit.lost_messages_deleted": "Lost messages marked as deleted",
-  "audit.anyButSignIns": "All except sign-ins",
+  "audit.anyButSignIns": "Hide sign-ins",
   "audit.rooms": "Conversations",
   "audit.operation": "Request or command",
   "audit.issuedBy": "token issued by {name}",

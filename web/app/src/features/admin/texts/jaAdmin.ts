@@ -327,7 +327,7 @@ export const texts: Translated<typeof english> = {
   "audit.backup_restored": "バックアップから復元",
   "audit.data_move_started": "データの移行を開始",
   "audit.lost_messages_deleted": "失われたメッセージを削除済みに変更",
-  "audit.anyButSignIns": "ログイン以外のすべて",
+  "audit.anyButSignIns": "ログイン以外",
   "audit.rooms": "会話",
   "audit.operation": "リクエストまたはコマンド",
   "audit.issuedBy": "{name}が発行したトークン",

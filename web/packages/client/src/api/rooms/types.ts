@@ -74,7 +74,10 @@ export interface Member extends User {
   readonly role: Role;
   readonly joinedAt?: string;
   readonly readSeq: number;
-  /** The membership ends with its last source. Absent if the caller is a guest or a bot. */
+  /**
+   * The membership ends with its last source. Absent for guests and bots, and if the room has no
+   * linked group and the page has only direct members.
+   */
   readonly sources?: readonly MembershipSource[];
 }
 

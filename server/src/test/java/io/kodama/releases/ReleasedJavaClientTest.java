@@ -49,6 +49,16 @@ class ReleasedJavaClientTest {
 
     CompatibilityList.assertCompatible(
         "java-client.txt", classes, ReleasedJavaClientTest::violations);
+    // 0.2.0 and 0.3.0 added components to seven records, and kept their constructors.
+    CompatibilityList.assertCompatibleSince(
+        3,
+        "java-client.txt",
+        classes,
+        (_, released, now) ->
+            now.stream()
+                .filter(line -> line.startsWith(CANONICAL_PREFIX))
+                .filter(line -> !released.contains(line.substring(CANONICAL_PREFIX.length())))
+                .toList());
   }
 
   private static List<String> violations(String name, List<String> released, List<String> now) {
@@ -58,12 +68,6 @@ class ReleasedJavaClientTest {
         .forEach(violations::add);
     now.stream()
         .filter(line -> line.startsWith(ABSTRACT_PREFIX) && !released.contains(line))
-        .forEach(violations::add);
-    now.stream()
-        .filter(
-            line ->
-                line.startsWith(CANONICAL_PREFIX)
-                    && !released.contains(line.substring(CANONICAL_PREFIX.length())))
         .forEach(violations::add);
     return violations;
   }

@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 /** A page of room members with their sources. {@code nextCursor} is null on the last page. */
 public record MembershipSourcePage(List<Entry> members, @Nullable String nextCursor) {
 
-  /** A member. {@code sources} is null if the caller is a guest or a bot. */
+  /**
+   * A member. {@code sources} is null if the caller is a guest or a bot, or if the page uses no
+   * groups.
+   */
   public record Entry(String userId, String username, Role role, @Nullable List<Source> sources) {}
 
   /**

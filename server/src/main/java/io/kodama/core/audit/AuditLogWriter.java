@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes audit log entries for one actor and timestamp, in the transaction that makes the change.
  *
- * <p>A user who is no administrator gets a limited number of entries per day. Further actions are
- * counted in a similar entry.
+ * <p>A non-administrator gets a limited number of entries per day. Further actions are counted in a
+ * similar entry.
  */
 public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
 

@@ -1,6 +1,6 @@
 -- name: insert_audit_entries
 -- A token that a stored API key issued is attributed to that key.
--- In 24 hours, a user who is no administrator gets for each action 10 identical entries, 50 for one target, and 1,000 in
+-- In 24 hours, a non-administrator gets for each action 10 identical entries, 50 for one target, and 1,000 in
 -- all, so that repeating one action hides no other. Beyond that, the most similar entry counts the action. Locked entries
 -- are skipped, because the transaction holds other locks.
 WITH event AS (

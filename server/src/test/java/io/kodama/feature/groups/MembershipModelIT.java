@@ -204,11 +204,13 @@ class MembershipModelIT {
     for (JsonNode member : observer.get(path + "/members").json().get("members")) {
       sources.put(
           member.get("user_id").asText(),
-          member.has("sources") ? member
-              .path("sources")
-              .valueStream()
-              .map(source -> source.get(source.has("group_id") ? "group_id" : "type").asText())
-              .collect(Collectors.toSet()) : Set.of("direct"));
+          member.has("sources")
+              ? member
+                  .path("sources")
+                  .valueStream()
+                  .map(source -> source.get(source.has("group_id") ? "group_id" : "type").asText())
+                  .collect(Collectors.toSet())
+              : Set.of("direct"));
     }
     return sources;
   }
