@@ -105,7 +105,7 @@ COMMENT ON COLUMN deleted_rooms.held_seq IS 'The messages in Cassandra up to thi
 
 COMMENT ON TABLE slow_mode_posts IS 'Each member''s last message in a room with slow mode. Owner: core.rules.';
 
-COMMENT ON TABLE sending_rule_changes IS 'The version of each room''s sending rules, for cache invalidation. Room 0 stands for the blocked words. Owner: core.rules.';
+COMMENT ON TABLE sending_rule_changes IS 'The version of each room''s sending rules, for cache invalidation. Room 0 has the version of the blocked words. Owner: core.rules.';
 
 COMMENT ON TABLE messages IS 'Messages with their current text. Owner: core.store.';
 COMMENT ON COLUMN messages.client_id IS 'The sender''s idempotency key.';

@@ -11,8 +11,8 @@ public enum ActingAs {
   OWNER,
   INCOMING_WEBHOOK,
   /**
-   * A bot that uses its {@code rooms} right. It stands in for the owner, except in announcement
-   * rooms.
+   * A bot that uses its {@code rooms} right. It has the same rights as the owner, except in
+   * announcement rooms.
    */
   MANAGING_BOT;
 
