@@ -29,6 +29,8 @@ export interface EditableSettings {
   readonly blockedWords?: readonly string[];
   /** Whether the server fetches link previews. Older servers omit the field. */
   readonly linkPreviews?: boolean;
+  /** Whether clients may store messages on the device. Older servers omit the field. */
+  readonly offlineStorage?: boolean;
   /** The days after which audit log entries expire; 0 means never. Older servers omit the field. */
   readonly auditRetentionDays?: number;
   /** The URL of external meetings, in which `{id}` becomes a random id. `""` removes it. */

@@ -27,6 +27,7 @@ export abstract class MessageMethods extends ApiBase {
       thread_seq: range.threadSeq,
       in_room: range.inRoom && "true",
       limit: range.limit,
+      include: range.include?.join() || undefined,
     });
     return this.http.get(path, options);
   }

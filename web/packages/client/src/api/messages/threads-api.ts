@@ -1,8 +1,8 @@
 import { withQuery } from "../../http/http-client.js";
-import type { CallOptions, PageRange } from "../../http/types.js";
+import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { messagePath } from "../paths.js";
-import type { ThreadPage } from "./types.js";
+import type { ThreadPage, ThreadRange } from "./types.js";
 
 /**
  * The threads that the caller started, replied to or follows. If a call is given the `seq` of a
@@ -10,8 +10,8 @@ import type { ThreadPage } from "./types.js";
  */
 export class ThreadsApi extends ApiBase {
   /** Returns a page of threads, most recent reply first. */
-  list(range: PageRange = {}, options?: CallOptions): Promise<ThreadPage> {
-    return this.http.get(withQuery("/threads", { ...range }), options);
+  list({ roomId, ...range }: ThreadRange = {}, options?: CallOptions): Promise<ThreadPage> {
+    return this.http.get(withQuery("/threads", { ...range, room_id: roomId }), options);
   }
 
   /** Moves the caller's read marker of a thread forward, never back. */

@@ -1,6 +1,8 @@
+import type { PageRange } from "../../http/types.js";
 import type { Attachment } from "../attachments/types.js";
 import type { CallSummary } from "../calls/types.js";
 import type { Confirmations, NewPoll, Poll } from "../polls/types.js";
+import type { EventPage, MemberPage } from "../rooms/types.js";
 import type { User } from "../users/types.js";
 
 /** The optional fields that relate a message to a quote or a thread, or make it silent. */
@@ -176,7 +178,24 @@ export interface MessagePage {
   /** `hasBefore` and `hasAfter` are present only with `aroundSeq`. */
   readonly hasBefore?: boolean;
   readonly hasAfter?: boolean;
+  /** The parts that `include` requested. Older servers omit the field. */
+  readonly included?: HistoryParts;
 }
+
+/** Other state of a room, returned with a page of its history. */
+export interface HistoryParts {
+  /** The version of the members and events, read before them. Compare it only for equality. */
+  readonly stateRev: string;
+  /** The first 100 members. */
+  readonly members?: MemberPage;
+  readonly pins?: { readonly messages: readonly Message[] };
+  /** The latest 100 events. */
+  readonly events?: EventPage;
+  /** The authors of the page who are not in `members`. */
+  readonly authors?: { readonly users: readonly User[] };
+}
+
+export type HistoryPart = Exclude<keyof HistoryParts, "stateRev">;
 
 /** An accepted message, with the same durability guarantee as an `ack` on the WebSocket. */
 export interface Accepted {
@@ -217,6 +236,8 @@ export interface HistoryRange {
   readonly threadSeq?: number | undefined;
   /** Excludes replies that are shown only in their thread. */
   readonly inRoom?: true | undefined;
+  /** The parts to return in `included`. */
+  readonly include?: readonly HistoryPart[] | undefined;
   /** 1 to 200, default 50. */
   readonly limit?: number | undefined;
 }
@@ -240,4 +261,9 @@ export interface FollowedThread {
 export interface ThreadPage {
   readonly threads: readonly FollowedThread[];
   readonly nextCursor?: string;
+}
+
+export interface ThreadRange extends PageRange {
+  /** Returns only the threads of this room. Older servers ignore it. */
+  readonly roomId?: string | undefined;
 }

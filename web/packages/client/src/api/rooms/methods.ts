@@ -32,8 +32,14 @@ export abstract class RoomMethods extends ApiBase {
     return this.http.get(withQuery("/rooms", { ...range }), options);
   }
 
-  room(roomId: string, options?: CallOptions): Promise<Room> {
-    return this.http.get(roomPath(roomId), options);
+  room(
+    roomId: string,
+    options?: CallOptions & { readonly include?: readonly "threads"[] | undefined },
+  ): Promise<Room> {
+    return this.http.get(
+      withQuery(roomPath(roomId), { include: options?.include?.join() || undefined }),
+      options,
+    );
   }
 
   /** Updates a room. Only the owner can archive or unarchive it. */

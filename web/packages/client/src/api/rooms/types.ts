@@ -1,5 +1,5 @@
 import type { PageRange } from "../../http/types.js";
-import type { Message } from "../messages/types.js";
+import type { Message, ThreadPage } from "../messages/types.js";
 import type { RoomNotificationSettings } from "../notifications/types.js";
 import type { User } from "../users/types.js";
 
@@ -45,6 +45,8 @@ export interface Room {
   readonly topic?: string;
   /** `admins` in an announcement room; otherwise absent. */
   readonly postsFrom?: PostsFrom;
+  /** The parts that `include` requested. Older servers omit the field. */
+  readonly included?: { readonly threads?: ThreadPage };
 }
 
 /** A message that mentions the caller and that no client has reported as seen. */

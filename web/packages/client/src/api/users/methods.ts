@@ -2,12 +2,36 @@ import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { ProfileChange, Self, User, UserPresence } from "./types.js";
+import type {
+  ChangedProfiles,
+  ProfileChange,
+  Self,
+  User,
+  UserPresence,
+  UserState,
+} from "./types.js";
 
 /** The `KodamaApi` methods for users and profiles. */
 export abstract class UserMethods extends ApiBase {
   me(options?: CallOptions): Promise<Self> {
     return this.http.get("/users/me", options);
+  }
+
+  /** Returns several parts of the caller's private state at once. Older servers respond with 404. */
+  async myState<Part extends keyof UserState>(
+    include: readonly Part[],
+    options?: CallOptions,
+  ): Promise<Required<Pick<UserState, Part>>> {
+    const path = withQuery("/users/me/state", { include: include.join() });
+    return (await this.http.get<{ included: Required<UserState> }>(path, options)).included;
+  }
+
+  /**
+   * Returns the profiles that changed since the call that returned `cursor`. Get the first cursor before
+   * reading any profile. Older servers respond with 404.
+   */
+  profileChanges(cursor?: string, options?: CallOptions): Promise<ChangedProfiles> {
+    return this.http.get(withQuery("/profile-changes", { cursor }), options);
   }
 
   /** Updates the caller's name and profile. The server notifies all online users. */

@@ -1,3 +1,10 @@
+import type { Group } from "../groups/types.js";
+import type { MessageList, ThreadPage } from "../messages/types.js";
+import type { NotificationSettings } from "../notifications/types.js";
+import type { SidebarLayout } from "../rooms/types.js";
+import type { SavedMessageList } from "../saved/types.js";
+import type { ScheduledMessagePage } from "../scheduled/types.js";
+
 export interface User {
   readonly userId: string;
   /** Empty if the user was removed. */
@@ -53,6 +60,32 @@ export interface Self extends User {
   /** Whether the user is a server administrator. */
   readonly admin?: boolean;
   readonly createdAt?: string;
+  /** Whether clients may store messages on the device. Older servers omit the field. */
+  readonly offlineStorage?: boolean;
+}
+
+/** The caller's private state. Each part is the response of its own endpoint. */
+export interface UserState {
+  readonly self?: Self;
+  readonly notifications?: NotificationSettings;
+  readonly sidebar?: SidebarLayout;
+  /** The first 50. */
+  readonly threads?: ThreadPage;
+  /** The first 50. */
+  readonly mentions?: MessageList;
+  /** The first 200. */
+  readonly saved?: SavedMessageList;
+  readonly blocks?: { readonly users: readonly User[] };
+  readonly groups?: { readonly groups: readonly Group[] };
+  /** The first 200. */
+  readonly scheduled?: ScheduledMessagePage;
+}
+
+export interface ChangedProfiles {
+  readonly users: readonly User[];
+  readonly nextCursor: string;
+  /** Whether the changes are unknown, so that every profile must be treated as stale. */
+  readonly reset: boolean;
 }
 
 export interface UserPresence {
