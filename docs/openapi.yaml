@@ -4315,6 +4315,10 @@ paths:
         Threads are sorted by latest reply, newest first. Threads without replies and threads in rooms that the caller has left are
         omitted.
       parameters:
+        - name: room_id
+          in: query
+          description: Only threads of this room. The list is empty if the caller is not a member.
+          schema: {$ref: "#/components/schemas/Id"}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
       responses:

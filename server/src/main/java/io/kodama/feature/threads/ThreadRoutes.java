@@ -75,8 +75,11 @@ public final class ThreadRoutes implements Routes {
   public record ReadPositionRequest(@Nullable Long seq) {}
 
   private ApiResponse list(ApiRequest request) {
+    String roomId = request.queryText("room_id");
+    RoomId room = roomId == null ? null : RequestFields.room(roomId, "room_id");
     Slice<ThreadWithUnread> slice =
-        store.listFollowed(request.userId(), request.queryText("cursor"), request.limit(200, 50));
+        store.listFollowed(
+            request.userId(), room, request.queryText("cursor"), request.limit(200, 50));
     List<ThreadWithUnread> items = slice.items();
     List<Message> fitting =
         MessagePageLimit.first(

@@ -61,18 +61,22 @@ public record ThreadStore(ChatDatabase database) {
   /**
    * Lists the threads that a user follows and may see, most recent reply first.
    *
+   * @param room null for all rooms
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
-  public Slice<ThreadWithUnread> listFollowed(UserId user, @Nullable String cursor, int limit) {
-    return ReadBudget.fit(limit, size -> readPage(user, cursor, size));
+  public Slice<ThreadWithUnread> listFollowed(
+      UserId user, @Nullable RoomId room, @Nullable String cursor, int limit) {
+    return ReadBudget.fit(limit, size -> readPage(user, room, cursor, size));
   }
 
-  private Slice<ThreadWithUnread> readPage(UserId user, @Nullable String cursor, int limit) {
+  private Slice<ThreadWithUnread> readPage(
+      UserId user, @Nullable RoomId room, @Nullable String cursor, int limit) {
     Cursor before = cursor == null ? Cursor.START : Cursor.parse(cursor);
     List<MessageReference.Entry<ThreadWithUnread>> rows =
         database
             .query(LIST_FOLLOWED_THREADS)
             .set("user_id", user)
+            .setOrNull("room_id", room == null ? null : room.value())
             .set("before_at", before.lastReplyMillis())
             .set("before_room", before.room())
             .set("before_seq", before.seq())

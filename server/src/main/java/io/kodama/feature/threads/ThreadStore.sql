@@ -11,6 +11,7 @@ FROM (
   JOIN room_members p ON p.room_id = f.room_id AND p.user_id = f.user_id AND p.left_at IS NULL
   CROSS JOIN LATERAL (SELECT replies FROM message_changes WHERE room_id = f.room_id AND seq = f.thread_seq LIMIT 1) c
   WHERE f.user_id = :user_id AND f.follows AND (c.replies[3], f.room_id, f.thread_seq) < (:before_at, :before_room, :before_seq)
+    AND (:room_id::bigint IS NULL OR f.room_id = :room_id)
   ORDER BY last_at DESC, f.room_id DESC, f.thread_seq DESC LIMIT :limit
 ) f
 LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = f.room_id AND seq = f.thread_seq LIMIT 1) m ON true

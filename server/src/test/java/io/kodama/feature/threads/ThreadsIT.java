@@ -114,6 +114,29 @@ class ThreadsIT {
   }
 
   @Test
+  void shouldListFollowedThreadsOfOneRoom() {
+    RoomId other = api.createGroup(ann, bob);
+    for (RoomId target : List.of(room, other)) {
+      send(ann, target, "one", Map.of());
+      send(ann, target, "two", Map.of());
+      send(bob, target, "answer", Map.of("thread_seq", 1));
+      send(bob, target, "answer", Map.of("thread_seq", 2));
+    }
+    String threads = "/threads?room_id=" + room;
+
+    TestResponse first = bob.get(threads + "&limit=1");
+    TestResponse last = bob.get(threads + "&cursor=" + first.text("next_cursor"));
+
+    assertThat(bob.get(threads).json().findValuesAsText("room_id"))
+        .containsExactly(room.toString(), room.toString());
+    assertThat(first.json().findValuesAsText("content")).containsExactly("two");
+    assertThat(last.json().findValuesAsText("content")).containsExactly("one");
+    assertThat(bob.get("/threads?room_id=x").status()).isEqualTo(422);
+    bob.post("/rooms/" + room + "/leave");
+    assertThat(bob.get(threads).json().get("threads")).isEmpty();
+  }
+
+  @Test
   void shouldFollowAndUnfollowThreads() {
     send(ann, room, "one", Map.of());
     assertThat(cem.put(messagePath(room, 1) + "/follow", "").status()).isEqualTo(204);

@@ -402,7 +402,7 @@ public class RemoteDifferenceIT {
     assertSameResult("files", store -> store.files.listByRoom(room, null, limit));
     assertSameResult("mentions", store -> new MentionStore(store.database).list(user, null, limit));
     assertSameResult(
-        "threads", store -> new ThreadStore(store.database).listFollowed(user, null, limit));
+        "threads", store -> new ThreadStore(store.database).listFollowed(user, null, null, limit));
     assertSameResult(
         "saved", store -> new SavedMessageStore(store.database).list(user, null, limit));
     assertSameResult(

@@ -82,11 +82,11 @@ class RemoteListsIT {
   void shouldContinueToOlderThreads() {
     ThreadStore threads = new ThreadStore(store.database);
 
-    Slice<ThreadWithUnread> first = threads.listFollowed(ann, null, 1);
+    Slice<ThreadWithUnread> first = threads.listFollowed(ann, null, null, 1);
 
     assertThat(first.items()).isEmpty();
     assertThat(first.nextCursor()).isNotNull();
-    assertThat(threads.listFollowed(ann, first.nextCursor(), 1).items())
+    assertThat(threads.listFollowed(ann, null, first.nextCursor(), 1).items())
         .extracting(followed -> followed.message().roomId())
         .containsExactly(keptRoom);
   }
