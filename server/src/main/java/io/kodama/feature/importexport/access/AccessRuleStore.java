@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.access;
 
+import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.Usernames;
 import io.kodama.feature.groups.Group;
@@ -29,6 +30,7 @@ import java.util.function.Function;
  */
 public record AccessRuleStore(Database database) {
 
+  private static final Sql LOCK_ROOM = Sql.of(MembershipChange.class, "lock_room");
   private static final Sql LIST_GROUPS = Sql.of("list_groups_to_export");
   private static final Sql LIST_GROUP_ROOMS = Sql.of("list_group_rooms_to_export");
   private static final Sql LIST_BLOCKS = Sql.of("list_blocks_to_export");
@@ -115,6 +117,7 @@ public record AccessRuleStore(Database database) {
           if (group == null) {
             return false;
           }
+          LOCK_ROOM.on(writer.connection()).set("room_id", room).run();
           List<RoomId> rooms = new ArrayList<>(group.rooms());
           rooms.add(room);
           return writer.replaceRooms(group, rooms).rooms().contains(room)
@@ -147,14 +150,16 @@ public record AccessRuleStore(Database database) {
         rule,
         0,
         now,
-        writer ->
-            IMPORT_BAN
-                .on(writer.connection())
-                .set("room_id", room)
-                .set("user_id", user)
-                .set("time", Instant.ofEpochMilli(rule.time()))
-                .set("until", Instant.ofEpochMilli(rule.until()))
-                .update());
+        writer -> {
+          LOCK_ROOM.on(writer.connection()).set("room_id", room).run();
+          return IMPORT_BAN
+              .on(writer.connection())
+              .set("room_id", room)
+              .set("user_id", user)
+              .set("time", Instant.ofEpochMilli(rule.time()))
+              .set("until", Instant.ofEpochMilli(rule.until()))
+              .update();
+        });
   }
 
   private <T> Optional<T> once(AccessRule rule, long id, Instant now, GroupStore.Change<T> change) {

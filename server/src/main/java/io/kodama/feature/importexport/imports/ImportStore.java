@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.NewRoom;
@@ -38,6 +39,7 @@ public record ImportStore(ChatDatabase database) {
 
   public static final Sql ERASE_USER = Sql.of("erase_user");
 
+  private static final Sql LOCK_ROOM = Sql.of(MembershipChange.class, "lock_room");
   private static final Sql FIND_MAPPINGS = Sql.of("find_mappings");
   private static final Sql UPSERT_MAPPINGS = Sql.of("upsert_mappings");
   private static final Sql FIND_MESSAGES = Sql.of("find_imported_messages");
@@ -277,6 +279,7 @@ public record ImportStore(ChatDatabase database) {
     database.transact(
         "add members to an imported room",
         connection -> {
+          LOCK_ROOM.on(connection).set("room_id", room).run();
           INSERT_NEW_MEMBERS
               .on(connection)
               .set("room_id", room)
@@ -302,6 +305,7 @@ public record ImportStore(ChatDatabase database) {
     database.transact(
         "complete an imported room",
         connection -> {
+          LOCK_ROOM.on(connection).set("room_id", room).run();
           UPSERT_IMPORTED_MEMBERS
               .on(connection)
               .set("room_id", room)
