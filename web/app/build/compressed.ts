@@ -5,7 +5,7 @@ import type { Plugin } from "vite";
 
 const TEXT_FILE = /\.(html|js|css|svg|webmanifest)$/;
 /** Smaller files are not worth compressing. */
-const MIN_BYTES = 1024;
+const MIN_BYTES = 512;
 
 /**
  * Writes `x.gz` and `x.br` next to each text asset `x`, so the server does not compress at run

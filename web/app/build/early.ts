@@ -34,8 +34,7 @@ export function early(): Plugin {
                 { name: "shared", test: (id) => SHARED.test(id) || ICONS.test(id), priority: 0.6 },
                 { name: "signin", test: /AuthPage.tsx$/, priority: 0.5 },
                 { name: "chat", test: /ChatPage.tsx$/, priority: 0.4 },
-                // Every conversation loads these three right after its messages. The parser shares the tokenizer.
-                { name: "tokenize", test: /markdown.tokenize.ts$/, priority: 0.3 },
+                // Every conversation loads these three right after its messages.
                 {
                   name: "tools",
                   test: /(PinBar|MessageTools|DeliveryWarnings).tsx$/,

@@ -8,7 +8,7 @@ const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.s
 
 /**
  * The chunks that `src/early.ts` loads (translations, chat and sign-in), plus those that mentions,
- * uploads and settings need offline.
+ * editing, uploads and settings need offline.
  */
 const PRECACHED_CHUNKS = [
   "en",
@@ -17,6 +17,7 @@ const PRECACHED_CHUNKS = [
   "jaLazy",
   "chat",
   "signin",
+  "recovery",
   "ComposerFiles",
   "ComposerSuggestions",
   "uploadStorage",

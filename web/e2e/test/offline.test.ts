@@ -78,10 +78,10 @@ test("keeps working if the script of the unsent text banner cannot be loaded", a
   await page.route(script, (route) => route.abort());
   const failed = page.waitForEvent("requestfailed", (request) => script.test(request.url()));
   await visitor.openSignedIn(ann, `/r/${roomId}`);
-  await failed;
 
   // A draft makes the page render the banner.
   await composer(page).fill("Still here");
+  await failed;
   await page.reload();
   await expect.poll(() => composer(page).inputValue()).toBe("Still here");
   await messageToolsReady(page);

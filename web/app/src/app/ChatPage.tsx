@@ -1,9 +1,9 @@
-import { Suspense, useState } from "react";
+import { Suspense, useEffect, useState } from "react";
 import { CoveredContext, useWidth } from "../browser/page";
 import { handleInternalLink, navigate, type Route } from "../browser/router";
 import { useChatState } from "../chat/context";
 import { Calls } from "../features/calls/Calls";
-import { LazyUnsentBanner } from "../features/composer/editor/Recoverable";
+import { LazyUnsentBanner, preloadEditorOnInput } from "../features/composer/editor/Recoverable";
 import { TextWithEmoji } from "../features/emoji/EmojiGlyph";
 import { OnboardingLink } from "../features/invitations/OnboardingLink";
 import { ModerationDialogs } from "../features/moderation/ModerationDialogs";
@@ -57,6 +57,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
   const listAlone = width === "narrow" && route.page === "home";
   const isCovered = width === "narrow" && panelRoute !== undefined;
   const [showsShortcuts, setShowsShortcuts] = useState(false);
+  useEffect(preloadEditorOnInput, []);
   useUnreadAlerts(roomId);
   usePageShortcuts(route, () => setShowsShortcuts(true));
   return (

@@ -1,6 +1,6 @@
 import { type ComponentProps, Suspense } from "react";
 import { useIsBlocked } from "../chat/context";
-import { Editable, loadRecovery } from "../features/composer/editor/Recoverable";
+import { Editable } from "../features/composer/editor/Recoverable";
 import { pressedMessages } from "../features/integrations/bots/pressedMessages";
 import { MessageText } from "../features/messages/MessageText";
 import { QuickReplies } from "../features/messages/QuickReplies";
@@ -13,14 +13,9 @@ const QuoteLine = lazyComponent(() => import("../features/messages/Quote"));
 const ThreadLabel = lazyComponent(() => import("../features/threads/ThreadLabel"));
 const ThreadSummary = lazyComponent(() => import("../features/threads/ThreadSummary"));
 const MessageButtons = lazyComponent(() => import("../features/integrations/bots/MessageButtons"));
-const MessageTools = lazyComponent(
-  () =>
-    // Preloads the editor, so that it works after the user goes offline.
-    import("../features/messages/MessageTools").finally(
-      () => void loadRecovery().catch(() => null),
-    ),
-  { lazyTexts: false },
-);
+const MessageTools = lazyComponent(() => import("../features/messages/MessageTools"), {
+  lazyTexts: false,
+});
 const EmojiPicker = lazyComponent(() => import("../features/emoji/EmojiPicker"));
 
 type FooterProps = ComponentProps<MessageSlots["Footer"]>;

@@ -1,7 +1,8 @@
 import { render, screen } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { safeHref } from "./links";
 import { Markdown } from "./Markdown";
-import { parse, plainText, safeHref } from "./parse";
+import { parse, plainText } from "./parse";
 
 function html(source: string): string {
   const { container } = render(<Markdown source={source} />);

@@ -3,8 +3,6 @@ import { useSyncExternalStore } from "react";
 import { withMentions } from "./mentions";
 import type { Block, Inline, ParsedText, Range } from "./tree";
 
-export { safeHref } from "./links";
-
 type Parser = typeof import("./richText");
 
 /** Matches any possible Markdown syntax. Most messages have none and need no parser. */

@@ -8,6 +8,7 @@ import { createChatStore } from "../../chat/store/store";
 import { UserCache } from "../../chat/store/users";
 import { useLanguage } from "../../i18n/i18n";
 import DeliveryWarnings from "./DeliveryWarnings";
+import "./missedMentions"; // Loads the lazy module before a test waits for it.
 
 const KEN = member("ken");
 const MEI = member("mei");

@@ -1,7 +1,6 @@
 import type { Message, User } from "@kodama/client";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Chat } from "../../chat/chat";
-import { missedMentions } from "./missedMentions";
 
 /** The oldest warnings are dropped beyond this number. */
 const MAX_WARNINGS = 50;
@@ -26,6 +25,15 @@ export function mentionWarningsOf(chat: Chat): Warnings {
   return store;
 }
 
+/** Loads the tokenizer only for a text that may have a mention. */
+async function findMissed(chat: Chat, message: Message): Promise<readonly User[]> {
+  if (!/[@＠]/.test(message.content)) {
+    return [];
+  }
+  const { missedMentions } = await import("./missedMentions");
+  return missedMentions(message, (...query) => chat.users.find(...query));
+}
+
 function watch(chat: Chat): Warnings {
   const { client } = chat;
   const store = createStore<readonly MentionWarning[]>(() => []);
@@ -42,13 +50,11 @@ function watch(chat: Chat): Warnings {
       return;
     }
     checked.set(messageId, content);
-    const missed = await missedMentions(message, (...query) => chat.users.find(...query)).catch(
-      () => {
-        checked.delete(messageId);
-        failed.set(messageId, message);
-        return [];
-      },
-    );
+    const missed = await findMissed(chat, message).catch(() => {
+      checked.delete(messageId);
+      failed.set(messageId, message);
+      return [];
+    });
     if (checked.get(messageId) !== content) {
       return;
     }

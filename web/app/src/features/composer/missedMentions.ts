@@ -18,9 +18,6 @@ export async function missedMentions(
   message: Message,
   findUsers: KodamaApi["findUsers"],
 ): Promise<readonly User[]> {
-  if (!/[@＠]/.test(message.content)) {
-    return [];
-  }
   // `@dev-team` must not be taken for the user `dev`.
   const characters = [...message.content];
   for (const { from, to } of message.groupMentions ?? []) {
