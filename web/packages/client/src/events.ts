@@ -7,6 +7,7 @@ import type {
   MarkedUnread,
   ReadMark,
   RoomChange,
+  RoomHead,
   StateChange,
   Typing,
   Welcome,
@@ -28,7 +29,17 @@ export interface KodamaEvents {
    * disconnected are not emitted. Use a `Timeline` to keep messages up to date.
    */
   changed: Message;
+  /**
+   * `changed` events of a room were missed, so data that is derived from them may be stale. It
+   * precedes the `welcome` or `head` event that reveals the gap. Timelines catch up automatically.
+   */
+  changeGap: { readonly roomId: string };
   gap: Gap;
+  /**
+   * Emitted for each room that `focus` adds, and for all focused rooms after a reconnect. Requires
+   * the features `focus` and `head`.
+   */
+  head: RoomHead;
   /**
    * The server was restored from a backup, so previously received messages may be different or
    * missing. Reload any cached messages. The next `message` follows `lastSeq`.

@@ -18,6 +18,7 @@ import type { Outbox } from "./outbox/outbox.js";
 import type { Emitter } from "./runtime/emitter.js";
 import type { Timing } from "./runtime/timing.js";
 import { RoomStreams } from "./sync/room-streams.js";
+import { RoomVersions } from "./sync/room-versions.js";
 import type { CursorStore } from "./sync/types.js";
 
 /** The options that all components of a client share. */
@@ -41,6 +42,7 @@ export class FrameRouter {
   readonly streams: RoomStreams;
   readonly signals: Signals;
   readonly feed = new ChangeFeed();
+  readonly versions = new RoomVersions((roomId) => this.#events.emit("changeGap", { roomId }));
   readonly calls = new CurrentCalls();
   /** The open connection, from its welcome until it closes. */
   link: FrameSender | undefined;
@@ -103,8 +105,12 @@ export class FrameRouter {
     const known = this.streams.rooms();
     this.streams.connected(link);
     if (isRenewal) {
+      for (const room of rooms) {
+        this.versions.observe(room);
+      }
       this.streams.positions(rooms);
     } else {
+      this.versions.resumed(rooms);
       this.streams.resumed(rooms);
       this.#live?.connected(link);
     }
@@ -182,6 +188,7 @@ export class FrameRouter {
         this.streams.page(frame.roomId, frame.messages, frame.hasMore);
         break;
       case "changes":
+        this.versions.changed(frame.roomId, frame.afterRev, frame.rev);
         this.streams.changed(frame.roomId, frame.messages);
         this.feed.changed(frame);
         for (const message of frame.messages) {
@@ -189,6 +196,13 @@ export class FrameRouter {
           this.#events.emit("changed", message);
         }
         break;
+      case "head": {
+        const { type: _, ...head } = frame;
+        this.versions.observe(head);
+        this.streams.positions([head]);
+        this.#events.emit("head", head);
+        break;
+      }
       case "ack":
         this.#outbox.ack(frame.clientId);
         break;
@@ -268,6 +282,7 @@ export class FrameRouter {
   }
 
   #onMessage(message: Message): void {
+    this.versions.message(message.roomId, message.seq);
     this.signals.onMessage(message);
     this.#events.emit("message", message);
     // Confirm last, so that a view always finds the message in the timeline or in the outbox.
@@ -301,6 +316,7 @@ export class FrameRouter {
     const { roomId, lastSeq } = change;
     if (change.change === "removed" || change.change === "deleted") {
       this.streams.remove(roomId);
+      this.versions.remove(roomId);
       this.signals.remove(roomId);
       this.calls.remove(roomId);
       this.#outbox.forgetAcked(roomId);

@@ -11,6 +11,7 @@ import type {
   MarkedUnread,
   ReadMark,
   RoomChange,
+  RoomHead,
   StateChange,
   Typing,
   Welcome,
@@ -54,6 +55,7 @@ export type ServerFrame =
   | ({ type: "changes"; roomId: string; afterRev: number } & Omit<ChangePage, "hasMore"> & {
         hasMore?: boolean;
       })
+  | ({ type: "head" } & RoomHead)
   | ({ type: "read" } & ReadMark)
   | ({ type: "unread" } & MarkedUnread)
   | ({ type: "state" } & StateChange)
@@ -159,6 +161,13 @@ const VALIDATORS = new Map<string, (frame: Fields) => boolean>([
   [
     "changes",
     (f) => text(f["roomId"]) && isCount(f["afterRev"], f["rev"]) && isMessages(f["messages"]),
+  ],
+  [
+    "head",
+    (f) =>
+      text(f["roomId"], f["stateRev"]) &&
+      isCount(f["lastSeq"], f["lastRev"], f["expiredSeq"]) &&
+      Array.isArray(f["readMarkers"]),
   ],
   ["read", (f) => text(f["roomId"], f["userId"]) && isCount(f["seq"])],
   ["unread", (f) => text(f["roomId"]) && isCount(f["readSeq"], f["unread"])],

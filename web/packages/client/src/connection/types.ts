@@ -103,6 +103,19 @@ export interface RoomPosition {
   readonly lastRev?: number;
 }
 
+/** The current version of a room. The server sends it when the room enters the focus. */
+export interface RoomHead {
+  readonly roomId: string;
+  readonly lastSeq: number;
+  readonly lastRev: number;
+  /** Retention has deleted all messages up to this one. */
+  readonly expiredSeq: number;
+  /** The version of the members and the room events. Compare it only for equality. */
+  readonly stateRev: string;
+  /** All visible read markers in a room of up to 50 members, otherwise the two highest. */
+  readonly readMarkers: readonly Omit<ReadMark, "roomId">[];
+}
+
 /**
  * The server's response to a hello. Room lists fetched before it may be stale, so fetch them again.
  */
@@ -130,8 +143,10 @@ export interface Welcome {
  * An optional part of the protocol. `state` and `sidebar` enable the events of those names. `focus`
  * limits other users' `read` and `typing` events to the rooms passed to `KodamaClient.focus`.
  * `calls` enables `KodamaClient.calls` and signalling, and `ephemeral` the event of that name.
+ * `head`, together with `focus`, enables the `head` event. The server then also delays reactions,
+ * votes and reply counts of unfocused rooms, and omits most `read` events above 50 members.
  */
-export type Feature = "state" | "focus" | "sidebar" | "calls" | "ephemeral";
+export type Feature = "state" | "focus" | "head" | "sidebar" | "calls" | "ephemeral";
 
 /**
  * The user changed their own state on some device, possibly this one, or a thread that they follow

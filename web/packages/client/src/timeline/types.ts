@@ -1,4 +1,4 @@
-import type { Message } from "../api/messages/types.js";
+import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
 import type { OutboxEntry } from "../outbox/types.js";
 
 /** A snapshot of a thread for rendering. */
@@ -26,4 +26,40 @@ export interface TimelineView {
   readonly loadingAfter: boolean;
   /** Why the last load failed. */
   readonly error?: Error;
+}
+
+/** Consecutive messages of a room as the server confirmed them, without local changes. */
+export interface TimelineSnapshot
+  extends Pick<TimelineView, "messages" | "hasBefore" | "hasAfter"> {
+  readonly roomId: string;
+  /** The room revision up to which the messages are current. */
+  readonly rev: number;
+  /** Retention has deleted all messages up to this one; 0 if none are known to have expired. */
+  readonly expiredSeq: number;
+}
+
+/** Persists the rooms of a `TimelineCache`. Use one store per user, and clear it on sign-out. */
+export interface TimelineStore {
+  /** Returns all snapshots, least recently used first. Called once. A failure counts as empty. */
+  load(): Promise<readonly TimelineSnapshot[]>;
+  /**
+   * Called after each change. The store may defer the write. It may also omit the oldest messages,
+   * and must then set `hasBefore`.
+   */
+  put(snapshot: TimelineSnapshot): void;
+  remove(roomId: string): void;
+}
+
+/** Fetches a page of history. `isFirst` is true for the page that opens a room's timeline. */
+export type PageFetcher = (
+  roomId: string,
+  range: HistoryRange,
+  options: { readonly signal: AbortSignal; readonly isFirst: boolean },
+) => Promise<MessagePage>;
+
+export interface TimelineCacheOptions {
+  /** Replaces `api.messages`, for example to request and consume included parts. */
+  readonly fetchPage?: PageFetcher | undefined;
+  /** Default: the messages are kept only in memory. */
+  readonly store?: TimelineStore | undefined;
 }
