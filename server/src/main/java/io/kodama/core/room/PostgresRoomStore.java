@@ -113,7 +113,15 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   private static Membership readMembership(ResultSet row, UserId user) throws SQLException {
-    return new Membership(Rows.room(row), user, Rows.role(row.getString(9)), row.getLong(10));
+    Room room = Rows.room(row);
+    RoomVersion version =
+        new RoomVersion(
+            room.lastSeq(),
+            room.lastRev(),
+            row.getLong("expired_seq"),
+            row.getLong("state_rev"),
+            SqlValues.instant(row, row.findColumn("primary_start")));
+    return new Membership(room, user, Rows.role(row.getString(9)), row.getLong(10), version);
   }
 
   @Override

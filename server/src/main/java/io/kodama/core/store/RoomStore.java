@@ -261,11 +261,23 @@ public interface RoomStore {
   }
 
   /**
+   * The version of a room on the primary. Each committed change to its messages, members or events
+   * results in a different version.
+   *
+   * @param expiredSeq the last message that retention has removed, or 0
+   * @param stateRev identifies the state of the members and events; compare it only for equality
+   * @param primaryStart when the primary started. A failover that loses commits repeats sequence
+   *     numbers and revisions with other content.
+   */
+  record RoomVersion(
+      long lastSeq, long lastRev, long expiredSeq, long stateRev, Instant primaryStart) {}
+
+  /**
    * A user's membership in a room.
    *
    * @param readSeq the member's read position, including any later mark as unread
    */
-  record Membership(Room room, UserId userId, Role role, long readSeq) {
+  record Membership(Room room, UserId userId, Role role, long readSeq, RoomVersion version) {
 
     /** Returns the room's latest position. */
     public RoomHead head() {
