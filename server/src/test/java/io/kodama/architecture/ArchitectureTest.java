@@ -96,7 +96,8 @@ class ArchitectureTest {
                   "platform.mail.smtp")),
           entry(
               "com.github.benmanes..",
-              Set.of("platform.outbound", "feature.mcp", "feature.notifications")),
+              Set.of(
+                  "platform.outbound", "core.api.history", "feature.mcp", "feature.notifications")),
           entry("net.minidev..", Set.of("feature.mcp", "feature.signin.oidc")),
           entry("com.webauthn4j..", Set.of("feature.signin.passkey")),
           entry("org.jsoup..", Set.of("feature.linkpreviews")),

@@ -1,6 +1,7 @@
 package io.kodama.core.protocol;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.SerializedString;
 import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Mention;
@@ -17,18 +18,36 @@ import java.util.Locale;
 /** The single JSON representation of a message, for frames and REST responses. */
 public final class MessageJson {
 
+  // The names that every message has are encoded only once.
+  private static final SerializedString ROOM_ID = new SerializedString("room_id");
+  private static final SerializedString SEQ = new SerializedString("seq");
+  private static final SerializedString MESSAGE_ID = new SerializedString("message_id");
+  private static final SerializedString USER_ID = new SerializedString("user_id");
+  private static final SerializedString CLIENT_ID = new SerializedString("client_id");
+  private static final SerializedString CONTENT = new SerializedString("content");
+  private static final SerializedString MESSAGE_TYPE = new SerializedString("message_type");
+  private static final SerializedString TIMESTAMP = new SerializedString("timestamp");
+
   private MessageJson() {}
 
   /** Writes the fields of a message into the current object. */
   public static void writeFields(JsonGenerator json, Message message) throws IOException {
-    json.writeStringField("room_id", message.roomId().toString());
-    json.writeNumberField("seq", message.seq());
-    json.writeStringField("message_id", message.messageId().toString());
-    json.writeStringField("user_id", message.userId().toString());
-    json.writeStringField("client_id", message.clientId().toString());
-    json.writeStringField("content", message.content());
-    json.writeStringField("message_type", message.messageType());
-    json.writeStringField("timestamp", Timestamps.format(message.timestamp()));
+    json.writeFieldName(ROOM_ID);
+    json.writeString(message.roomId().toString());
+    json.writeFieldName(SEQ);
+    json.writeNumber(message.seq());
+    json.writeFieldName(MESSAGE_ID);
+    json.writeString(message.messageId().toString());
+    json.writeFieldName(USER_ID);
+    json.writeString(message.userId().toString());
+    json.writeFieldName(CLIENT_ID);
+    json.writeString(message.clientId().toString());
+    json.writeFieldName(CONTENT);
+    json.writeString(message.content());
+    json.writeFieldName(MESSAGE_TYPE);
+    json.writeString(message.messageType());
+    json.writeFieldName(TIMESTAMP);
+    json.writeString(Timestamps.format(message.timestamp()));
     if (!message.placement().isPlain()) {
       writePlacement(json, message.placement());
     }

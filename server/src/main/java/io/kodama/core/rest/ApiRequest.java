@@ -6,6 +6,7 @@ import io.kodama.model.DeviceId;
 import io.kodama.model.Ids;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.Compression;
 import io.vertx.core.buffer.Buffer;
 import java.net.InetAddress;
 import java.util.Map;
@@ -144,6 +145,10 @@ public record ApiRequest(
       throw ApiException.invalid("limit must be between 1 and " + maximum);
     }
     return value.intValue();
+  }
+
+  public boolean acceptsGzip() {
+    return Compression.GZIP.isAccepted(headers.get("Accept-Encoding"));
   }
 
   /** Returns a boolean query parameter, which defaults to false. */

@@ -25,18 +25,9 @@ public record EncodedResponse(ApiResponse answer, @Nullable Buffer body, boolean
 
   private static final Logger LOG = LoggerFactory.getLogger(EncodedResponse.class);
 
-  /** Minimum body size for compression, in bytes. Shorter bodies fit into one packet. */
-  private static final int MIN_COMPRESSION_BYTES = 1400;
-
   /** How long the rest of an unread request body is drained after the response. */
   static final Duration LINGER = Duration.ofSeconds(5);
 
-  /**
-   * Encodes a response, compressing larger JSON bodies if the client accepts gzip. A room list
-   * shrinks to a fifth, which saves about half a second on a phone. BREACH does not apply: tokens
-   * are sent in headers, so a third-party page cannot make authenticated requests and observe the
-   * response length.
-   */
   static EncodedResponse of(ApiResponse apiResponse, Caller caller, HttpServerRequest request) {
     if (apiResponse.body() == null) {
       return new EncodedResponse(apiResponse, null, false);
@@ -47,12 +38,13 @@ public record EncodedResponse(ApiResponse answer, @Nullable Buffer body, boolean
     if (apiResponse.body() instanceof Bytes file) {
       return new EncodedResponse(apiResponse, file.bytes(), false);
     }
-    byte[] json = ApiJson.writeResponse(apiResponse.body(), caller);
-    boolean gzipped =
-        json.length >= MIN_COMPRESSION_BYTES
-            && Compression.GZIP.isAccepted(request.getHeader("Accept-Encoding"));
-    return new EncodedResponse(
-        apiResponse, Buffer.buffer(gzipped ? Compression.gzip(json) : json), gzipped);
+    EncodedJson json =
+        apiResponse.body() instanceof EncodedJson encoded
+            ? encoded
+            : EncodedJson.of(
+                ApiJson.writeResponse(apiResponse.body(), caller),
+                Compression.GZIP.isAccepted(request.getHeader("Accept-Encoding")));
+    return new EncodedResponse(apiResponse, Buffer.buffer(json.bytes()), json.gzipped());
   }
 
   /** Encodes and writes a short response. Call on the event loop. */

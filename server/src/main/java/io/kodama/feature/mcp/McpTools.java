@@ -191,7 +191,8 @@ final class McpTools {
             parameters,
             isGet ? parameters : Map.of(),
             isGet ? Buffer.buffer() : Buffer.buffer(ApiJson.write(arguments)),
-            original.headers(),
+            // The body becomes part of the tool's result, so it must not be compressed.
+            name -> name.equalsIgnoreCase("Accept-Encoding") ? null : original.headers().get(name),
             null);
     try {
       return new McpTool.Result(

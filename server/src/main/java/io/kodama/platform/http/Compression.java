@@ -1,13 +1,8 @@
 package io.kodama.platform.http;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP content encodings, smallest output first. Thread-safe. */
@@ -15,8 +10,6 @@ public enum Compression {
   /** Browsers accept it over TLS and from localhost. */
   BROTLI("br", ".br"),
   GZIP("gzip", ".gz");
-
-  private static final int BUFFER_BYTES = 4096;
 
   private final String coding;
   private final String extension;
@@ -48,18 +41,7 @@ public enum Compression {
    * Compresses text with {@link #GZIP} at the fastest level, which takes half the default's time.
    */
   public static byte[] gzip(byte[] text) {
-    ByteArrayOutputStream compressed = new ByteArrayOutputStream(text.length / 3);
-    try (GZIPOutputStream gzip =
-        new GZIPOutputStream(compressed, BUFFER_BYTES) {
-          {
-            def.setLevel(Deflater.BEST_SPEED);
-          }
-        }) {
-      gzip.write(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("failed to compress in memory", e);
-    }
-    return compressed.toByteArray();
+    return GzipEncoder.encode(text);
   }
 
   /** Returns true if a file is a precompressed variant of another file. */

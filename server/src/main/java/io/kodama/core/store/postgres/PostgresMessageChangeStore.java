@@ -152,10 +152,19 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
     if (reacted.isEmpty()) {
       return messages;
     }
-    Map<MessagePosition, Set<String>> own = reactionsOf(reader.userId(), reacted);
+    UserId user = reader.userId();
+    List<Message> undecided = reacted.stream().filter(m -> mayBeUnlistedReactor(user, m)).toList();
+    Map<MessagePosition, Set<String>> own =
+        undecided.isEmpty() ? Map.of() : reactionsOf(user, undecided);
     return messages.stream()
-        .map(m -> markOwnReactions(m, own.getOrDefault(MessagePosition.of(m), Set.of())))
+        .map(m -> markOwnReactions(m, user, own.getOrDefault(MessagePosition.of(m), Set.of())))
         .toList();
+  }
+
+  /** Most reactions list all of their users, and so need no query. */
+  private static boolean mayBeUnlistedReactor(UserId user, Message message) {
+    return message.revision().reactions().stream()
+        .anyMatch(r -> r.count() > r.userIds().size() && !r.userIds().contains(user));
   }
 
   private Map<MessagePosition, Set<String>> reactionsOf(UserId reader, List<Message> messages) {
@@ -176,12 +185,14 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
     return own;
   }
 
-  private static Message markOwnReactions(Message message, Set<String> own) {
+  private static Message markOwnReactions(Message message, UserId user, Set<String> own) {
     List<Reaction> reactions = message.revision().reactions();
     return reactions.isEmpty()
         ? message
         : message.withReactions(
-            reactions.stream().map(r -> r.withMine(own.contains(r.reaction()))).toList());
+            reactions.stream()
+                .map(r -> r.withMine(r.userIds().contains(user) || own.contains(r.reaction())))
+                .toList());
   }
 
   @Override

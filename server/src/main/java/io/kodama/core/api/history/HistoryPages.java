@@ -1,0 +1,114 @@
+package io.kodama.core.api.history;
+
+import io.kodama.core.api.history.PageCache.Lookup;
+import io.kodama.core.store.MessageChangeStore;
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.core.store.Viewer;
+import io.kodama.model.Message;
+import io.kodama.platform.telemetry.Meter;
+import io.kodama.platform.telemetry.Metrics;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Serves history pages from a cache that is never invalidated. The room's version is part of the
+ * key, so a change that any process commits leads to a new key. Thread-safe.
+ *
+ * <p>A page is read after its version. It can be newer than its key, but never older.
+ */
+public final class HistoryPages {
+
+  private enum CacheResult {
+    HIT,
+    MISS
+  }
+
+  private static final Meter.Counters REQUESTS =
+      new Meter.Counters(
+          "kodama.history.cache.requests",
+          "Requests for history pages, by whether the page cache served them",
+          "result",
+          CacheResult.class);
+  private static final Meter.Gauge SIZE =
+      new Meter.Gauge("kodama.history.cache.bytes", "Estimated memory of the cached history pages");
+
+  private final PageCache cache = new PageCache();
+  private final PageLoader loader;
+  private final RoomStore rooms;
+  private final MessageChangeStore changes;
+  private final Metrics metrics;
+
+  public HistoryPages(
+      RoomStore rooms, MessageStore messages, MessageChangeStore changes, Metrics metrics) {
+    this.loader = new PageLoader(messages, changes);
+    this.rooms = rooms;
+    this.changes = changes;
+    this.metrics = metrics;
+    metrics.register(REQUESTS);
+    metrics.register(SIZE, cache::sizeBytes);
+  }
+
+  /**
+   * Returns a page as the viewer sees it.
+   *
+   * @param member the viewer's membership, which must have been read during this request
+   * @throws ApiException if the query refers to a message that does not exist
+   */
+  public EncodedPage read(
+      Membership member, Viewer viewer, HistoryQuery query, boolean acceptsGzip) {
+    if (!viewer.mayRead()) {
+      throw new IllegalStateException("a caller without the read right requested history");
+    }
+    query.requireMessages(member.version().lastSeq());
+    Supplier<EncodedPage> load = () -> loader.load(member, viewer, query, acceptsGzip);
+    Lookup found = lookUp(PageKey.of(member, query, acceptsGzip), viewer, load);
+    metrics.increment(found.isHit() ? CacheResult.HIT : CacheResult.MISS);
+    assert !found.isHit() || matchesStore(found.page(), member, load)
+        : "stale cached response in room " + member.room().roomId() + " for " + query;
+    return found.page();
+  }
+
+  /**
+   * Viewers share a page if their {@code mine} flags are equal. The flags are determined for every
+   * request, because the visibility of an anonymous vote depends on the credential.
+   */
+  private Lookup lookUp(PageKey key, Viewer viewer, Supplier<EncodedPage> load) {
+    Lookup first = cache.get(key, load);
+    if (!first.isHit()) {
+      return first;
+    }
+    List<Message> own = changes.withOwnReactions(viewer, first.page().personalized());
+    if (own.equals(first.page().personalized())) {
+      return first;
+    }
+    Lookup variant = cache.get(key.variantWith(own), load);
+    return !variant.isHit() || own.equals(variant.page().personalized())
+        ? variant
+        : new Lookup(load.get(), false);
+  }
+
+  /**
+   * The shadow read, which detects writers that do not change the version. It uses another thread,
+   * so that its statements are not attributed to the request. A failed read proves nothing.
+   */
+  private boolean matchesStore(EncodedPage cached, Membership member, Supplier<EncodedPage> load) {
+    return CompletableFuture.supplyAsync(
+            () ->
+                Arrays.equals(load.get().body().bytes(), cached.body().bytes())
+                    || hasChanged(member),
+            Thread::startVirtualThread)
+        .exceptionally(_ -> true)
+        .join();
+  }
+
+  private boolean hasChanged(Membership member) {
+    return rooms
+        .findMembership(member.room().roomId(), member.userId())
+        .filter(current -> current.version().equals(member.version()))
+        .isEmpty();
+  }
+}

@@ -1,0 +1,52 @@
+package io.kodama.core.api.history;
+
+import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.core.store.RoomStore.RoomVersion;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything that determines the bytes of a page. See {@link RoomVersion}.
+ *
+ * @param lastSeq the newest message that affects the page, so that older pages outlive new messages
+ * @param variant null for the page of the first viewer; otherwise a hash of other {@code mine}
+ *     flags
+ */
+record PageKey(
+    RoomId room,
+    HistoryQuery query,
+    long lastSeq,
+    long lastRev,
+    long expiredSeq,
+    Instant primaryStart,
+    boolean acceptsGzip,
+    @Nullable Integer variant) {
+
+  static PageKey of(Membership member, HistoryQuery query, boolean acceptsGzip) {
+    RoomVersion version = member.version();
+    return new PageKey(
+        member.room().roomId(),
+        query,
+        query.lastRelevantSeq(version.lastSeq()),
+        version.lastRev(),
+        version.expiredSeq(),
+        version.primaryStart(),
+        acceptsGzip,
+        null);
+  }
+
+  PageKey variantWith(List<Message> personalized) {
+    return new PageKey(
+        room,
+        query,
+        lastSeq,
+        lastRev,
+        expiredSeq,
+        primaryStart,
+        acceptsGzip,
+        personalized.hashCode());
+  }
+}
