@@ -7,6 +7,7 @@ interface HistoryState {
 }
 
 const listeners = new Set<() => void>();
+const beforePush = new Set<() => void>();
 /** The close callbacks of the open overlays, topmost last. */
 const layers: (() => void)[] = [];
 /** Callbacks to run once a requested back navigation has completed. */
@@ -68,6 +69,12 @@ export function onLocationChange(listener: () => void): () => void {
   };
 }
 
+/** Calls back before a navigation adds a history entry, while the old one can still be updated. */
+export function onBeforePush(listener: () => void): () => void {
+  beforePush.add(listener);
+  return () => void beforePush.delete(listener);
+}
+
 /**
  * Registers an overlay such as a dialog as one history entry, so that Back calls `close` instead of
  * navigating. Call the returned function when the overlay has closed.
@@ -107,6 +114,9 @@ export function goTo(path: string, how: "push" | "replace"): void {
       return;
     }
     if (how === "push") {
+      for (const listener of beforePush) {
+        listener();
+      }
       history.pushState({ from: location.pathname } satisfies HistoryState, "", path);
     } else {
       // The replacement inherits the previous path.

@@ -34,7 +34,7 @@ export function Page({
         <h1 className="flex-1 truncate text-base font-bold">{title}</h1>
         <div className="flex shrink-0 items-center gap-1 pr-2 md:pr-0">{actionsSlot}</div>
       </header>
-      <div className="quiet-scroll min-h-0 flex-1 overflow-y-auto">
+      <div data-scroller className="quiet-scroll min-h-0 flex-1 overflow-y-auto">
         <div className="mx-auto w-full max-w-[42rem] px-4 pb-10 md:px-5">{children}</div>
       </div>
     </main>

@@ -1,5 +1,6 @@
 import { AtSign } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import { savedPosition } from "../../browser/readingPosition";
 import { useChat, useChatState } from "../../chat/context";
 import { markAllRead } from "../../chat/store/markAsRead";
 import { isUnreadMention } from "../../chat/store/mentions";
@@ -13,7 +14,8 @@ import { MessageListItem } from "../messages/MessageListItem";
 import { ServerListView } from "../messages/ServerListView";
 import { useUnreadActivity } from "./useUnreadActivity";
 
-type Tab = "mentions" | "threads";
+const TABS = ["mentions", "threads"] as const;
+type Tab = (typeof TABS)[number];
 
 /** The last selected tab, restored when the user returns to the page. */
 let lastTab: Tab | undefined;
@@ -25,7 +27,7 @@ export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: Reac
   const chat = useChat();
   const marking = useAction();
   const knowsCounts = useChatState((state) => state.roomsStatus === "ready");
-  const [chosen, setPart] = useState(lastTab);
+  const [chosen, setPart] = useState(TABS.find(savedPosition) ?? lastTab);
   const first = unread.mentions === 0 && unread.threads > 0 ? "threads" : "mentions";
   // The unread counts may load after the page opens. Once they have, the tab no longer changes
   // automatically.
@@ -59,7 +61,7 @@ export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: Reac
           compact
           label={t("foryou.title")}
           value={part}
-          options={[option("mentions"), option("threads")]}
+          options={TABS.map(option)}
           onChange={(next) => {
             lastTab = next;
             setPart(next);
@@ -77,6 +79,7 @@ function MentionList() {
   const rooms = useChatState((state) => state.rooms);
   return (
     <ServerListView
+      name="mentions"
       list={mentions.list}
       label={t("foryou.mentions")}
       keyOf={({ messageId }) => messageId}

@@ -4,16 +4,20 @@ import type { ServerList } from "../../chat/store/serverList";
 import { LoadMore } from "../../requests/LoadMore";
 import { useAction } from "../../requests/useAction";
 import { ErrorNotice } from "../../ui/Notice";
+import { RestoredList } from "./RestoredList";
 
 /** Renders a paginated server list and reloads it on mount. */
 export function ServerListView<T>({
   list,
+  name,
   label,
   keyOf,
   emptySlot,
   children,
 }: {
   readonly list: ServerList<T>;
+  /** Identifies the list in the history entry. */
+  readonly name?: string;
   readonly label: string;
   readonly keyOf: (item: T) => string;
   readonly emptySlot: ReactNode;
@@ -36,11 +40,9 @@ export function ServerListView<T>({
       {items.length === 0 ? (
         !busy && error === null && emptySlot
       ) : (
-        <ul aria-label={label} className="-mx-2">
-          {items.map((item) => (
-            <li key={keyOf(item)}>{children(item)}</li>
-          ))}
-        </ul>
+        <RestoredList name={name} label={label} items={items} keyOf={keyOf}>
+          {children}
+        </RestoredList>
       )}
       <LoadMore pages={pages} />
     </>

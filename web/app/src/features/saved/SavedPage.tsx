@@ -21,6 +21,7 @@ export default function SavedPage({ scheduledSlot }: { readonly scheduledSlot?: 
     <Page title={t("saved.title")}>
       {scheduledSlot}
       <ServerListView
+        name="saved"
         list={chat.saved.list}
         label={t("saved.title")}
         keyOf={({ messageId }) => messageId}

@@ -9,6 +9,7 @@ import { Button } from "../../ui/Button";
 import { Empty } from "../../ui/Notice";
 import { SegmentedControl } from "../../ui/SegmentedControl";
 import { Spinner } from "../../ui/Spinner";
+import { RestoredList } from "../messages/RestoredList";
 import { searchOf } from "./plugin";
 import { SearchHit } from "./SearchHit";
 
@@ -54,13 +55,9 @@ export function MessageResults({ scroller }: { readonly scroller: RefObject<HTML
               onChange={(next) => search.setSort(next)}
             />
           </div>
-          <ul className="-mx-2">
-            {messages.map((message) => (
-              <li key={message.messageId}>
-                <SearchHit message={message} />
-              </li>
-            ))}
-          </ul>
+          <RestoredList name="search" items={messages} keyOf={({ messageId }) => messageId}>
+            {(message) => <SearchHit message={message} />}
+          </RestoredList>
         </>
       )}
       {isNone && (

@@ -49,7 +49,7 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
         ]);
   const keep = () => {
     search.recent.add(search.store.getState().text);
-    search.scrollPosition = { top: 0, messageId };
+    search.returnTo = { messageId };
   };
   return (
     <Link

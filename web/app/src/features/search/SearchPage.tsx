@@ -29,7 +29,7 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
   const leave = () => navigate(previousRoute(), "up");
 
   useLayoutEffect(() => {
-    if (search.scrollPosition === null) {
+    if (search.returnTo === null) {
       field.current?.focus();
     }
   }, [search]);

@@ -35,26 +35,26 @@ export default function SearchResults({
     search.setText(search.store.getState().text);
   }, [search]);
 
-  // Restores the scroll position and focus when the user returns from a result.
+  // Restores the focus when the user returns from a result.
   useLayoutEffect(() => {
     const element = scroller.current;
-    if (element && search.scrollPosition) {
-      const { top, messageId } = search.scrollPosition;
-      element.scrollTop = top;
+    if (element && search.returnTo) {
+      const { messageId } = search.returnTo;
       const opened = element.querySelector<HTMLElement>(`[data-message="${messageId}"]`);
       const field = hasKeyboard() ? document.querySelector<HTMLElement>("#main input") : null;
       (opened ?? field)?.focus({ preventScroll: true });
     }
     return () => {
-      search.scrollPosition = {
-        messageId: search.scrollPosition?.messageId,
-        top: element?.scrollTop ?? 0,
-      };
+      search.returnTo ??= {};
     };
   }, [search]);
 
   return (
-    <div ref={scroller} className="quiet-scroll min-h-0 flex-1 overflow-y-auto overscroll-contain">
+    <div
+      ref={scroller}
+      data-scroller
+      className="quiet-scroll min-h-0 flex-1 overflow-y-auto overscroll-contain"
+    >
       <div className="mx-auto w-full max-w-[46rem] px-3 pb-10 md:px-5">
         <FilterChips text={text} parts={parts} onWrite={onWrite} />
         {writing && (

@@ -18,14 +18,6 @@ interface State {
   readonly failure: unknown;
 }
 
-/** The user's position in the results when they opened one. */
-export interface ScrollPosition {
-  /** The scroll offset in pixels. */
-  readonly top: number;
-  /** The message that the user opened. */
-  readonly messageId: string | undefined;
-}
-
 const EMPTY = {
   found: "",
   messages: [],
@@ -45,8 +37,8 @@ const COMPOSING_DEBOUNCE_MS = 700;
 export class MessageSearch {
   readonly store = createStore<State>(() => ({ ...EMPTY, text: "", sort: "newest" }));
   readonly recent: SearchHistory;
-  /** Null for a new search. */
-  scrollPosition: ScrollPosition | null = null;
+  /** The result to focus when the user returns to the page. Null for a new search. */
+  returnTo: { readonly messageId?: string } | null = null;
   /** Turns the text of the field into a query. The lazily loaded results page sets it. */
   toQuery = (text: string) => text.trim();
   readonly #api: Pick<KodamaApi, "search">;
@@ -61,7 +53,7 @@ export class MessageSearch {
 
   /** Starts a new search with this initial text. */
   begin(text = ""): void {
-    this.scrollPosition = null;
+    this.returnTo = null;
     this.setText(text);
   }
 

@@ -12,6 +12,7 @@ export default function ThreadList() {
   const { threads } = useChat();
   return (
     <ServerListView
+      name="threads"
       list={threads.list}
       label={t("foryou.threads")}
       keyOf={({ message }) => message.messageId}

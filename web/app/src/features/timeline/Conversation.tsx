@@ -95,8 +95,8 @@ function Conversation({
   const t = useT();
   const chat = useChat();
   const { roomId } = room;
-  const { timeline, view, opening } = useTimeline(room, seq);
-  const [scrollTarget, setScrollTarget] = useScrollTarget(seq);
+  const [scrollTarget, setScrollTarget] = useScrollTarget(seq, roomId);
+  const { timeline, view, opening } = useTimeline(room, scrollTarget?.seq);
   const hasCall = useChatState(({ calls }) => calls.has(roomId));
 
   useEffect(() => {
@@ -107,7 +107,8 @@ function Conversation({
   // A link to a reply passes through its room, which must not be read on the way.
   const [reached, setReached] = useState<number>();
   const isPassing = seq !== undefined && seq !== reached;
-  if (isPassing && view.messages.some((message) => message.seq === seq)) {
+  const isRestored = scrollTarget?.top !== undefined;
+  if (isPassing && (isRestored || view.messages.some((message) => message.seq === seq))) {
     setReached(seq);
   }
   const isCovered = use(CoveredContext) || isPassing;

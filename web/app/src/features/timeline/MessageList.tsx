@@ -17,6 +17,7 @@ import { type Row, RowBuilder, type TimelineEvent } from "./rows";
 import { useAnchorOnResize, useScrollOnSend, useScrollToLatest } from "./scroll/useEnd";
 import { useInitialScroll, useScrollToUnread, useSkipReplies } from "./scroll/useInitialScroll";
 import { useInView } from "./scroll/useInView";
+import { useSavePosition } from "./scroll/useSavePosition";
 import { useScrollListener } from "./scroll/useScrollListener";
 import { type ScrollTarget, useScrollToMessage } from "./scroll/useScrollToMessage";
 import { useVirtualRows } from "./scroll/useVirtualRows";
@@ -95,6 +96,7 @@ function List(props: MessageListProps) {
     scheduleCheck();
   }, [scrollState, opened, scheduleCheck]);
   useScrollListener(scroller, pane, onScroll);
+  useSavePosition(room.roomId, opened, scrollState);
   useAnchorOnResize(scroller, scrollState);
   const toLatest = useScrollToLatest(view, scrollState, onLoadNewest);
   useScrollOnSend(view.pending.at(-1)?.clientId, toLatest);

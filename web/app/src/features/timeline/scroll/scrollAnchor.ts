@@ -68,11 +68,12 @@ export class ScrollAnchor {
   }
 
   /**
-   * Scrolls a row to the position used for the first unread message. Returns whether the list was
-   * already there.
+   * Scrolls a row to `top` pixels below the top of the list, by default to the position used for the
+   * first unread message. Returns whether the list was already there.
    */
-  toRow(key: string, list: ScrollView): boolean {
-    this.#anchor = leading(key, list);
+  toRow(key: string, list: ScrollView, top?: number): boolean {
+    this.#anchor =
+      top === undefined ? leading(key, list) : { kind: "row", key, top: list.top + top, free: top };
     return this.restore(list);
   }
 

@@ -31,7 +31,7 @@ export function useInitialScroll(
     began.current = true;
     const key = keyOf(requested, rows);
     const go = (here: typeof now) =>
-      key === undefined ? anchor.toUnread(here) : anchor.toRow(key, here);
+      key === undefined ? anchor.toUnread(here) : anchor.toRow(key, here, requested?.top);
     const open = (here: typeof now) => {
       anchor.arrived(here);
       setOpened(true);

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
+import { savedPosition } from "../../../browser/readingPosition";
 import { REVISIT_EVENT } from "../../../browser/router";
 import type { Row } from "../rows";
 import type { ScrollState } from "./useVirtualRows";
@@ -6,6 +7,8 @@ import type { ScrollState } from "./useVirtualRows";
 /** A request to jump to a message. Each request is a new object. */
 export interface ScrollTarget {
   readonly seq: number;
+  /** Restores a reading position: the message gets this distance from the top, and no highlight. */
+  readonly top?: number;
 }
 
 /** The maximum number of frames to wait for the target row to render. */
@@ -13,20 +16,34 @@ const MAX_WAIT_FRAMES = 30;
 const HIGHLIGHT_MS = 2_500;
 const HIGHLIGHT_COLOR = "color-mix(in oklab, var(--moss) 18%, transparent)";
 
-/** Returns the jump target and its setter. Each navigation to a message's URL also sets it. */
-export function useScrollTarget(seq: number | undefined) {
-  const [target, setTarget] = useState<ScrollTarget | null>(seq === undefined ? null : { seq });
-  const [requested, setRequested] = useState(seq);
-  if (requested !== seq) {
-    setRequested(seq);
-    setTarget(seq === undefined ? target : { seq });
+/**
+ * Returns the jump target and its setter. Each navigation to a message's URL also sets it. The reading
+ * position of `roomId` in the history entry takes precedence.
+ */
+export function useScrollTarget(seq: number | undefined, roomId = "") {
+  const requested = (): ScrollTarget | null => {
+    const saved = savedPosition(roomId);
+    if (saved) {
+      return { seq: Number(saved.key), top: saved.top };
+    }
+    return seq === undefined ? null : { seq };
+  };
+  // A room that was read to its end opens at the messages that have arrived since.
+  const [target, setTarget] = useState(() =>
+    seq === undefined && savedPosition(roomId)?.isAtNewest ? null : requested(),
+  );
+  const [lastSeq, setLastSeq] = useState(seq);
+  const current = (lastSeq !== seq && requested()) || target;
+  if (lastSeq !== seq) {
+    setLastSeq(seq);
+    setTarget(current);
   }
   useEffect(() => {
     const again = () => seq !== undefined && setTarget({ seq });
     addEventListener(REVISIT_EVENT, again);
     return () => removeEventListener(REVISIT_EVENT, again);
   }, [seq]);
-  return [target, setTarget] as const;
+  return [current, setTarget] as const;
 }
 
 export function keyOf(target: ScrollTarget | null, rows: readonly Row[]): string | undefined {
@@ -57,9 +74,13 @@ export function useScrollToMessage(
     const now = list();
     if (target && key !== undefined && target !== reached && now) {
       setReached(target);
-      anchor.toRow(key, now);
+      anchor.toRow(key, now, target.top);
       cancelAnimationFrame(frame.current);
-      frame.current = requestAnimationFrame(() => show(target.seq, MAX_WAIT_FRAMES, frame));
+      if (target.top === undefined) {
+        frame.current = requestAnimationFrame(() => show(target.seq, MAX_WAIT_FRAMES, frame));
+      } else {
+        anchor.arrived(now);
+      }
     }
   }, [target, key, reached, anchor, list]);
   useEffect(() => () => cancelAnimationFrame(frame.current), []);
