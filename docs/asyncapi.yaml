@@ -126,6 +126,29 @@ info:
     In rooms with more than 100 members, the server may delay other users' `read` frames by up to 2 seconds, and then sends only the
     latest one per user. This also applies to connections without the feature.
 
+    ## Room heads
+
+    A client that keeps copies of rooms can open one without a request. If `hello` lists both `focus` and `head` in `features`, the server
+    sends a `head` frame for each room that a `focus` frame adds. It reads the state after the `focus` frame arrived. A user who is not a
+    member receives the frame only after joining. During a database outage the frame waits, and `focus` may be rejected with `busy`.
+
+    - If the copy is behind `last_seq` or `last_rev`, fetch the missing messages or changes. Newer frames may precede `head`, so a copy
+      that is ahead does not indicate a restore.
+    - Drop the messages up to `expired_seq`.
+    - If `state_rev` differs from the copy's, fetch the members and room events again.
+    - Keep the highest read marker of each user from `head` and `read` frames.
+
+    The feature also reduces the number of frames:
+
+    | Frames | Delivery |
+    |---|---|
+    | Other users' `read` frames in a room with more than 50 members | May be omitted unless they raise one of the room's two highest markers |
+    | Edits, deletions, ends of streams, and the user's own reactions, votes and confirmations | Not deferred |
+    | Other changes, such as reactions, votes, reply counts and pins, in a room outside the focus | Merged for up to 30 seconds, then sent with the next frame or heartbeat. They always precede the room's `head`. |
+    | The same changes in a focused room that more than 100 connections show | May be merged for up to 4 seconds |
+
+    Changes stay in `rev` order. The `after_rev` of a merged frame may be lower than the client's revision.
+
     ## Live events
 
     Use live events for data that does not need to be stored, such as prices, positions, cursors or floating reactions. Use messages for
@@ -277,6 +300,7 @@ channels:
       people: {$ref: "#/components/messages/people"}
       state: {$ref: "#/components/messages/state"}
       ephemeral: {$ref: "#/components/messages/ephemeral"}
+      head: {$ref: "#/components/messages/head"}
       sidebar: {$ref: "#/components/messages/sidebar"}
       event_told: {$ref: "#/components/messages/event_told"}
       call: {$ref: "#/components/messages/call"}
@@ -389,6 +413,7 @@ operations:
       - $ref: "#/channels/live/messages/people"
       - $ref: "#/channels/live/messages/state"
       - $ref: "#/channels/live/messages/ephemeral"
+      - $ref: "#/channels/live/messages/head"
       - $ref: "#/channels/live/messages/sidebar"
       - $ref: "#/channels/live/messages/event_told"
       - $ref: "#/channels/live/messages/call"
@@ -424,7 +449,7 @@ components:
             type: [array, "null"]
             items: {type: string}
             description: |
-              The optional features to use: `state`, `focus`, `ephemeral`, `sidebar` and `calls`. Unknown values are ignored. Only the first `hello` sets this field.
+              The optional features to use: `state`, `focus`, `head`, `ephemeral`, `sidebar` and `calls`. Unknown values are ignored. Only the first `hello` sets this field.
       examples:
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1}
         - payload: {type: hello, token: eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln, device_id: phone-1, batch: true, changes: true, people: true}
@@ -906,6 +931,44 @@ components:
             user_id: "18236051738624"
             content: Your build failed.
             timestamp: "2026-05-01T12:00:00.123Z"
+    head:
+      summary: |
+        The current state of a room that a `focus` frame added. Sent to connections that requested the `head` feature.
+      payload:
+        type: object
+        required: [type, room_id, last_seq, last_rev, expired_seq, state_rev, read_markers]
+        properties:
+          type: {const: head}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          last_seq: {type: integer, minimum: 0}
+          last_rev: {type: integer, minimum: 0}
+          expired_seq:
+            type: integer
+            minimum: 0
+            description: The last message that retention has removed, or 0.
+          state_rev:
+            type: string
+            description: Changes with the room's members and events. Compare it only for equality.
+          read_markers:
+            type: array
+            description: |
+              The markers of all members, or the two highest in a room with more than 50 members. Marking messages as unread does not
+              lower them, not even the user's own.
+            items:
+              type: object
+              required: [user_id, seq]
+              properties:
+                user_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+                seq: {type: integer, minimum: 0}
+      examples:
+        - payload:
+            type: head
+            room_id: "18236051738700"
+            last_seq: 9
+            last_rev: 3
+            expired_seq: 0
+            state_rev: "77"
+            read_markers: [{user_id: "18236051738625", seq: 9}]
     sidebar:
       summary: |
         Reports that the user's favorites or sidebar sections changed. Sent to the user's connections that requested the `sidebar`

@@ -4,6 +4,7 @@ import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.EphemeralMessage;
 import io.kodama.client.frame.FrameHandler;
+import io.kodama.client.frame.Head;
 import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.MarkedUnread;
 import io.kodama.client.frame.Post;
@@ -111,6 +112,12 @@ final class InboundHandler implements FrameHandler {
     // Drop the pending read marker, which would undo this on the next connection.
     outbound.updateSignals(signals -> signals.clearRoom(unread.roomId()));
     dispatcher.dispatch(listener -> listener.onUnread(unread));
+  }
+
+  @Override
+  public void onHead(Head head) {
+    roomEvents.updateLatestPosition(head.roomId(), head.lastSeq(), head.lastRev());
+    dispatcher.dispatch(listener -> listener.onHead(head));
   }
 
   @Override

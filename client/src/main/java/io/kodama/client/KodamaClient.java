@@ -354,6 +354,16 @@ public final class KodamaClient implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Enables {@link #focus} and {@link KodamaListener#onHead}. The server then sends only the
+     * highest read markers of large rooms, and delays changes such as reactions in rooms outside
+     * the focus. Servers before 0.4.0 send no heads.
+     */
+    public Builder head() {
+      features.add("head");
+      return focus();
+    }
+
     /** Enables {@link KodamaListener#onSidebar}. */
     public Builder sidebar() {
       features.add("sidebar");

@@ -3,6 +3,7 @@ package io.kodama.client;
 import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.EphemeralMessage;
+import io.kodama.client.frame.Head;
 import io.kodama.client.frame.MarkedUnread;
 import io.kodama.client.frame.Message;
 import io.kodama.client.frame.Post;
@@ -67,6 +68,13 @@ public interface KodamaListener {
    * KodamaClient.Builder#sidebar}. Not repeated after a reconnect.
    */
   default void onSidebar(long rev) {}
+
+  /**
+   * Called with the state of each room that {@link KodamaClient#focus} adds, and again after a
+   * reconnect. The client fetches missing messages and changes itself. Requires {@link
+   * KodamaClient.Builder#head}.
+   */
+  default void onHead(Head head) {}
 
   /**
    * Called with a bot's message to this user only. Requires {@link KodamaClient.Builder#ephemeral}.

@@ -4,6 +4,7 @@ import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.EphemeralMessage;
 import io.kodama.client.frame.FrameHandler;
+import io.kodama.client.frame.Head;
 import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.MarkedUnread;
 import io.kodama.client.frame.Post;
@@ -100,6 +101,11 @@ final class WelcomeCollector implements FrameHandler {
   @Override
   public void onSidebar(long rev) {
     buffered.add(handler -> handler.onSidebar(rev));
+  }
+
+  @Override
+  public void onHead(Head head) {
+    buffered.add(handler -> handler.onHead(head));
   }
 
   @Override

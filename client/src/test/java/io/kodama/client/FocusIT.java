@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.kodama.client.fake.FakeConnection;
 import io.kodama.client.fake.FakeServerBehaviour;
+import io.kodama.client.fake.WireJson;
 import io.kodama.client.frame.ClientFrame;
+import io.kodama.client.frame.Head;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests the focus feature. An acked message proves that earlier focus frames have arrived. */
@@ -54,6 +57,27 @@ class FocusIT extends ClientFixture {
 
     reconnect(client, 3);
     assertThat(sentLists()).containsExactly(List.of("a"));
+  }
+
+  @Test
+  void shouldReportAHeadAndFetchTheMissingMessages() {
+    CompletableFuture<Head> received = new CompletableFuture<>();
+    KodamaListener heads =
+        new KodamaListener() {
+          @Override
+          public void onHead(Head head) {
+            received.complete(head);
+          }
+        };
+    KodamaClient client = connect(builder().head().listener(heads));
+    awaitResult(client.send("a", "marker"));
+    Head head = new Head("a", 9, 0, 0, "77", List.of(new Head.ReadMarker("2", 9)));
+
+    server.connection().send(WireJson.typed("head", head));
+
+    assertThat(awaitResult(received)).isEqualTo(head);
+    assertThat(server.connection().requestedFeatures()).containsExactly("focus", "head");
+    await().until(() -> !server.connection().receivedFrames(ClientFrame.Sync.class).isEmpty());
   }
 
   @Test

@@ -54,6 +54,7 @@ class WireExamplesTest {
                         "event",
                         "call",
                         "signal",
+                        "head",
                         "ephemeral")
                     .contains(example.path("frame").path("type").asText()));
   }

@@ -29,7 +29,7 @@ final class FrameFields {
 
   private record IntList(List<Integer> all) {}
 
-  /** The fields of messages and calls that hold arrays of objects. */
+  /** The fields of messages, calls and heads that hold arrays of objects. */
   private static final Set<String> OBJECT_ARRAY_FIELDS =
       Set.of(
           "reactions",
@@ -39,7 +39,8 @@ final class FrameFields {
           "buttons",
           "options",
           "links",
-          "participants");
+          "participants",
+          "read_markers");
 
   /** The message fields that hold objects. */
   private static final Set<String> OBJECT_FIELDS =

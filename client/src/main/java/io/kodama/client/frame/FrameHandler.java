@@ -40,6 +40,8 @@ public interface FrameHandler {
 
   default void onUnread(MarkedUnread unread) {}
 
+  default void onHead(Head head) {}
+
   default void onSidebar(long rev) {}
 
   default void onEphemeral(EphemeralMessage message) {}

@@ -48,6 +48,7 @@ final class FrameReader {
       case "unread" ->
           handler.onUnread(
               new MarkedUnread(in.text("room_id"), in.number("read_seq"), in.number("unread")));
+      case "head" -> handler.onHead(head(in));
       case "sidebar" -> handler.onSidebar(in.number("rev"));
       case "ephemeral" -> handler.onEphemeral(ephemeral(in));
       case "event" -> handler.onEvent(event(in));
@@ -67,6 +68,18 @@ final class FrameReader {
     } else {
       handler.onSignalRefused(callId, in.textOrNull("to"), error(in));
     }
+  }
+
+  private static Head head(FrameFields in) {
+    return new Head(
+        in.text("room_id"),
+        in.number("last_seq"),
+        in.number("last_rev"),
+        in.number("expired_seq"),
+        in.text("state_rev"),
+        in.objects("read_markers").stream()
+            .map(marker -> new Head.ReadMarker(marker.text("user_id"), marker.number("seq")))
+            .toList());
   }
 
   private static EphemeralMessage ephemeral(FrameFields in) {

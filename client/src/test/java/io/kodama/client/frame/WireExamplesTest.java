@@ -94,6 +94,7 @@ class WireExamplesTest {
           "event",
           "call",
           "signal",
+          "head",
           "ephemeral");
 
   private final FrameCodec codec = new FrameCodec();
@@ -188,6 +189,7 @@ class WireExamplesTest {
                         "room",
                         "sidebar",
                         "event",
+                        "head",
                         "ephemeral")
                     .contains(type(WireExamples.expected(example))));
   }
@@ -217,6 +219,11 @@ class WireExamplesTest {
           @Override
           public void onSidebar(long rev) {
             read.add(WireJson.typed("sidebar", Map.of("rev", rev)));
+          }
+
+          @Override
+          public void onHead(Head head) {
+            read.add(WireJson.typed("head", head));
           }
 
           @Override

@@ -45,10 +45,11 @@ final class ActivityFanOut {
   }
 
   private static void send(RoomSubscribers room, Collection<ActivityFrame> frames) {
+    List<ActivityFrame> essential = frames.stream().filter(ActivityFrame::essential).toList();
     List<RoomSubscription> observers = room.observers();
     for (int i = observers.size() - 1; i >= 0; i--) {
       GatewayConnection connection = observers.get(i).connection();
-      for (ActivityFrame frame : frames) {
+      for (ActivityFrame frame : connection.usesHead() ? essential : frames) {
         if (!connection.isUser(frame.userId())) {
           connection.send(frame.bytes());
         }

@@ -1,13 +1,28 @@
 package io.kodama.core.gateway;
 
-import io.kodama.core.store.Viewer;
+import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import java.util.List;
 
-/** A frame of message changes for the room members who subscribed to changes. */
+/**
+ * A frame of message changes for the room members who subscribed to changes.
+ *
+ * @param messages ascending by {@code rev}
+ * @param actors the connections of the users who may have a variant in {@code own}
+ */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
-record ChangesFrame(RoomId roomId, byte[] bytes, PersonalizedFrames own) {
+record ChangesFrame(
+    RoomId roomId,
+    long afterRev,
+    long rev,
+    List<Message> messages,
+    byte[] bytes,
+    PersonalizedFrames own,
+    List<GatewayConnection> actors) {
 
-  byte[] bytesFor(Viewer viewer) {
-    return own.forViewer(viewer, bytes);
+  /** Returns the connection's variant of the frame, or else the same array as {@link #bytes}. */
+  byte[] bytesFor(GatewayConnection connection) {
+    ConnectionState.Identity identity = connection.identity();
+    return identity == null ? bytes : own.forViewer(identity.viewer(), bytes);
   }
 }

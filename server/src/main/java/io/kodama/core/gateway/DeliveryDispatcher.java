@@ -5,6 +5,7 @@ import io.kodama.core.delivery.DeliveryInbox.Receiver;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
+import io.kodama.core.gateway.coalesce.LargeRoomMarkers;
 import io.kodama.core.gateway.socket.GatewayErrors;
 import io.kodama.core.intake.QueueDelayAdmissionControl;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
@@ -13,6 +14,7 @@ import io.kodama.core.protocol.ProtocolFeature;
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.core.rules.SendingRules;
+import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
@@ -62,7 +64,10 @@ public final class DeliveryDispatcher implements Receiver {
   public void onSignal(RoomSignal signal) {
     switch (signal) {
       case RoomSignal.ReadMoved(var room, var user, long seq) -> {
-        ActivityFrame frame = ActivityFrame.read(room, user, seq);
+        ReadMarker marker = new ReadMarker(room, user, seq);
+        boolean essential =
+            feeds.findMarkers(room).map(markers -> markers.onRead(marker)).orElse(true);
+        ActivityFrame frame = ActivityFrame.read(room, user, seq, essential);
         feeds.broadcast(frame);
         sendToUser(room, user, _ -> true, frame.bytes());
       }
@@ -107,6 +112,9 @@ public final class DeliveryDispatcher implements Receiver {
 
   @Override
   public CompletionStage<Void> onChange(RoomChange change) {
+    if (change instanceof RoomChange.MembersRemoved(RoomId room, List<UserId> users)) {
+      feeds.findMarkers(room).ifPresent(markers -> markers.onMembersRemoved(users));
+    }
     return changes.apply(change);
   }
 
@@ -146,6 +154,9 @@ public final class DeliveryDispatcher implements Receiver {
 
   @Override
   public void onPossibleLoss() {
+    feeds
+        .rooms()
+        .forEach(room -> feeds.findMarkers(room).ifPresent(LargeRoomMarkers::onPossibleLoss));
     reconciler.onPossibleLoss();
   }
 }

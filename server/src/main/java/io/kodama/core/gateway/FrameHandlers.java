@@ -47,7 +47,7 @@ record FrameHandlers(
       case ClientFrame.Focus _ when !connection.usesFocus() ->
           connection.reject(
               frame, ErrorCode.BAD_REQUEST, "List focus in the features of hello first.", null);
-      case ClientFrame.Focus focus -> connection.subscriptions().focus(focus.roomIds());
+      case ClientFrame.Focus focus -> readMarkers.focus(connection, focus);
       case ClientFrame.WatchPresence watched when watched.userIds().size() > config.maxWatched() ->
           connection.reject(
               frame,

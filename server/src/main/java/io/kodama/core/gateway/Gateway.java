@@ -47,6 +47,12 @@ public final class Gateway implements AutoCloseable {
   private final DeliveryDispatcher deliveryDispatcher;
   private final ExecutorService virtualThreads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("gateway-", 0).factory());
+
+  /** A platform thread waits for the database with fewer wake-ups than a virtual thread. */
+  private final ExecutorService readMarkerThread =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().name("read-markers").daemon().factory());
+
   private volatile boolean draining;
 
   /**
@@ -92,7 +98,7 @@ public final class Gateway implements AutoCloseable {
     RoomFeeds feeds =
         new RoomFeeds(ports.inbox(), ports.messages(), ports.changes(), virtualThreads, metrics);
     MessageChangeDispatcher revisions =
-        new MessageChangeDispatcher(ports.changes(), feeds, virtualThreads);
+        new MessageChangeDispatcher(ports.changes(), feeds, connections, virtualThreads);
     archivedRooms = new ArchivedRooms(ports.rooms());
     live =
         new LiveEventService(
@@ -132,7 +138,7 @@ public final class Gateway implements AutoCloseable {
                 ports, tokens, config, serverName, connections, feeds, virtualThreads),
             new SendFrameHandler(intake, archivedRooms, ports.inbox().gatewayId()),
             new ReadMarkerHandler(
-                ports.delivery(), ports.rooms(), ports.receipts(), virtualThreads),
+                ports.delivery(), ports.rooms(), ports.receipts(), clock, readMarkerThread),
             new TypingHandler(ports.delivery(), ports.rules(), archivedRooms),
             new HistoryReader(ports, changes, virtualThreads),
             new PresenceSubscriptions(ports.presence(), guests),
@@ -248,5 +254,6 @@ public final class Gateway implements AutoCloseable {
             });
     ports.inbox().close();
     virtualThreads.shutdownNow();
+    readMarkerThread.shutdownNow();
   }
 }

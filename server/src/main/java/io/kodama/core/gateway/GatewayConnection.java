@@ -56,7 +56,8 @@ public final class GatewayConnection extends ProtocolConnection
     this.shard = shard;
     this.handlers = handlers;
     this.rateLimits = new ConnectionRateLimits(handlers.config());
-    this.subscriptions = new RoomSubscriptions(this, shard, handlers.feeds());
+    this.subscriptions =
+        new RoomSubscriptions(this, shard, handlers.feeds(), handlers.readMarkers());
     this.sendQueue = new SubmissionQueue(shard);
     this.state = new AwaitingHello(System.nanoTime() + handlers.config().helloTimeout().toNanos());
   }
@@ -145,6 +146,7 @@ public final class GatewayConnection extends ProtocolConnection
   LiveSession live() {
     LiveSession session = live;
     if (session == null) {
+      flushIfQueued(); // deferred frames would hold back live events
       session = handlers.live().openSession(this, shard::flushedNanos);
       live = session;
     }

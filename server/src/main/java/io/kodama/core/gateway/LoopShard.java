@@ -42,9 +42,6 @@ public final class LoopShard implements CallConnection.Shard {
    */
   private static final long MAX_SOCKET_WRITE_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
-  /** Minimum number of a room's subscribers on this loop at which changes are written gradually. */
-  static final int MIN_SUBSCRIBERS_FOR_PACING = 500;
-
   private final EventLoop loop;
   private final Duration tick;
   private final InstantSource clock;
@@ -52,8 +49,7 @@ public final class LoopShard implements CallConnection.Shard {
   private final ScheduledFuture<?> tickTask;
   private final Map<RoomId, RoomSubscribers> rooms = new HashMap<>();
   private final ActivityFanOut activity = new ActivityFanOut();
-  private final PacedFlusher<GatewayConnection> paced =
-      new PacedFlusher<>(GatewayConnection::flushIfQueued, this::executeAfter);
+  private final ChangeFanOut changes = new ChangeFanOut(this);
   private final List<GatewayConnection> connections = new ArrayList<>();
   private final List<GatewayConnection> unflushed = new ArrayList<>();
   private boolean flushScheduled;
@@ -220,25 +216,18 @@ public final class LoopShard implements CallConnection.Shard {
         : roomFrame.own().forViewer(identity.viewer(), roomFrame.bytes());
   }
 
-  /**
-   * Queues a frame of message changes for the subscribers that requested changes. In a very large
-   * room, the connections that do not show the room receive it gradually.
-   */
+  /** Queues or defers a frame of message changes for the subscribers that requested changes. */
   void deliver(ChangesFrame frame) {
-    List<RoomSubscription> subscriptions = subscriptionsOf(frame.roomId());
-    boolean isPaced = subscriptions.size() >= MIN_SUBSCRIBERS_FOR_PACING;
-    for (int i = subscriptions.size() - 1; i >= 0; i--) {
-      RoomSubscription subscription = subscriptions.get(i);
-      GatewayConnection connection = subscription.connection();
-      ConnectionState.Identity identity = connection.identity();
-      if (connection.wantsChanges() && identity != null) {
-        byte[] bytes = frame.bytesFor(identity.viewer());
-        if (!isPaced || subscription.isObserving() || !connection.canWaitForFlush()) {
-          connection.send(bytes);
-        } else if (connection.enqueue(bytes)) {
-          paced.add(connection);
-        }
-      }
+    RoomSubscribers subscribers = rooms.get(frame.roomId());
+    if (subscribers != null) {
+      changes.deliver(subscribers, frame);
+    }
+  }
+
+  void sendDeferredChanges(RoomSubscription subscription) {
+    RoomSubscribers subscribers = rooms.get(subscription.feed().roomId());
+    if (subscribers != null) {
+      changes.sendDeferred(subscribers, subscription);
     }
   }
 
@@ -326,6 +315,7 @@ public final class LoopShard implements CallConnection.Shard {
   /** Sends deferred frames and runs the timers of all connections once. */
   void tick() {
     activity.flush();
+    changes.tick();
     long now = System.nanoTime();
     Instant time = clock.instant();
     long bytes = 0;

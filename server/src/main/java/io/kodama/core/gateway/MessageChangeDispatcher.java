@@ -43,11 +43,17 @@ final class MessageChangeDispatcher {
 
   private final MessageChangeStore store;
   private final RoomFeeds feeds;
+  private final ConnectionRegistry connections;
   private final Executor virtualThreads;
 
-  MessageChangeDispatcher(MessageChangeStore store, RoomFeeds feeds, Executor virtualThreads) {
+  MessageChangeDispatcher(
+      MessageChangeStore store,
+      RoomFeeds feeds,
+      ConnectionRegistry connections,
+      Executor virtualThreads) {
     this.store = store;
     this.feeds = feeds;
+    this.connections = connections;
     this.virtualThreads = virtualThreads;
   }
 
@@ -125,11 +131,23 @@ final class MessageChangeDispatcher {
     }
   }
 
-  private static ChangesFrame frame(
+  private ChangesFrame frame(
       RoomId room, long after, long rev, List<Message> messages, List<OwnReaction> own) {
     Function<List<Message>, byte[]> encoding =
         personalized -> ServerFrames.changes(room, after, rev, personalized, false);
+    List<GatewayConnection> actors =
+        own.stream()
+            .map(OwnReaction::userId)
+            .distinct()
+            .flatMap(user -> connections.ofUser(user).stream())
+            .toList();
     return new ChangesFrame(
-        room, encoding.apply(messages), new PersonalizedFrames(messages, own, encoding));
+        room,
+        after,
+        rev,
+        messages,
+        encoding.apply(messages),
+        new PersonalizedFrames(messages, own, encoding),
+        actors);
   }
 }

@@ -7,16 +7,19 @@ import io.kodama.core.gateway.ConnectionState.Identity;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.ReadBatch;
 import io.kodama.core.store.RoomStore.ReadMarker;
+import io.kodama.core.store.RoomStore.RoomUser;
 import io.kodama.model.RoomId;
-import io.kodama.model.UserId;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.Backoff;
 import io.kodama.platform.runtime.LogThrottle;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,16 +28,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles read markers and delivery receipts. A delivery receipt records how far a device has
- * received, which suppresses a notification. Read markers are stored before they are published. The
- * markers of all connections are stored in batches, one statement at a time, and updates to a
- * pending marker are coalesced.
+ * Handles the frames that a client sends while it reads a room: {@code focus}, read markers and
+ * delivery receipts. A delivery receipt records how far a device has received, which suppresses a
+ * notification. Read markers are stored before they are published.
+ *
+ * <p>The markers and {@code head} requests of all connections share one round trip to the database
+ * per batch. Pending duplicates are coalesced. During a database outage, both wait.
  */
 final class ReadMarkerHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReadMarkerHandler.class);
 
-  /** Maximum number of pending read markers. Further markers are rejected as busy. */
+  /**
+   * Maximum number of pending read markers, and of pending heads. Further frames are rejected as
+   * busy.
+   */
   private static final int MAX_PENDING = 50_000;
 
   private static final int BATCH_SIZE = 1_000;
@@ -42,26 +50,49 @@ final class ReadMarkerHandler {
   /**
    * The time for the next batch to fill. A commit costs about as much for one marker as for ten.
    */
-  private static final Duration BATCH_PAUSE = Duration.ofMillis(15);
+  private static final Duration BATCH_PAUSE = Duration.ofMillis(20);
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
-
-  private record Marker(RoomId roomId, UserId userId) {}
 
   private final Delivery delivery;
   private final RoomStore rooms;
   private final DeliveryReceipts receipts;
-  private final Executor virtualThreads;
-  private final Map<Marker, Long> pending = new ConcurrentHashMap<>();
+  private final Executor batchThread;
+  private final HeadSender heads;
+  private final Set<HeadSender.Request> pendingHeads = ConcurrentHashMap.newKeySet();
+  private final Map<RoomUser, Long> pending = new ConcurrentHashMap<>();
   private final AtomicBoolean storing = new AtomicBoolean();
   private final LogThrottle logThrottle = new LogThrottle();
 
   ReadMarkerHandler(
-      Delivery delivery, RoomStore rooms, DeliveryReceipts receipts, Executor virtualThreads) {
+      Delivery delivery,
+      RoomStore rooms,
+      DeliveryReceipts receipts,
+      InstantSource clock,
+      Executor batchThread) {
     this.delivery = delivery;
     this.rooms = rooms;
     this.receipts = receipts;
-    this.virtualThreads = virtualThreads;
+    this.batchThread = batchThread;
+    this.heads = new HeadSender(rooms, clock);
+  }
+
+  /** Runs on the event loop. */
+  void focus(GatewayConnection connection, ClientFrame.Focus focus) {
+    if (connection.usesHead() && pendingHeads.size() >= MAX_PENDING) {
+      connection.reject(
+          focus, ErrorCode.BUSY, "Rooms cannot be opened right now. Try again later.", RETRY_AFTER);
+    } else {
+      connection.subscriptions().focus(focus.roomIds());
+    }
+  }
+
+  /** Schedules a {@code head} frame. Runs on the event loop. */
+  void requestHead(RoomSubscription subscription) {
+    RoomUser member =
+        new RoomUser(subscription.feed().roomId(), subscription.connection().userId());
+    pendingHeads.add(new HeadSender.Request(subscription, member));
+    scheduleStore();
   }
 
   /** Runs on the event loop. */
@@ -76,7 +107,7 @@ final class ReadMarkerHandler {
           "Read markers cannot be stored right now. Try again later.",
           RETRY_AFTER);
     } else {
-      pending.merge(new Marker(room, identity.userId()), read.seq(), Math::max);
+      pending.merge(new RoomUser(room, identity.userId()), read.seq(), Math::max);
       scheduleStore();
     }
   }
@@ -94,33 +125,32 @@ final class ReadMarkerHandler {
 
   private void scheduleStore() {
     if (storing.compareAndSet(false, true)) {
-      virtualThreads.execute(this::store);
+      batchThread.execute(this::store);
     }
   }
 
-  /** Runs on a virtual thread, at most one at a time. */
+  /** Runs on the batch thread until nothing is pending. */
   private void store() {
     Backoff backoff =
         new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5), RandomGenerator.getDefault());
     try {
-      while (!pending.isEmpty()) {
-        List<ReadMarker> marks = drainBatch();
+      while (hasPending()) {
         try {
-          rooms
-              .advanceReadMarkers(marks)
-              .forEach(
-                  m ->
-                      publish(RoomSignal.read(m.roomId(), m.userId(), m.seq(), m.shouldPublish())));
+          boolean wasFull = runBatch();
           backoff.reset();
           logThrottle.reset();
-          if (marks.size() < BATCH_SIZE) {
+          if (!wasFull) {
             Thread.sleep(BATCH_PAUSE);
           }
-        } catch (StoreUnavailableException e) {
-          marks.forEach(m -> pending.merge(new Marker(m.roomId(), m.userId()), m.seq(), Math::max));
+        } catch (RuntimeException e) {
           if (logThrottle.isDue()) {
-            LOG.warn(
-                "{} read markers are waiting for the database: {}", pending.size(), e.toString());
+            LOG.atWarn()
+                .setCause(e instanceof StoreUnavailableException ? null : e)
+                .log(
+                    "{} read markers and {} heads are waiting for the database: {}",
+                    pending.size(),
+                    pendingHeads.size(),
+                    e.toString());
           }
           Thread.sleep(backoff.next());
         }
@@ -130,14 +160,42 @@ final class ReadMarkerHandler {
     } finally {
       storing.set(false);
     }
-    if (!pending.isEmpty() && !Thread.currentThread().isInterrupted()) {
-      scheduleStore(); // a marker arrived after the last check
+    if (hasPending() && !Thread.currentThread().isInterrupted()) {
+      scheduleStore(); // a frame arrived after the last check
     }
   }
 
-  private List<ReadMarker> drainBatch() {
+  private boolean hasPending() {
+    return !pending.isEmpty() || !pendingHeads.isEmpty();
+  }
+
+  /** Returns whether the batch was full. */
+  private boolean runBatch() {
+    List<ReadMarker> marks = drainMarkers();
+    List<HeadSender.Request> requests = pendingHeads.stream().limit(BATCH_SIZE).toList();
+    requests.forEach(pendingHeads::remove);
+    try {
+      ReadBatch batch =
+          rooms.advanceAndFindStates(
+              marks, requests.stream().map(HeadSender.Request::member).toList());
+      batch
+          .advanced()
+          .forEach(
+              m -> publish(RoomSignal.read(m.roomId(), m.userId(), m.seq(), m.shouldPublish())));
+      heads.send(requests, batch.states());
+    } catch (RuntimeException e) {
+      pendingHeads.addAll(requests);
+      if (e instanceof StoreUnavailableException) { // a rejected marker would fail again
+        marks.forEach(m -> pending.merge(new RoomUser(m.roomId(), m.userId()), m.seq(), Math::max));
+      }
+      throw e;
+    }
+    return marks.size() == BATCH_SIZE || requests.size() == BATCH_SIZE;
+  }
+
+  private List<ReadMarker> drainMarkers() {
     List<ReadMarker> marks = new ArrayList<>();
-    for (Marker marker : pending.keySet().stream().limit(BATCH_SIZE).toList()) {
+    for (RoomUser marker : pending.keySet().stream().limit(BATCH_SIZE).toList()) {
       Long seq = pending.remove(marker);
       if (seq != null) {
         marks.add(new ReadMarker(marker.roomId(), marker.userId(), seq));

@@ -1,8 +1,10 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.gateway.coalesce.LargeRoomMarkers;
 import io.kodama.model.RoomId;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gateway's delivery state for one room: the {@code seq} up to which messages were dispatched
@@ -41,6 +43,7 @@ final class RoomFeed {
   private boolean fillingGap;
   private volatile LoopShard[] shards = NONE;
   private final RevisionCursor revs = new RevisionCursor();
+  private volatile @Nullable LargeRoomMarkers markers;
 
   RoomFeed(RoomId roomId) {
     this.roomId = roomId;
@@ -159,6 +162,15 @@ final class RoomFeed {
   }
 
   // Callable from any thread.
+
+  /** Returns null unless the room was large at its last {@code head} frame. */
+  @Nullable LargeRoomMarkers markers() {
+    return markers;
+  }
+
+  void setMarkers(@Nullable LargeRoomMarkers newMarkers) {
+    markers = newMarkers;
+  }
 
   /** Returns the event loops that have a member of the room. */
   LoopShard[] shards() {

@@ -1,6 +1,7 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.delivery.DeliveryInbox;
+import io.kodama.core.gateway.coalesce.LargeRoomMarkers;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessageStore;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -205,6 +207,11 @@ public final class RoomFeeds {
         shard.execute(() -> shard.deliver(frame));
       }
     }
+  }
+
+  /** See {@link RoomFeed#markers}. */
+  Optional<LargeRoomMarkers> findMarkers(RoomId room) {
+    return Optional.ofNullable(feeds.get(room)).map(RoomFeed::markers);
   }
 
   /** Returns the feed of a room, or null if it is not retained. */

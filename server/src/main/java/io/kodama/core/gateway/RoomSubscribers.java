@@ -2,6 +2,7 @@ package io.kodama.core.gateway;
 
 import io.kodama.model.UserId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,13 @@ final class RoomSubscribers {
   /** The subscriptions that also receive other users' {@code read} and {@code typing} frames. */
   private final List<RoomSubscription> observers = new ArrayList<>(0);
 
+  private int deferring;
+
+  /** Returns the number of subscriptions that defer changes. They come first in {@link #all}. */
+  int deferring() {
+    return deferring;
+  }
+
   /** Returns the live list. Iterate backwards: sending a frame may remove its subscription. */
   List<RoomSubscription> all() {
     return all;
@@ -30,15 +38,24 @@ final class RoomSubscribers {
   void add(RoomSubscription subscription) {
     subscription.setIndex(all.size());
     all.add(subscription);
+    if (subscription.defersChanges()) {
+      swap(subscription.index(), deferring++);
+    }
   }
 
   void remove(RoomSubscription subscription) {
     setObserving(subscription, false);
-    RoomSubscription last = all.removeLast();
-    if (last != subscription) {
-      all.set(subscription.index(), last);
-      last.setIndex(subscription.index());
+    if (subscription.index() < deferring) {
+      swap(subscription.index(), --deferring);
     }
+    swap(subscription.index(), all.size() - 1);
+    all.removeLast();
+  }
+
+  private void swap(int first, int second) {
+    Collections.swap(all, first, second);
+    all.get(first).setIndex(first);
+    all.get(second).setIndex(second);
   }
 
   void setObserving(RoomSubscription subscription, boolean observing) {

@@ -9,8 +9,8 @@ public final class RoomSubscription {
 
   private final GatewayConnection connection;
   private final RoomFeed feed;
-  private final RoomHead initialHead;
   private final long after;
+  private long rev;
   private int index;
   private int observerIndex = NOT_OBSERVING;
 
@@ -20,7 +20,7 @@ public final class RoomSubscription {
   RoomSubscription(GatewayConnection connection, RoomFeed feed, RoomHead initialHead) {
     this.connection = connection;
     this.feed = feed;
-    this.initialHead = initialHead;
+    this.rev = initialHead.rev();
     this.after = initialHead.seq();
   }
 
@@ -37,8 +37,21 @@ public final class RoomSubscription {
     return after;
   }
 
-  RoomHead initialHead() {
-    return initialHead;
+  /**
+   * Returns the revision at which the subscription started. If it {@link #defersChanges}, this
+   * advances with the changes that are queued for it.
+   */
+  long rev() {
+    return rev;
+  }
+
+  void advanceRev(long queuedRev) {
+    rev = Math.max(rev, queuedRev);
+  }
+
+  /** Returns whether the client accepts delayed and merged changes. */
+  boolean defersChanges() {
+    return connection.usesHead() && connection.wantsChanges();
   }
 
   /** Returns the index in the room's subscription list. */

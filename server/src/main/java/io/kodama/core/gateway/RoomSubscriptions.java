@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The room subscriptions of one connection. Each subscription owns one reference to its feed and
@@ -17,6 +18,7 @@ final class RoomSubscriptions {
   private final GatewayConnection connection;
   private final LoopShard shard;
   private final RoomFeeds feeds;
+  private final ReadMarkerHandler readMarkers;
   private final Map<RoomId, RoomSubscription> subscriptions = new HashMap<>(4);
 
   /** Rooms whose membership is being verified before subscribing. */
@@ -25,14 +27,23 @@ final class RoomSubscriptions {
   /** The rooms of the last {@code focus} frame. The user may not be a member of them yet. */
   private List<RoomId> focused = List.of();
 
-  RoomSubscriptions(GatewayConnection connection, LoopShard shard, RoomFeeds feeds) {
+  RoomSubscriptions(
+      GatewayConnection connection,
+      LoopShard shard,
+      RoomFeeds feeds,
+      ReadMarkerHandler readMarkers) {
     this.connection = connection;
     this.shard = shard;
     this.feeds = feeds;
+    this.readMarkers = readMarkers;
   }
 
   boolean has(RoomId room) {
     return subscriptions.containsKey(room);
+  }
+
+  @Nullable RoomSubscription find(RoomId room) {
+    return subscriptions.get(room);
   }
 
   /** Returns a snapshot of the subscribed rooms. */
@@ -40,10 +51,12 @@ final class RoomSubscriptions {
     return Set.copyOf(subscriptions.keySet());
   }
 
-  /** Returns the room head at the time of subscription. */
+  /** Returns the room head at which a new subscription starts. */
   RoomHead initialHead(RoomId room) {
     RoomSubscription subscription = subscriptions.get(room);
-    return subscription == null ? RoomHead.START : subscription.initialHead();
+    return subscription == null
+        ? RoomHead.START
+        : new RoomHead(subscription.after(), subscription.rev());
   }
 
   /** Returns a room head that is at least as new as everything sent to the client so far. */
@@ -53,7 +66,7 @@ final class RoomSubscriptions {
         ? RoomHead.START
         : new RoomHead(
             Math.max(subscription.after(), subscription.feed().position()),
-            subscription.feed().revs().newest(subscription.initialHead().rev()));
+            subscription.feed().revs().newest(subscription.rev()));
   }
 
   /**
@@ -76,8 +89,12 @@ final class RoomSubscriptions {
 
   private void updateObserving(RoomId room) {
     RoomSubscription subscription = subscriptions.get(room);
-    if (subscription != null) {
-      shard.setObserving(subscription, !connection.usesFocus() || focused.contains(room));
+    boolean observing = !connection.usesFocus() || focused.contains(room);
+    if (subscription != null && subscription.isObserving() != observing) {
+      shard.setObserving(subscription, observing);
+      if (observing && connection.usesHead()) {
+        readMarkers.requestHead(subscription);
+      }
     }
   }
 

@@ -19,7 +19,11 @@ public enum ProtocolFeature {
   CALLS,
 
   /** {@code ephemeral} frames. */
-  EPHEMERAL;
+  EPHEMERAL,
+  /**
+   * {@code head} frames, fewer {@code read} frames and deferred changes. Requires {@link #FOCUS}.
+   */
+  HEAD;
 
   public String wireName() {
     return name().toLowerCase(Locale.ROOT);
@@ -27,6 +31,9 @@ public enum ProtocolFeature {
 
   /** Returns the features with these names. Unknown names are ignored. */
   static List<ProtocolFeature> named(Collection<?> names) {
-    return Arrays.stream(values()).filter(feature -> names.contains(feature.wireName())).toList();
+    return Arrays.stream(values())
+        .filter(feature -> names.contains(feature.wireName()))
+        .filter(feature -> feature != HEAD || names.contains(FOCUS.wireName()))
+        .toList();
   }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore.ReadMarker;
+import io.kodama.core.store.RoomStore.RoomVersions;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.DeviceId;
@@ -185,6 +187,27 @@ public final class ServerFrames {
       MessageJson.write(json, message);
     }
     json.writeEndArray();
+  }
+
+  /** Encodes the response to a {@code focus} frame for one room. */
+  public static byte[] head(RoomId room, RoomVersions versions, List<ReadMarker> readMarkers) {
+    return frame(
+        "head",
+        json -> {
+          json.writeStringField("room_id", room.toString());
+          json.writeNumberField("last_seq", versions.head().seq());
+          json.writeNumberField("last_rev", versions.head().rev());
+          json.writeNumberField("expired_seq", versions.expiredSeq());
+          json.writeStringField("state_rev", Long.toString(versions.stateRev()));
+          json.writeArrayFieldStart("read_markers");
+          for (ReadMarker marker : readMarkers) {
+            json.writeStartObject();
+            json.writeStringField("user_id", marker.userId().toString());
+            json.writeNumberField("seq", marker.seq());
+            json.writeEndObject();
+          }
+          json.writeEndArray();
+        });
   }
 
   public static byte[] read(RoomId room, UserId user, long seq) {

@@ -327,6 +327,17 @@ public final class PostgresRoomStore implements RoomStore {
   }
 
   @Override
+  public ReadBatch advanceAndFindStates(
+      Collection<ReadMarker> marks, Collection<RoomUser> members) {
+    return positions.advanceAndFindStates(marks, members);
+  }
+
+  @Override
+  public Map<RoomId, List<ReadMarker>> findHighestReadMarkers(Collection<RoomId> rooms) {
+    return positions.findHighestReadMarkers(rooms);
+  }
+
+  @Override
   public boolean markUnread(ReadMarker mark) {
     return positions.markUnread(mark);
   }

@@ -2,15 +2,23 @@ package io.kodama.core.room;
 
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.AdvancedMarker;
+import io.kodama.core.store.RoomStore.OpenedRoom;
+import io.kodama.core.store.RoomStore.ReadBatch;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.core.store.RoomStore.RoomPosition;
+import io.kodama.core.store.RoomStore.RoomUser;
+import io.kodama.core.store.RoomStore.RoomVersions;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlParameters;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +29,14 @@ record RoomPositionStore(ChatDatabase database) {
   private static final Sql LIST_USER_POSITIONS = Sql.of("list_user_positions");
   private static final Sql FIND_POSITIONS_IN_ROOMS = Sql.of("find_positions_in_rooms");
   private static final Sql ADVANCE_READ_MARKERS = Sql.of("advance_read_markers");
+  private static final Sql ADVANCE_AND_FIND_STATES =
+      Sql.combine(ADVANCE_READ_MARKERS, Sql.of("find_opened_rooms"));
+  private static final Sql FIND_HIGHEST_READ_MARKERS = Sql.of("find_highest_read_markers");
   private static final Sql MARK_UNREAD = Sql.of("mark_unread");
+
+  private static final Comparator<ReadMarker> KEY_ORDER =
+      Comparator.<ReadMarker>comparingLong(mark -> mark.roomId().value())
+          .thenComparingLong(mark -> mark.userId().value());
 
   List<List<RoomPosition>> listPositions(List<UserId> users) {
     Map<UserId, List<RoomPosition>> positions =
@@ -52,25 +67,72 @@ record RoomPositionStore(ChatDatabase database) {
     if (marks.isEmpty()) {
       return List.of();
     }
-    // Keep the furthest marker per member, in primary key order, so that two batches cannot
-    // deadlock.
-    Map<String, ReadMarker> furthest = new TreeMap<>();
-    for (ReadMarker mark : marks) {
-      String key = "%020d/%020d".formatted(mark.roomId().value(), mark.userId().value());
-      furthest.merge(key, mark, (a, b) -> a.seq() >= b.seq() ? a : b);
+    return bind(database.query(ADVANCE_READ_MARKERS), marks).all(RoomPositionStore::readAdvanced);
+  }
+
+  ReadBatch advanceAndFindStates(Collection<ReadMarker> marks, Collection<RoomUser> members) {
+    if (members.isEmpty()) {
+      return new ReadBatch(advanceReadMarkers(marks), Map.of());
     }
+    return database.autocommit(
+        ADVANCE_AND_FIND_STATES.name(),
+        connection -> {
+          List<AdvancedMarker> advanced = new ArrayList<>();
+          Map<RoomUser, OpenedRoom> states = new HashMap<>();
+          bind(ADVANCE_AND_FIND_STATES.on(connection), marks)
+              .setLongs("opened_rooms", members, member -> member.roomId().value())
+              .setLongs("members", members, member -> member.userId().value())
+              .set("max_markers", OpenedRoom.MAX_READ_MARKERS)
+              .results(
+                  results -> {
+                    advanced.addAll(results.next(RoomPositionStore::readAdvanced));
+                    results
+                        .next(RoomPositionStore::readState)
+                        .forEach(state -> states.put(state.getKey(), state.getValue()));
+                  });
+          return new ReadBatch(advanced, states);
+        });
+  }
+
+  /** Binds each member's furthest marker, in primary key order so that batches cannot deadlock. */
+  private static <Q extends SqlParameters<Q>> Q bind(Q query, Collection<ReadMarker> marks) {
+    Map<ReadMarker, Long> furthest = new TreeMap<>(KEY_ORDER);
+    marks.forEach(mark -> furthest.merge(mark, mark.seq(), Math::max));
+    return query
+        .setLongs("room_ids", furthest.keySet(), mark -> mark.roomId().value())
+        .setLongs("user_ids", furthest.keySet(), mark -> mark.userId().value())
+        .setLongs("seqs", furthest.values(), seq -> seq);
+  }
+
+  private static AdvancedMarker readAdvanced(ResultSet row) throws SQLException {
+    return new AdvancedMarker(
+        new RoomId(row.getLong(1)), new UserId(row.getLong(2)), row.getLong(3), row.getBoolean(4));
+  }
+
+  private static Map.Entry<RoomUser, OpenedRoom> readState(ResultSet row) throws SQLException {
+    RoomId room = new RoomId(row.getLong(1));
+    RoomVersions versions =
+        new RoomVersions(
+            new RoomHead(row.getLong(3), row.getLong(4)), row.getLong(5), row.getLong(6));
+    Long[] pairs = (Long[]) row.getArray(8).getArray();
+    List<ReadMarker> markers = new ArrayList<>(pairs.length / 2);
+    for (int i = 0; i < pairs.length; i += 2) {
+      markers.add(new ReadMarker(room, new UserId(pairs[i]), pairs[i + 1]));
+    }
+    return Map.entry(
+        new RoomUser(room, new UserId(row.getLong(2))),
+        new OpenedRoom(versions, row.getInt(7), markers));
+  }
+
+  Map<RoomId, List<ReadMarker>> findHighestReadMarkers(Collection<RoomId> rooms) {
     return database
-        .query(ADVANCE_READ_MARKERS)
-        .setLongs("room_ids", furthest.values(), m -> m.roomId().value())
-        .setLongs("user_ids", furthest.values(), m -> m.userId().value())
-        .setLongs("seqs", furthest.values(), ReadMarker::seq)
-        .all(
+        .query(FIND_HIGHEST_READ_MARKERS)
+        .setLongs("room_ids", rooms, RoomId::value)
+        .groupBy(
+            row -> new RoomId(row.getLong(1)),
             row ->
-                new AdvancedMarker(
-                    new RoomId(row.getLong(1)),
-                    new UserId(row.getLong(2)),
-                    row.getLong(3),
-                    row.getBoolean(4)));
+                new ReadMarker(
+                    new RoomId(row.getLong(1)), new UserId(row.getLong(2)), row.getLong(3)));
   }
 
   boolean markUnread(ReadMarker mark) {

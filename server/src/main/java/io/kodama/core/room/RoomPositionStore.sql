@@ -19,6 +19,23 @@ FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :seqs::bigint[]) AS d (roo
 WHERE m.room_id = d.room_id AND m.user_id = d.user_id AND m.left_at IS NULL AND m.read_seq < least(d.seq, r.last_seq)
 RETURNING m.room_id, m.user_id, m.read_seq, m.read_seq > coalesce(m.furthest_seq, 0)
 
+-- name: find_opened_rooms
+-- The last column has pairs of a user and the read marker that other members see, which "mark as unread" does not move back.
+-- LIMIT keeps the joins index lookups.
+SELECT d.room_id, d.user_id, r.last_seq, r.last_rev, r.expired_seq, r.state_rev, r.members_count,
+  ARRAY(SELECT unnest(ARRAY[user_id, greatest(read_seq, furthest_seq)]) FROM room_members
+        WHERE r.members_count <= :max_markers AND room_id = d.room_id AND left_at IS NULL)
+FROM unnest(:opened_rooms::bigint[], :members::bigint[]) AS d (room_id, user_id)
+CROSS JOIN LATERAL (SELECT FROM room_members WHERE room_id = d.room_id AND user_id = d.user_id AND left_at IS NULL LIMIT 1) m
+CROSS JOIN LATERAL (SELECT * FROM rooms WHERE room_id = d.room_id LIMIT 1) r
+
+-- name: find_highest_read_markers
+-- An index on the markers would prevent heap-only updates of them, so the gateway caches this result instead.
+SELECT d.room_id, m.user_id, m.seq FROM unnest(:room_ids::bigint[]) AS d (room_id)
+CROSS JOIN LATERAL (
+  SELECT user_id, greatest(read_seq, furthest_seq) AS seq FROM room_members
+  WHERE room_id = d.room_id AND left_at IS NULL ORDER BY seq DESC, user_id LIMIT 2) m
+
 -- name: mark_unread
 UPDATE room_members SET furthest_seq = greatest(furthest_seq, read_seq), read_seq = :seq::bigint - 1
 WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL AND read_seq >= :seq

@@ -193,6 +193,15 @@ public interface RoomStore {
   List<AdvancedMarker> advanceReadMarkers(Collection<ReadMarker> marks);
 
   /**
+   * Advances read markers and then reads the state of rooms for their members, in one round trip to
+   * the primary.
+   */
+  ReadBatch advanceAndFindStates(Collection<ReadMarker> marks, Collection<RoomUser> members);
+
+  /** Returns the two highest read markers of each room. Reads all members of these rooms. */
+  Map<RoomId, List<ReadMarker>> findHighestReadMarkers(Collection<RoomId> rooms);
+
+  /**
    * Moves a read marker back to just before a message. Other members still see the previous read
    * position.
    *
@@ -341,6 +350,32 @@ public interface RoomStore {
       RoomType type, boolean archived, EventPublishers from, @Nullable Role role, boolean denied) {}
 
   record ReadMarker(RoomId roomId, UserId userId, long seq) {}
+
+  /**
+   * The versions that a client compares with its copy of a room.
+   *
+   * @param stateRev changes with the members and the room events; has no order
+   */
+  record RoomVersions(RoomHead head, long expiredSeq, long stateRev) {}
+
+  /**
+   * The state of a room that a member opens.
+   *
+   * @param readMarkers as other members see them; empty if the room {@link #isLarge}
+   */
+  record OpenedRoom(RoomVersions versions, int membersCount, List<ReadMarker> readMarkers) {
+    /** Above this number of members, clients show only whether a message was read at all. */
+    public static final int MAX_READ_MARKERS = 50;
+
+    public boolean isLarge() {
+      return membersCount > MAX_READ_MARKERS;
+    }
+  }
+
+  /**
+   * @param states has no entry for a user who is not a member
+   */
+  record ReadBatch(List<AdvancedMarker> advanced, Map<RoomUser, OpenedRoom> states) {}
 
   /**
    * A read marker that advanced.

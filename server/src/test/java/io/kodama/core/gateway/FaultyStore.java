@@ -20,6 +20,7 @@ final class FaultyStore<T> {
   private final Map<String, CountDownLatch> latches = new ConcurrentHashMap<>();
   private final Set<String> waiting = ConcurrentHashMap.newKeySet();
   private final Set<String> failing = ConcurrentHashMap.newKeySet();
+  private final Map<String, Integer> calls = new ConcurrentHashMap<>();
 
   FaultyStore(Class<T> type, T delegate) {
     this.type = type;
@@ -53,6 +54,11 @@ final class FaultyStore<T> {
     return waiting.contains(method);
   }
 
+  /** Returns how often the named method was called, including calls that failed. */
+  int calls(String method) {
+    return calls.getOrDefault(method, 0);
+  }
+
   T store() {
     return type.cast(
         Proxy.newProxyInstance(
@@ -62,7 +68,9 @@ final class FaultyStore<T> {
   }
 
   private Object call(Method method, Object[] arguments) throws Throwable {
-    if (unavailable) {
+    boolean fails = unavailable;
+    calls.merge(method.getName(), 1, Integer::sum);
+    if (fails) {
       throw new StoreUnavailableException("away for a test", new IOException("no connection"));
     }
     if (failing.remove(method.getName())) {

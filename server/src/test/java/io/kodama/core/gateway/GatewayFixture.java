@@ -95,6 +95,8 @@ final class GatewayFixture implements AutoCloseable {
   /** A timeout or period that no test reaches. */
   static final Duration NEVER = Duration.ofHours(1);
 
+  static final int SLOW_HEARTBEAT_TICKS = 100;
+
   private static final Duration FAST_INTERVAL = Duration.ofMillis(20);
   private static final GatewayIntervals MANUAL =
       new GatewayIntervals(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER);
@@ -279,18 +281,27 @@ final class GatewayFixture implements AutoCloseable {
 
   /** The heartbeat interval equals one manual {@link #tick}. */
   static GatewayConfig config(Duration helloTimeout, Rate messages, Duration maxQueueDelay) {
-    return config(helloTimeout, messages, maxQueueDelay, 50);
+    return config(helloTimeout, NEVER, messages, maxQueueDelay, 50);
   }
 
   static GatewayConfig withMaxConnections(int maxConnections) {
-    return config(NEVER, defaults().messages(), NEVER, maxConnections);
+    return config(NEVER, NEVER, defaults().messages(), NEVER, maxConnections);
+  }
+
+  static GatewayConfig withSlowHeartbeat(int maxConnections) {
+    Duration heartbeat = NEVER.multipliedBy(SLOW_HEARTBEAT_TICKS);
+    return config(NEVER, heartbeat, defaults().messages(), NEVER, maxConnections);
   }
 
   private static GatewayConfig config(
-      Duration helloTimeout, Rate messages, Duration maxQueueDelay, int maxConnections) {
+      Duration helloTimeout,
+      Duration heartbeat,
+      Rate messages,
+      Duration maxQueueDelay,
+      int maxConnections) {
     return new GatewayConfig(
         helloTimeout,
-        NEVER,
+        heartbeat,
         64 * 1024,
         256 * 1024,
         3,

@@ -124,7 +124,7 @@ class MessageChangeDispatcherIT {
 
   @Test
   void shouldSendChangesToEveryConnectionOfAVeryLargeRoomThatDoesNotFocusIt() throws IOException {
-    int size = LoopShard.MIN_SUBSCRIBERS_FOR_PACING;
+    int size = ChangeFanOut.MIN_SUBSCRIBERS_FOR_PACING;
     List<RawConnection> connections = new ArrayList<>();
     try (GatewayFixture large = FIXTURE.another(GatewayFixture.withMaxConnections(size))) {
       List<UserId> users = large.users(size);

@@ -12,6 +12,8 @@ import io.kodama.core.store.Profile;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore.ReadMarker;
+import io.kodama.core.store.RoomStore.RoomVersions;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.Attachment;
@@ -84,6 +86,7 @@ final class ExampleFrames {
               user(frame), text(frame, "status").equals("online"), lastSeen(frame));
       case "state" ->
           ServerFrames.state(text(frame, "changed"), frame.has("room_id") ? room(frame) : null);
+      case "head" -> head(frame);
       case "ephemeral" -> ephemeral(frame).encode();
       case "sidebar" -> ServerFrames.sidebar(number(frame, "rev"));
       case "call" -> CallFrames.call(call(frame), frame.has("ring"));
@@ -99,6 +102,21 @@ final class ExampleFrames {
       case "pong" -> ServerFrames.pong(time(frame));
       default -> throw new AssertionError("the server has no such frame: " + frame);
     };
+  }
+
+  private static byte[] head(JsonNode frame) {
+    RoomId room = new RoomId(frame.get("room_id").asLong());
+    RoomHead head = new RoomHead(frame.get("last_seq").asLong(), frame.get("last_rev").asLong());
+    List<ReadMarker> markers = new ArrayList<>();
+    for (JsonNode marker : frame.get("read_markers")) {
+      markers.add(
+          new ReadMarker(
+              room, new UserId(marker.get("user_id").asLong()), marker.get("seq").asLong()));
+    }
+    return ServerFrames.head(
+        room,
+        new RoomVersions(head, frame.get("expired_seq").asLong(), frame.get("state_rev").asLong()),
+        markers);
   }
 
   private static EphemeralFrame ephemeral(JsonNode frame) throws JsonProcessingException {

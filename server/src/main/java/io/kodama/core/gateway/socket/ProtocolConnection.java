@@ -37,6 +37,7 @@ public abstract class ProtocolConnection extends WebSocketConnection {
   private final Metrics metrics;
   private boolean wantsChanges;
   private boolean wantsProfileChanges;
+  private boolean usesHead;
 
   /** Set by the first {@code hello}. */
   private volatile List<ProtocolFeature> features = List.of();
@@ -76,6 +77,7 @@ public abstract class ProtocolConnection extends WebSocketConnection {
     wantsChanges = hello.changes();
     wantsProfileChanges = hello.people();
     features = hello.features();
+    usesHead = features.contains(ProtocolFeature.HEAD);
   }
 
   /** Returns whether the client subscribed to message changes. */
@@ -91,6 +93,11 @@ public abstract class ProtocolConnection extends WebSocketConnection {
   /** Returns whether the client observes only the rooms of its {@code focus} frames. */
   public final boolean usesFocus() {
     return features.contains(ProtocolFeature.FOCUS);
+  }
+
+  /** Returns whether the client requested {@link ProtocolFeature#HEAD}. */
+  public final boolean usesHead() {
+    return usesHead;
   }
 
   public final boolean wantsProfileChanges() {

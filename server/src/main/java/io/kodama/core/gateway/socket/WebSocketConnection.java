@@ -120,6 +120,7 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
 
   /** A pong may be skipped while an earlier one is still pending (RFC 6455, 5.5.3). */
   private void pong(ByteBuf payload) {
+    flushIfQueued();
     if (writer.isWritable()) {
       writer.writeAndFlush(WebSocketFrames.pong(channel.alloc(), payload));
     }
@@ -217,6 +218,7 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
     switch (idleTimer.tick()) {
       case NOTHING -> {}
       case PING -> {
+        flushIfQueued();
         if (writer.isWritable()) {
           writer.writeAndFlush(WebSocketFrames.ping(channel.alloc()));
         }

@@ -1,0 +1,364 @@
+package io.kodama.core.gateway;
+
+import static io.kodama.core.gateway.GatewayFixture.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.client.frame.ClientFrame;
+import io.kodama.client.frame.ServerFrame;
+import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.core.store.RoomStore.ReadMarker;
+import io.kodama.core.store.postgres.PostgresMessageChangeStore;
+import io.kodama.model.DraftBuilder;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests the {@code head} feature, including its numbers of statements, frames and socket writes.
+ */
+class HeadIT {
+
+  private static final String BATCH = "advanceAndFindStates";
+  private static final String SCAN = "findHighestReadMarkers";
+  private static final GatewayFixture FIXTURE =
+      new GatewayFixture(GatewayFixture.withSlowHeartbeat(300));
+  private static final List<UserId> USERS =
+      FIXTURE.users(ChangeFanOut.MAX_IMMEDIATE_OBSERVERS + 10);
+
+  private final List<HeadClient> clients = new ArrayList<>();
+  private RoomId room = createRoom(4);
+
+  @AfterAll
+  static void stop() {
+    FIXTURE.close();
+  }
+
+  @AfterEach
+  void disconnect() {
+    clients.forEach(client -> client.socket().close());
+  }
+
+  @Test
+  void shouldReadTheHeadFromTheStoreWithoutHints() throws IOException {
+    HeadClient client = connect(0);
+    JsonNode before = client.open(room);
+    store(1, 1, new Change.React("👍", true));
+    FIXTURE.rooms.advanceReadMarkers(List.of(marker(1, 3)));
+    FIXTURE.rooms.markUnread(marker(1, 1));
+    assertThat(client.open(room).get("state_rev")).isEqualTo(before.get("state_rev"));
+    FIXTURE.rooms.removeMember(room, USERS.get(3), Instant.now());
+
+    JsonNode head = client.open(room);
+
+    assertThat(head.get("last_seq").asLong()).isEqualTo(3);
+    assertThat(head.get("last_rev").asLong()).isEqualTo(1);
+    assertThat(head.get("state_rev")).isNotEqualTo(before.get("state_rev"));
+    assertThat(markers(head)).containsExactlyInAnyOrder(marker(0, 0), marker(1, 3), marker(2, 0));
+  }
+
+  @Test
+  void shouldSendHeadsOnlyForAddedRoomsOfAMember() throws IOException {
+    RoomId left = createRoom(2);
+    RoomId foreign = createRoom(1);
+    RoomId last = createRoom(2);
+    HeadClient client = connect(1);
+    client.open(room);
+    FIXTURE.rooms.removeMember(left, USERS.get(1), Instant.now()); // without a hint
+
+    client.focus(room, left, foreign, last, last);
+    client.next("head");
+    client.ping();
+
+    assertThat(client.frames("head"))
+        .extracting(head -> head.get("room_id").asLong())
+        .containsExactly(room.value(), last.value());
+  }
+
+  @Test
+  void shouldSendTheHeadOfAFocusedRoomWhenTheUserJoins() throws IOException {
+    HeadClient client = connect(0);
+    client.focus(new RoomId(FIXTURE.ids.get() + 1));
+    client.ping();
+
+    RoomId joined = FIXTURE.announcedGroup(USERS.subList(0, 2));
+
+    assertThat(client.next("head").get("room_id").asLong()).isEqualTo(joined.value());
+  }
+
+  @Test
+  void shouldNotAcceptTheFeatureWithoutFocus() throws IOException {
+    assertThat(connectWith(0, "head").frames("welcome").getFirst().has("features")).isFalse();
+  }
+
+  @Test
+  void shouldBatchHeadsWithReadMarkers() throws IOException {
+    List<HeadClient> readers = List.of(connect(1), connect(2), connect(3));
+    FIXTURE.gatewayRooms.block(BATCH);
+    connect(0).focus(room);
+    await().until(() -> FIXTURE.gatewayRooms.isBlocked(BATCH));
+    int before = FIXTURE.gatewayRooms.calls(BATCH);
+    for (HeadClient reader : readers) {
+      reader.focus(room);
+      reader.socket().send(new ClientFrame.Read(room.toString(), 2));
+      reader.ping();
+    }
+
+    FIXTURE.gatewayRooms.release(BATCH);
+
+    for (HeadClient reader : readers) {
+      assertThat(markers(reader.next("head"))).contains(marker(1, 2), marker(2, 2), marker(3, 2));
+    }
+    assertThat(FIXTURE.gatewayRooms.calls(BATCH)).isEqualTo(before + 1);
+  }
+
+  @Test
+  void shouldSendTheHeadAfterADatabaseOutage() throws IOException {
+    room = createRoom(51);
+    HeadClient client = connect(1);
+    int before = FIXTURE.gatewayRooms.calls(BATCH);
+    FIXTURE.gatewayRooms.failOnce(SCAN);
+    FIXTURE.gatewayRooms.setUnavailable(true);
+    try {
+      client.socket().send(new ClientFrame.Read(room.toString(), 2));
+      client.focus(room);
+      await().until(() -> FIXTURE.gatewayRooms.calls(BATCH) > before);
+    } finally {
+      FIXTURE.gatewayRooms.setUnavailable(false);
+    }
+
+    assertThat(markers(client.next("head"))).containsExactly(marker(1, 2), marker(0, 0));
+  }
+
+  @Test
+  void shouldScanALargeRoomOnlyAfterAMemberChangeOrAPossibleLoss() throws IOException {
+    room = createRoom(52);
+    FIXTURE.rooms.advanceReadMarkers(List.of(marker(1, 1), marker(2, 2)));
+    FIXTURE.rooms.markUnread(marker(2, 1));
+    HeadClient client = connectWith(3, "focus", "head", "state");
+    int before = FIXTURE.gatewayRooms.calls(SCAN);
+    assertThat(markers(client.open(room))).containsExactly(marker(2, 2), marker(1, 1));
+    client.socket().send(new ClientFrame.Read(room.toString(), 3));
+    client.socket().await(ServerFrame.Read.class, TIMEOUT);
+    assertThat(markers(client.open(room))).containsExactly(marker(3, 3), marker(2, 2));
+    assertThat(FIXTURE.gatewayRooms.calls(SCAN)).isEqualTo(before + 1);
+
+    FIXTURE.rooms.removeMember(room, USERS.get(2), Instant.now());
+    assertThat(markers(client.open(room))).containsExactly(marker(3, 3), marker(1, 1));
+
+    FIXTURE.rooms.advanceReadMarkers(List.of(marker(4, 2)));
+    FIXTURE.bus.publishStateChange(null); // a hint that fails counts as lost
+    client.next("state");
+    assertThat(markers(client.open(room))).containsExactly(marker(3, 3), marker(4, 2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, 50", "51, 3", "110, 3"})
+  void shouldThinReadFramesAboveFiftyMembers(int members, int frames) throws IOException {
+    room = createRoom(members);
+    HeadClient viewer = connect(members - 1);
+    HeadClient legacy = connectWith(0);
+    viewer.open(room);
+
+    readAll(members, viewer);
+    legacy.ping();
+
+    assertThat(viewer.frames("read")).hasSize(frames);
+    assertThat(legacy.frames("read")).hasSize(members);
+  }
+
+  @Test
+  void shouldStopThinningWhenTheRoomShrinks() throws IOException {
+    room = createRoom(51);
+    HeadClient viewer = connect(49);
+    viewer.open(room);
+    FIXTURE.remove(room, USERS.get(50));
+
+    readAll(50, viewer);
+
+    assertThat(viewer.frames("read")).hasSize(50);
+  }
+
+  @Test
+  void shouldMergeDeferredChangesAndSendThemBeforeTheHead() throws IOException {
+    HeadClient legacy = connectWith(0, "focus");
+    HeadClient elsewhere = connect(1);
+    HeadClient viewer = connect(2);
+    viewer.open(room);
+    change(3, 1, new Change.React("👍", true), viewer, legacy);
+    change(3, 2, new Change.React("👍", true), viewer, legacy);
+    change(3, 1, new Change.React("🌲", true), viewer, legacy);
+
+    elsewhere.open(room);
+    elsewhere.open(room);
+
+    assertThat(elsewhere.writes()).containsExactly("changes head", "head");
+    assertThat(changes(elsewhere)).containsExactly("0-3 [2, 1]");
+    assertThat(changes(viewer))
+        .containsExactly("0-1 [1]", "1-2 [2]", "2-3 [1]")
+        .isEqualTo(changes(legacy));
+  }
+
+  @Test
+  void shouldReleaseOldChangesWithTheNextFrameOrHeartbeat() throws IOException {
+    HeadClient pinging = connect(1);
+    HeadClient silent = connect(2);
+    change(0, 1, new Change.React("👍", true), connect(0));
+
+    tick(ChangeFanOut.MAX_BACKLOG_TICKS);
+    pinging.ping();
+    assertThat(pinging.writes()).containsExactly("changes pong");
+    assertThat(silent.writes()).isEmpty();
+
+    tick(GatewayFixture.SLOW_HEARTBEAT_TICKS);
+    silent.next("changes");
+  }
+
+  @Test
+  void shouldNotDeferEditsDeletionsOrOwnReactions() throws IOException {
+    HeadClient legacy = connectWith(0);
+    HeadClient elsewhere = connect(1);
+
+    change(2, 1, new Change.React("👍", true), legacy);
+    change(0, 2, new Change.Edit("edited", null), legacy, elsewhere);
+    change(2, 2, new Change.React("👍", true), legacy);
+    change(0, 2, new Change.Delete(), legacy, elsewhere);
+    change(2, 3, new Change.React("👍", true), legacy);
+    change(1, 1, new Change.React("👍", true), legacy, elsewhere);
+
+    assertThat(changes(elsewhere)).containsExactly("0-2 [1, 2]", "1-4 [2]", "4-5 [3]", "5-6 [1]");
+    assertThat(elsewhere.frames("changes").getLast().at("/messages/0/reactions/0/mine").asBoolean())
+        .isTrue();
+  }
+
+  @Test
+  void shouldReleaseAFullBacklogWithoutAGap() throws IOException {
+    IntStream.range(0, 12).forEach(_ -> append(room, "x".repeat(3_900)));
+    HeadClient actor = connect(0);
+    HeadClient elsewhere = connect(1);
+    for (int seq = 4; seq < 16; seq++) {
+      change(0, seq, new Change.React("👍", true), actor);
+    }
+
+    elsewhere.open(room);
+
+    long rev = 0;
+    for (JsonNode frame : elsewhere.frames("changes")) {
+      assertThat(frame.toString()).hasSizeLessThan(32 * 1024);
+      assertThat(frame.get("after_rev").asLong()).isEqualTo(rev);
+      rev += frame.get("messages").size();
+    }
+    assertThat(rev).isEqualTo(12);
+  }
+
+  @Test
+  void shouldBoundTheFramesPerViewerWhenAllReadAndReact() throws IOException {
+    room = createRoom(USERS.size());
+    for (int user = 0; user < USERS.size(); user++) {
+      connect(user).focus(room);
+    }
+    clients.forEach(client -> client.next("head"));
+
+    readAll(USERS.size(), clients.getLast());
+    for (int user = 0; user < USERS.size(); user++) {
+      change(user, 3, new Change.React("👍", true), clients.get(user));
+    }
+    FIXTURE.tick();
+
+    for (HeadClient client : clients) {
+      client.ping();
+      assertThat(client.frames("read")).hasSizeBetween(2, 3);
+      assertThat(client.frames("changes")).hasSizeBetween(2, 3);
+      assertThat(client.frames("changes").getLast().at("/messages/0/reactions/0/count").asInt())
+          .isEqualTo(USERS.size());
+      assertThat(client.writes()).hasSizeLessThanOrEqualTo(6);
+    }
+  }
+
+  /** Creates a room of the first users, with three messages of user 0. */
+  private static RoomId createRoom(int members) {
+    RoomId created = FIXTURE.group(USERS.subList(0, members));
+    Stream.of("one", "two", "three").forEach(content -> append(created, content));
+    return created;
+  }
+
+  private static void append(RoomId room, String content) {
+    FIXTURE.messages.append(
+        List.of(new DraftBuilder(room, USERS.getFirst(), content, Instant.now()).build()));
+  }
+
+  private HeadClient connect(int user) throws IOException {
+    return connectWith(user, "focus", "head");
+  }
+
+  private HeadClient connectWith(int user, String... features) throws IOException {
+    clients.add(HeadClient.connect(FIXTURE, USERS.get(user), features));
+    return clients.getLast();
+  }
+
+  private static void tick(int times) {
+    IntStream.range(0, times).forEach(_ -> FIXTURE.tick());
+  }
+
+  /** Signals that the first users have read the room, and waits for the last one's own frame. */
+  private void readAll(int readers, HeadClient last) {
+    USERS
+        .subList(0, readers)
+        .forEach(user -> FIXTURE.delivery.publishSignal(new RoomSignal.ReadMoved(room, user, 3)));
+    last.socket()
+        .await(
+            new ServerFrame.Read(room.toString(), USERS.get(readers - 1).toString(), 3)::equals,
+            TIMEOUT);
+  }
+
+  private long store(int user, long seq, Change change) {
+    var request =
+        new ChangeRequest(room, seq, USERS.get(user), change, false, Instant.EPOCH, Instant.now());
+    Outcome outcome =
+        new PostgresMessageChangeStore(FIXTURE.database).apply(List.of(request)).getFirst();
+    return ((Outcome.Done) outcome).message().revision().rev();
+  }
+
+  /** Stores and publishes a change, and waits until the recipients have it. */
+  private void change(int user, long seq, Change change, HeadClient... recipients) {
+    FIXTURE.delivery.publishSignal(new RoomSignal.MessagesChanged(room, store(user, seq, change)));
+    Stream.of(recipients).forEach(client -> client.next("changes"));
+  }
+
+  /** Returns the revisions and the sequence numbers of each {@code changes} frame. */
+  private static List<String> changes(HeadClient client) {
+    return client.frames("changes").stream()
+        .map(
+            frame ->
+                frame.get("after_rev") + "-" + frame.get("rev") + " " + frame.findValues("seq"))
+        .toList();
+  }
+
+  private ReadMarker marker(int user, long seq) {
+    return new ReadMarker(room, USERS.get(user), seq);
+  }
+
+  private List<ReadMarker> markers(JsonNode head) {
+    return StreamSupport.stream(head.get("read_markers").spliterator(), false)
+        .map(
+            one ->
+                new ReadMarker(
+                    room, new UserId(one.get("user_id").asLong()), one.get("seq").asLong()))
+        .toList();
+  }
+}
