@@ -30,12 +30,21 @@ const fake = vi.hoisted(() => {
     focus: vi.fn(),
     read: vi.fn(),
     forget: vi.fn(async () => undefined),
-    timeline: vi.fn((roomId: string, from?: number) => ({ roomId, from, close: vi.fn() })),
+    timeline: vi.fn((roomId: string, from?: number) => ({
+      roomId,
+      from,
+      subscribe: vi.fn(),
+      close: vi.fn(),
+    })),
   };
 });
 
 vi.mock("@kodama/client", async (original) => ({
   ...(await original<typeof import("@kodama/client")>()),
+  TimelineCache: class {
+    open = fake.timeline;
+    message() {}
+  },
   KodamaClient: class {
     api = fake.api;
     userId = "u-self";
@@ -49,7 +58,6 @@ vi.mock("@kodama/client", async (original) => ({
       flush: async () => undefined,
       pending: { get: () => [], subscribe: () => () => undefined },
     };
-    timeline = fake.timeline;
     on(event: string, listener: (value: never) => void) {
       const listeners = fake.listeners.get(event) ?? new Set();
       fake.listeners.set(event, listeners.add(listener));

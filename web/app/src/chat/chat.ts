@@ -201,7 +201,7 @@ export class Chat {
   #saveSnapshot(): void {
     const state = this.store.getState();
     if (state.snapshot === null) {
-      saveSnapshot(state, this.timelines.current());
+      saveSnapshot(state, null);
     }
   }
 }

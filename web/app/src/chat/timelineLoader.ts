@@ -1,30 +1,37 @@
-import type { KodamaClient, Message, Timeline } from "@kodama/client";
+import {
+  type KodamaClient,
+  type Message,
+  type Timeline,
+  TimelineCache,
+  type TimelineCacheOptions,
+} from "@kodama/client";
 import type { RoomList } from "./store/roomList";
 import type { ChatStore } from "./store/store";
 
 /** Opens room timelines. Preloads a room's messages in parallel with the room itself. */
 export class TimelineLoader {
-  readonly #client: KodamaClient;
+  readonly cache: TimelineCache;
   readonly #store: ChatStore;
   readonly #rooms: RoomList;
-  /** The most recently opened timeline. */
-  #timeline: Timeline | null = null;
+  /** The most recently created timeline. */
+  #timeline: Timeline | undefined;
+  /** The callers of `opened` that wait for a change of that timeline. */
+  readonly #waiting: (() => void)[] = [];
   /**
    * A prefetched timeline and the position at which it opens; undefined means the end of the room.
    */
   #preloaded: { readonly timeline: Timeline; readonly from: number | undefined } | undefined;
   #preloading: { readonly roomId: string; readonly done: Promise<void> } | undefined;
 
-  constructor(client: KodamaClient, store: ChatStore, rooms: RoomList) {
-    this.#client = client;
+  constructor(
+    client: KodamaClient,
+    store: ChatStore,
+    rooms: RoomList,
+    options?: TimelineCacheOptions,
+  ) {
+    this.cache = new TimelineCache(client, options);
     this.#store = store;
     this.#rooms = rooms;
-  }
-
-  /** Returns the room and the messages of the timeline that was opened last, or null. */
-  current() {
-    const open = this.#timeline;
-    return open && { roomId: open.roomId, view: open.get() };
   }
 
   /**
@@ -65,7 +72,7 @@ export class TimelineLoader {
 
   #preloadTimeline(roomId: string, from: number | undefined) {
     this.#preloaded?.timeline.close();
-    this.#preloaded = { timeline: this.#client.timeline(roomId, from), from };
+    this.#preloaded = { timeline: this.#create(roomId, from), from };
     return this.#preloaded;
   }
 
@@ -82,18 +89,33 @@ export class TimelineLoader {
     const preloaded = this.#preloaded;
     this.#preloaded = undefined;
     if (preloaded?.timeline.roomId === roomId && preloaded.from === from) {
-      this.#timeline = preloaded.timeline;
-    } else {
-      preloaded?.timeline.close();
-      this.#timeline = this.#client.timeline(roomId, from);
+      return preloaded.timeline;
     }
-    return this.#timeline;
+    preloaded?.timeline.close();
+    return this.#create(roomId, from);
   }
 
-  /** Returns a loaded message of the open room. */
+  /** Resolves when the room's timeline is no longer loading, or another room has been opened. */
+  async opened(roomId: string): Promise<void> {
+    while (this.#timeline?.roomId === roomId && this.#timeline.get().status === "loading") {
+      await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    }
+  }
+
+  /** Returns a message of a retained room. */
   findMessage(roomId: string, seq: number): Message | undefined {
-    const messages = this.#timeline?.roomId === roomId ? this.#timeline.get().messages : [];
-    // Sequence numbers are contiguous.
-    return messages[seq - (messages[0]?.seq ?? 0)];
+    return this.cache.message(roomId, seq);
+  }
+
+  #create(roomId: string, from: number | undefined): Timeline {
+    const wake = () => {
+      for (const resolve of this.#waiting.splice(0)) {
+        resolve();
+      }
+    };
+    this.#timeline = this.cache.open(roomId, from);
+    this.#timeline.subscribe(wake);
+    wake();
+    return this.#timeline;
   }
 }

@@ -16,6 +16,7 @@ import { DEFAULT_TIMING, sleep, type Timing } from "./runtime/timing.js";
 import type { Readable } from "./runtime/types.js";
 import { Tab } from "./storage/tab.js";
 import { MemoryCursors } from "./sync/memory-cursors.js";
+import type { RoomVersions } from "./sync/room-versions.js";
 import type { CursorStore } from "./sync/types.js";
 import type { ThreadSource } from "./timeline/thread.js";
 import { Timeline } from "./timeline/timeline.js";
@@ -275,18 +276,25 @@ export class KodamaClient {
 
   /**
    * Opens the timeline of a room. Close it when it is no longer shown. It starts at the newest
-   * messages or, with `from`, at that message, such as the first unread one.
+   * messages or, with `from`, at that message, such as the first unread one. To reopen rooms
+   * without a request, use a `TimelineCache`.
    */
   timeline(roomId: string, from?: number): Timeline {
     return new Timeline(this.source(), roomId, from);
   }
 
   /** @internal Returns the dependencies of a timeline or a thread. */
-  source(): ThreadSource {
-    const { api, userId, outbox } = this;
-    const on = this.on.bind(this);
-    const pendingChanges = this.#changes.pending;
-    return { api, userId, outbox, on, changes: this.#router.feed, pendingChanges };
+  source(): ThreadSource & { readonly versions: RoomVersions } {
+    return {
+      api: this.api,
+      userId: this.userId,
+      outbox: this.outbox,
+      on: this.on.bind(this),
+      changes: this.#router.feed,
+      versions: this.#router.versions,
+      pendingChanges: this.#changes.pending,
+      fetchPage: (roomId, range, { signal }) => this.api.messages(roomId, range, { signal }),
+    };
   }
 
   /**

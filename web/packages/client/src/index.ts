@@ -87,4 +87,5 @@ export { mergeNewer } from "./timeline/message-change-tracker.js";
 export { firstPage } from "./timeline/pages.js";
 export { Thread } from "./timeline/thread.js";
 export { Timeline } from "./timeline/timeline.js";
+export { TimelineCache } from "./timeline/timeline-cache.js";
 export type * from "./timeline/types.js";

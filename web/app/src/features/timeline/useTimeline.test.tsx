@@ -1,4 +1,4 @@
-import type { OutboxEntry, TimelineView } from "@kodama/client";
+import type { Room, TimelineView } from "@kodama/client";
 import { act, renderHook } from "@testing-library/react";
 import { type ReactNode, useLayoutEffect } from "react";
 import { expect, it } from "vitest";
@@ -10,22 +10,17 @@ import { useTimeline } from "./useTimeline";
 
 const known = room({ lastSeq: 1, readSeq: 1 });
 
-/**
- * Renders a conversation that is cached from the last visit. Each opening uses the next of the
- * given views.
- */
+/** Renders a room of the stored room list. Each opening uses the next of the given views. */
 function open(...answers: readonly Partial<TimelineView>[]) {
   const self = { userId: SELF, username: "self", displayName: "Self" };
-  const conversation = { roomId: "r1", messages: [message(1, { content: "kept", userId: SELF })] };
-  const store = createChatStore(self, {
-    ...{ userId: SELF, rooms: [known], conversation },
-    ...{ users: [], groupMembers: [], blocked: [], notify: [] },
-  });
+  const store = createChatStore(self, null);
+  store.setState({ snapshot: {} as never });
+  const reads = { held: new Set<string>() };
   const timelines = answers.map((answer) => {
     const view = { messages: [], pending: [], ...answer };
     return { subscribe: () => () => undefined, get: () => view, close: () => undefined };
   });
-  const chat = { store, timelines: { open: () => timelines.shift() } } as unknown as Chat;
+  const chat = { store, reads, timelines: { open: () => timelines.shift() } } as unknown as Chat;
   const wrapper = ({ children }: { readonly children: ReactNode }) => (
     <ChatProvider value={chat}>{children}</ChatProvider>
   );
@@ -43,42 +38,48 @@ function open(...answers: readonly Partial<TimelineView>[]) {
     },
     { wrapper },
   );
-  return { store, result, everShown, shown: () => contents(result.current) };
+  return { store, reads, result, everShown, shown: () => contents(result.current) };
 }
 
-const fresh = { status: "ready", messages: [message(1, { content: "fresh" })] } as const;
+const kept = message(1, { content: "kept" });
+const caughtUp = { status: "ready", messages: [kept, message(2, { content: "new" })] } as const;
+const listOf = (fields: Partial<Room>) => new Map([["r1", room(fields)]]);
 
-it("shows the cached messages until the room list has loaded", () => {
-  const { store, shown } = open(fresh);
+it("keeps the timeline if the room list confirms a read marker that moved locally", () => {
+  const { store, shown } = open({ status: "ready", messages: [kept] }, { status: "loading" });
   expect(shown()).toEqual(["kept"]);
+  act(() => store.setState({ rooms: listOf({ lastSeq: 1, readSeq: 0 }) }));
   act(() => store.setState({ snapshot: null, roomsStatus: "ready" }));
-  expect(shown()).toEqual(["fresh"]);
-});
-
-it("does not also show a cached message as pending when it is still in the outbox", () => {
-  const pending = [{ clientId: "c-1" }, { clientId: "c-2" }] as OutboxEntry[];
-  const { result, shown } = open({ status: "loading", pending });
   expect(shown()).toEqual(["kept"]);
-  expect(result.current.pending).toEqual([{ clientId: "c-2" }]);
 });
 
 it("never flashes the end of a room that reopens at its first unread message", () => {
-  const end = { status: "ready", messages: [message(99, { content: "the end" })] } as const;
   const unread = { status: "ready", messages: [message(2, { content: "unread" })] } as const;
-  const { store, everShown } = open(end, unread);
-  const rooms = new Map([["r1", room({ lastSeq: 99, readSeq: 1, unread: 98 })]]);
+  const { store, everShown } = open(caughtUp, unread);
+  const rooms = listOf({ lastSeq: 99, readSeq: 1, unread: 98 });
   act(() => store.setState({ rooms, snapshot: null, roomsStatus: "ready" }));
   expect([...everShown]).toEqual(["kept", "unread"]);
 });
 
-it("shows the loaded messages when the room list fails to load", () => {
-  const { store, shown } = open(fresh);
-  act(() => store.setState({ roomsStatus: "failed" }));
-  expect(shown()).toEqual(["fresh"]);
+it("waits for the room list if all loaded messages are newer than the stored one", () => {
+  const { result } = open({ status: "ready", messages: [message(99)] });
+  expect(result.current).toMatchObject({ status: "loading", messages: [] });
 });
 
-it("keeps showing the cached messages while offline", () => {
-  const { store, shown } = open({ status: "failed" });
+it("shows the loaded messages when the room list fails to load", () => {
+  const { store, shown } = open(caughtUp);
   act(() => store.setState({ roomsStatus: "failed" }));
-  expect(shown()).toEqual(["kept"]);
+  expect(shown()).toEqual(["kept", "new"]);
+});
+
+it("holds the read marker if the first unread message failed to load", () => {
+  const { store, reads } = open({
+    status: "ready",
+    messages: [message(300)],
+    hasBefore: true,
+    error: new Error(),
+  });
+  expect(reads.held.size).toBe(0);
+  act(() => store.setState({ rooms: listOf({ lastSeq: 300, readSeq: 1, unread: 299 }) }));
+  expect([...reads.held]).toEqual(["r1"]);
 });

@@ -51,15 +51,35 @@ function countLeadingDeleted(messages: readonly Message[]): number {
   return first < 0 ? messages.length : first;
 }
 
-/** Returns a key for the position at which a room opens. A new key creates a new list. */
-function openingKeyOf({ readSeq, lastSeq }: Pick<Room, "readSeq" | "lastSeq">): string {
-  return `${readSeq}/${lastSeq}`;
+/** Removes the messages after `lastSeq`. The view counts as loading if none remain. */
+function upTo(view: TimelineView, lastSeq: number): TimelineView {
+  const messages = view.messages.filter(({ seq }) => seq <= lastSeq);
+  if (messages.length === 0) {
+    return { ...LOADING, pending: view.pending };
+  }
+  return messages.length < view.messages.length ? { ...view, messages, hasAfter: false } : view;
 }
 
 /**
- * Opens a room's timeline while the component is mounted. Until the server responds, it shows the
- * messages cached from the last visit, if any. If newer messages exist, the room reopens at the
- * first unread one and `opening` changes.
+ * Returns the room's `lastSeq` when it was opened, and a key for that opening. The key changes if the
+ * server's room list replaces the stored one and has other positions for this room.
+ */
+function useOpening({ readSeq, lastSeq }: Room, isStored: boolean) {
+  const current = { key: `${readSeq}/${lastSeq}`, readSeq, lastSeq, isStored };
+  const [opened, setOpened] = useState(current);
+  if (opened.isStored && !isStored) {
+    const isSame = opened.readSeq === readSeq && opened.lastSeq === lastSeq;
+    setOpened(isSame ? { ...opened, isStored } : current);
+  } else if (isStored && opened.readSeq !== readSeq) {
+    setOpened({ ...opened, readSeq }); // Reading the stored messages does not reopen the room.
+  }
+  return opened;
+}
+
+/**
+ * Opens a room's timeline while the component is mounted. A retained room has its messages before
+ * the first paint. If the stored room list turns out to be outdated, the room reopens at the first
+ * unread message and `opening` changes.
  */
 export function useTimeline(
   room: Room,
@@ -72,15 +92,8 @@ export function useTimeline(
 } {
   const chat = useChat();
   const { roomId } = room;
-  const snapshot = useChatState((state) => state.snapshot);
-  const [stored] = useState(() =>
-    snapshot?.conversation?.roomId === roomId ? snapshot.conversation : null,
-  );
-  const [opened, setOpened] = useState({ snapshot, at: openingKeyOf(room) });
-  if (opened.snapshot !== snapshot) {
-    setOpened({ snapshot, at: openingKeyOf(room) });
-  }
-  const opening = opened.at;
+  const isStored = useChatState((state) => state.snapshot !== null);
+  const { key: opening, lastSeq } = useOpening(room, isStored);
 
   const [started, setStarted] = useState<{ timeline: Timeline; opening: string } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: it begins where the room is opened
@@ -98,22 +111,20 @@ export function useTimeline(
   const source = timeline ?? noop;
   const live = useSyncExternalStore(source.subscribe, source.get);
 
-  const asksForRooms = useChatState((state) => state.roomsStatus === "loading");
-  // If the room list fails to load, messages that did load are still shown.
-  const waits = snapshot !== null && (asksForRooms || (stored !== null && live.status !== "ready"));
-  const isAnswered = !waits && live.status !== "loading";
-  const view = useMemo((): TimelineView => {
-    if (isAnswered) {
-      return inRoom(live);
+  // A room whose first unread message failed to load shows later ones. They must not mark it as read.
+  const skipsUnread =
+    live.error !== undefined &&
+    live.hasBefore &&
+    room.unread > 0 &&
+    room.readSeq + 1 < (live.messages[0]?.seq ?? 0);
+  useLayoutEffect(() => {
+    if (skipsUnread) {
+      chat.reads.held.add(roomId);
     }
-    // A message that arrived before its acknowledgement is in both the cache and the outbox.
-    const pending = live.pending.filter(
-      ({ clientId }) => !stored?.messages.some((message) => message.clientId === clientId),
-    );
-    const lastSeq = stored?.messages.at(-1)?.seq;
-    return stored && lastSeq && opening === openingKeyOf({ readSeq: lastSeq, lastSeq })
-      ? inRoom({ ...LOADING, status: "ready", messages: stored.messages, hasBefore: true, pending })
-      : inRoom({ ...LOADING, pending });
-  }, [isAnswered, live, stored, opening]);
+  }, [chat, roomId, skipsUnread]);
+
+  // Newer messages wait for the room list, which decides where the room opens.
+  const waits = useChatState((state) => state.roomsStatus === "loading") && isStored;
+  const view = useMemo(() => inRoom(waits ? upTo(live, lastSeq) : live), [waits, live, lastSeq]);
   return { timeline, view, opening };
 }

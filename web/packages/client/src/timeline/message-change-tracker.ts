@@ -11,6 +11,8 @@ export interface TrackedMessages {
   replace(states: readonly Message[]): void;
   /** Reloads all messages, because the server was restored from a backup. */
   reload(): void;
+  /** Called after each attempt to fetch missing changes. */
+  fetched?(): void;
   /** Fetches a page of changes. */
   since(range: ChangeRange): Promise<ChangePage>;
 }
@@ -55,6 +57,12 @@ export class MessageChangeTracker implements ChangeListener {
     this.#unsubscribe = feed.listen(roomId, this);
   }
 
+  /** The revision of the messages, or undefined while changes are missing or may be. */
+  get currentRev(): number | undefined {
+    const isBehind = this.#mayBeStale || this.#isReading || (this.#rev ?? 0) < this.#latestRev;
+    return isBehind ? undefined : this.#rev;
+  }
+
   /** Starts tracking after all messages were replaced with a page fetched at `rev`. */
   reset(rev = 0): void {
     this.#rev = rev;
@@ -69,15 +77,29 @@ export class MessageChangeTracker implements ChangeListener {
   }
 
   connected(rev: number | undefined): void {
-    this.#mayBeStale = rev !== this.#rev;
-    this.#latestRev = Math.max(this.#latestRev, rev ?? 0);
+    this.#mayBeStale = rev === undefined || rev !== (this.#rev ?? rev);
+    this.observe(rev ?? 0);
+  }
+
+  /** Records that the room has changes up to `rev`. */
+  observe(rev: number): void {
+    this.#latestRev = Math.max(this.#latestRev, rev);
     void this.#catchUp();
+  }
+
+  /** Forgets all revisions, because the server was restored. `reset` resumes tracking. */
+  clear(): void {
+    this.#rev = undefined;
+    this.#isTruncated = false;
+    this.#latestRev = 0;
   }
 
   changed({ afterRev, rev, messages }: ChangesFrame): void {
     this.#latestRev = Math.max(this.#latestRev, rev);
     if (this.#rev !== undefined && afterRev <= this.#rev && !this.#isTruncated) {
-      this.#apply(rev, messages);
+      // An old frame still counts: its messages may have arrived after its changes were fetched.
+      this.#rev = Math.max(this.#rev, rev);
+      this.#messages.replace(messages);
     }
     void this.#catchUp();
   }
@@ -87,13 +109,12 @@ export class MessageChangeTracker implements ChangeListener {
   }
 
   close(): void {
-    this.#rev = undefined;
-    this.#isTruncated = false;
+    this.clear();
     this.#retryTimer.stop();
     this.#unsubscribe();
   }
 
-  #apply(rev: number, messages: readonly Message[], isTruncated = false): void {
+  #apply(rev: number, messages: readonly Message[], isTruncated: boolean): void {
     if (this.#rev !== undefined && rev > this.#rev) {
       this.#rev = rev;
       this.#isTruncated = isTruncated;
@@ -121,9 +142,7 @@ export class MessageChangeTracker implements ChangeListener {
       this.#failures = page.rev > from ? 0 : this.#failures + 1;
     } catch (error) {
       if (error instanceof ProblemError && error.code === "unknown_rev") {
-        this.#rev = undefined;
-        this.#isTruncated = false;
-        this.#latestRev = 0;
+        this.clear();
         this.#messages.reload();
       } else {
         this.#mayBeStale = true;
@@ -131,6 +150,7 @@ export class MessageChangeTracker implements ChangeListener {
       }
     }
     this.#isReading = false;
+    this.#messages.fetched?.();
     this.#scheduleCatchUp();
   }
 

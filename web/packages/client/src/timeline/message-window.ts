@@ -1,7 +1,9 @@
 import { isInRoom } from "../api/messages/placement.js";
 import type { Message, MessagePage } from "../api/messages/types.js";
+import type { RoomVersion } from "../sync/room-versions.js";
 import { SeqCursor } from "../sync/seq-cursor.js";
 import { mergeNewer } from "./message-change-tracker.js";
+import type { TimelineSnapshot } from "./types.js";
 
 /** Above this size, the messages farthest from the reading position are evicted. */
 const MAX_MESSAGES = 2_000;
@@ -14,6 +16,7 @@ export class MessageWindow {
   #messages: readonly Message[] = [];
   #hasBefore = false;
   #hasAfter = false;
+  #expiredSeq = 0;
   /** The reading position. A value beyond all messages means the end. */
   #readingSeq = Number.POSITIVE_INFINITY;
 
@@ -39,9 +42,18 @@ export class MessageWindow {
     return this.#messages.at(-1);
   }
 
-  /** 0 if the window is empty. */
+  /** The `seq` after which messages are appended, also if the window is empty. */
   get lastSeq(): number {
-    return this.last?.seq ?? 0;
+    return this.last?.seq ?? this.#expiredSeq;
+  }
+
+  /** The window holds no messages up to this one. */
+  get expiredSeq(): number {
+    return this.#expiredSeq;
+  }
+
+  get readingSeq(): number {
+    return this.#readingSeq;
   }
 
   get isReadAtEnd(): boolean {
@@ -52,12 +64,36 @@ export class MessageWindow {
     this.#readingSeq = seq;
   }
 
+  has(seq: number): boolean {
+    return seq <= this.lastSeq && seq > this.lastSeq - this.#messages.length;
+  }
+
+  /** Returns whether the window has a message or a change that the room's version lacks. */
+  isAheadOf({ lastSeq, lastRev }: RoomVersion): boolean {
+    return this.lastSeq > lastSeq || this.#messages.some(({ rev = 0 }) => rev > lastRev);
+  }
+
+  snapshot(roomId: string, rev: number): TimelineSnapshot {
+    const { messages, hasBefore, hasAfter, expiredSeq } = this;
+    return { roomId, messages, rev, hasBefore, hasAfter, expiredSeq };
+  }
+
+  /** Replaces the content with a snapshot, to be read at `seq` or else at its end. */
+  restore(snapshot: TimelineSnapshot, seq = Number.POSITIVE_INFINITY): void {
+    this.#messages = snapshot.messages;
+    this.#hasBefore = snapshot.hasBefore;
+    this.#hasAfter = snapshot.hasAfter;
+    this.#readingSeq = seq;
+    this.expire(Math.max(this.#expiredSeq, snapshot.expiredSeq));
+  }
+
   /** Replaces the content with the newest page. */
   reset({ messages, hasMore }: MessagePage): void {
     this.#messages = messages;
     this.#hasBefore = hasMore;
     this.#hasAfter = false;
     this.#readingSeq = Number.POSITIVE_INFINITY;
+    this.expire(this.#expiredSeq);
   }
 
   /** Replaces the content with a page that contains `seq`. */
@@ -66,13 +102,16 @@ export class MessageWindow {
     this.#hasBefore = (messages[0]?.seq ?? 1) > 1;
     this.#hasAfter = hasMore;
     this.#readingSeq = seq;
+    this.expire(this.#expiredSeq);
   }
 
-  /** Adds the page before the first message. */
+  /** Adds the page before the first message, without the part that overlaps the window. */
   prepend({ messages, hasMore }: MessagePage): void {
-    this.#readingSeq = this.first?.seq ?? this.#readingSeq;
-    this.#messages = [...messages, ...this.#messages];
+    const firstSeq = this.first?.seq ?? this.#readingSeq;
+    this.#readingSeq = firstSeq;
+    this.#messages = [...messages.filter(({ seq }) => seq < firstSeq), ...this.#messages];
     this.#hasBefore = hasMore && messages.length > 0;
+    this.expire(this.#expiredSeq);
   }
 
   /** Adds the page after the last message. Call it only if `hasAfter` is true. */
@@ -110,6 +149,29 @@ export class MessageWindow {
       this.#messages = messages;
     }
     return isChanged;
+  }
+
+  /** Removes the messages up to `seq`, also from later pages. Returns whether anything changed. */
+  expire(seq: number): boolean {
+    const isChanged = seq !== this.#expiredSeq;
+    const firstSeq = this.first?.seq ?? 0;
+    this.#expiredSeq = seq;
+    this.#hasBefore &&= firstSeq > seq + 1;
+    if (firstSeq <= seq) {
+      this.#messages = this.#messages.filter((message) => message.seq > seq);
+    }
+    return isChanged;
+  }
+
+  /** Keeps at most `size` messages: those around `seq`, or else the last ones. */
+  crop(size: number, seq = Number.POSITIVE_INFINITY): void {
+    const excess = this.#messages.length - size;
+    if (excess > 0) {
+      const start = Math.min(excess, Math.max(0, seq - (this.first?.seq ?? 0) - size / 2));
+      this.#messages = this.#messages.slice(start, start + size);
+      this.#hasBefore ||= start > 0;
+      this.#hasAfter ||= start < excess;
+    }
   }
 
   /** Detaches the window from the end of the room, so that live messages are not appended. */

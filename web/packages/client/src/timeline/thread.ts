@@ -22,6 +22,11 @@ export type ThreadSource = Omit<TimelineSource, "api"> & {
   };
 };
 
+interface ThreadWindow {
+  readonly root: Message | undefined;
+  readonly page: MessagePage;
+}
+
 /**
  * A message and a window of its replies, without gaps. The window starts at the newest replies or around
  * a given one, and grows in both directions on request. New replies are appended unless `hasAfter`.
@@ -54,13 +59,15 @@ export class Thread implements Readable<ThreadView> {
   #generation = 0;
   /** The highest `seq` of a reply that is known to exist. */
   #knownSeq = 0;
+  /** The `seq` up to which the room has no unknown replies. Only known with a `TimelineCache`. */
+  #roomSeq: number | undefined;
   /** Replies may have been missed. */
   #mayBeStale = false;
 
   /**
    * Starts loading at once. Call `close` when the thread is no longer shown.
    *
-   * @param of a `KodamaClient`
+   * @param of a `KodamaClient`, or a `TimelineCache` to start from the messages that it retains
    * @param rootSeq the message that starts the thread
    * @param aroundSeq where the first window is, as in `loadAround`; by default at the newest replies
    */
@@ -81,20 +88,19 @@ export class Thread implements Readable<ThreadView> {
     this.#overlay = new PendingChangeOverlay(client.pendingChanges, roomId, client.userId, () =>
       this.#view.changed(),
     );
-    const onMissed = (room: { readonly roomId: string }) => {
-      if (room.roomId === roomId) {
-        this.#mayBeStale = true;
-        this.retry();
-        void this.#catchUp();
-      }
-    };
     this.#cleanups = [
       () => this.#changeTracker.close(),
       () => this.#overlay.close(),
       client.outbox.subscribe(() => this.#view.changed()),
       client.on("message", (message) => this.#onMessage(message)),
-      client.on("gap", onMissed),
-      client.on("welcome", () => onMissed({ roomId })),
+      client.on("gap", (gap) => gap.roomId === roomId && this.#resume(undefined)),
+      client.on("welcome", ({ rooms }) =>
+        this.#resume(rooms.find((room) => room.roomId === roomId)?.lastSeq),
+      ),
+      client.on(
+        "head",
+        (head) => head.roomId === roomId && this.#changeTracker.observe(head.lastRev),
+      ),
       client.on("restored", (room) => {
         if (room.roomId === roomId) {
           this.#reload();
@@ -237,7 +243,20 @@ export class Thread implements Readable<ThreadView> {
     this.#view.changed();
   }
 
+  /** Loads the replies that were missed, given the room's newest `seq` if that is known. */
+  #resume(lastSeq: number | undefined): void {
+    if (lastSeq === undefined || lastSeq !== this.#roomSeq) {
+      this.#mayBeStale = true;
+      this.#roomSeq &&= lastSeq;
+    }
+    this.retry();
+    void this.#catchUp();
+  }
+
   #onMessage(message: Message): void {
+    if (message.roomId === this.roomId && message.seq - 1 === this.#roomSeq) {
+      this.#roomSeq = message.seq;
+    }
     if (message.roomId !== this.roomId || message.threadSeq !== this.rootSeq) {
       return;
     }
@@ -269,16 +288,10 @@ export class Thread implements Readable<ThreadView> {
     this.#aroundSeq = aroundSeq;
     this.#isLoading = true;
     try {
-      const around =
-        aroundSeq === undefined
-          ? undefined
-          : await this.#fetchPage({ aroundSeq }).catch(ignoreNotFound);
-      // Fetch the replies first, so that changes after their `rev` also cover the root.
-      const page = around ?? (await this.#fetchPage({}));
-      // The root may have expired before its replies.
-      const root = await this.#client.api.changes
-        .message(this.roomId, this.rootSeq)
-        .catch(ignoreNotFound);
+      if (this.#client.restoring) {
+        await this.#client.restoring;
+      }
+      const { root, page } = this.#findRetained() ?? (await this.#fetchWindow(aroundSeq));
       if (generation !== this.#generation) {
         return;
       }
@@ -299,6 +312,38 @@ export class Thread implements Readable<ThreadView> {
     this.#isLoading = false;
     this.#view.changed();
     await this.#catchUp();
+  }
+
+  /** Returns the whole thread if it fits in a page and the room's retained tail contains it. */
+  #findRetained(): ThreadWindow | undefined {
+    const copy = this.#client.retained?.(this.roomId)?.findCurrentTail();
+    const root = copy?.messages.find(({ seq }) => seq === this.rootSeq);
+    const messages = copy?.messages.filter(({ threadSeq }) => threadSeq === this.rootSeq) ?? [];
+    // Given a reply instead of a root, the server returns the thread of that reply.
+    if (!copy || !root || root.threadSeq !== undefined || messages.length > PAGE_SIZE) {
+      return undefined;
+    }
+    this.#roomSeq = copy.messages.at(-1)?.seq;
+    return { root, page: { messages, hasMore: false, rev: copy.rev } };
+  }
+
+  async #fetchWindow(aroundSeq: number | undefined): Promise<ThreadWindow> {
+    const { roomId, rootSeq } = this;
+    const retained = this.#client.retained?.(roomId);
+    this.#roomSeq = retained?.version?.lastSeq;
+    const around =
+      aroundSeq === undefined
+        ? undefined
+        : await this.#fetchPage({ aroundSeq }).catch(ignoreNotFound);
+    // Fetch the replies first, so that changes after their `rev` also cover the root.
+    const page = around ?? (await this.#fetchPage({}));
+    const copy = retained?.find(rootSeq);
+    if (copy && copy.rev >= (page.rev ?? 0)) {
+      return { root: copy.messages.find(({ seq }) => seq === rootSeq), page };
+    }
+    // The root may have expired before its replies.
+    const root = await this.#client.api.changes.message(roomId, rootSeq).catch(ignoreNotFound);
+    return { root, page };
   }
 
   /** Loads the replies after the last loaded one until the window is up to date. */
@@ -343,8 +388,8 @@ export class Thread implements Readable<ThreadView> {
 
   #fetchPage(range: HistoryRange): Promise<MessagePage> {
     const { roomId, rootSeq: threadSeq } = this;
-    const { signal } = this.#abort;
-    return this.#client.api.messages(roomId, { threadSeq, limit: PAGE_SIZE, ...range }, { signal });
+    const options = { signal: this.#abort.signal, isFirst: false };
+    return this.#client.fetchPage(roomId, { threadSeq, limit: PAGE_SIZE, ...range }, options);
   }
 }
 

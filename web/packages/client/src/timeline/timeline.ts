@@ -1,25 +1,29 @@
-import type { KodamaApi } from "../api/kodama-api.js";
 import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
 import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
 import type { ChangeFeed } from "../changes/change-feed.js";
 import type { PendingChange } from "../changes/types.js";
+import type { RoomHead } from "../connection/types.js";
 import { KodamaError, ProblemError, toError } from "../errors.js";
 import type { KodamaEvents } from "../events.js";
 import type { OutboxEntry } from "../outbox/types.js";
 import { Computed } from "../runtime/readable.js";
-import { sleep } from "../runtime/timing.js";
+import { sleep, Timer } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
 import { MessageChangeTracker } from "./message-change-tracker.js";
 import { MessageWindow } from "./message-window.js";
-import { FIRST_PAGE_SIZE, firstPage, PAGE_SIZE } from "./pages.js";
+import { alignedPageBefore, FIRST_PAGE_SIZE, firstPage, PAGE_SIZE } from "./pages.js";
 import { PendingChangeOverlay } from "./pending-change-overlay.js";
-import type { TimelineView } from "./types.js";
+import type { RetainedRoom } from "./retained-room.js";
+import type { PageFetcher, TimelineSnapshot, TimelineView } from "./types.js";
 
 /** The client dependencies of a timeline. */
 export interface TimelineSource {
-  readonly api: Pick<KodamaApi, "messages"> & {
-    readonly changes: Pick<MessageChangesApi, "since">;
-  };
+  readonly api: { readonly changes: Pick<MessageChangesApi, "since"> };
+  readonly fetchPage: PageFetcher;
+  /** Returns what a `TimelineCache` retains of a room. */
+  readonly retained?: (roomId: string) => RetainedRoom | undefined;
+  /** Present while a `TimelineCache` is reading its store. */
+  readonly restoring?: Promise<void> | undefined;
   readonly userId: string;
   readonly changes: ChangeFeed;
   /** The local changes that the server has not confirmed. */
@@ -34,6 +38,9 @@ export interface TimelineSource {
 /** The base delay after a fetch that made no progress, and the number of such fetches allowed. */
 const RELOAD_DELAY_MS = 200;
 const MAX_IDLE_LOADS = 5;
+
+/** The delay before a retained copy tries again to catch up. */
+const RETRY_DELAY_MS = 5_000;
 
 /**
  * An observable view of one room. It loads the newest page, or the page around a starting message,
@@ -53,11 +60,13 @@ export class Timeline implements Readable<TimelineView> {
   readonly #view: Computed<TimelineView>;
   readonly #cleanups: (() => void)[];
   readonly #abort = new AbortController();
+  readonly #retryTimer = new Timer();
   readonly #window = new MessageWindow();
   readonly #changeTracker: MessageChangeTracker;
   readonly #overlay: PendingChangeOverlay;
+  readonly #retained: RetainedRoom | undefined;
   #pending: readonly OutboxEntry[] = [];
-  /** The starting message until the first page is loaded; undefined for the newest page. */
+  /** The starting message until the window is loaded and verified; undefined for the end. */
   #from: number | undefined;
   /** The highest `seq` that is known to exist. */
   #knownSeq = 0;
@@ -68,6 +77,8 @@ export class Timeline implements Readable<TimelineView> {
   #isFilling = false;
   /** Whether the window must be replaced, because it is not contiguous with the newest messages. */
   #isStale = true;
+  /** Whether the window is a retained copy that may be far behind, or from before a restore. */
+  #isUnverified = false;
   #isClosed = false;
 
   /** @internal */
@@ -75,6 +86,7 @@ export class Timeline implements Readable<TimelineView> {
     this.roomId = roomId;
     this.#from = from;
     this.#client = client;
+    this.#retained = client.retained?.(roomId);
     this.#view = new Computed(() => this.#compute());
     this.get = this.#view.get;
     this.subscribe = this.#view.subscribe;
@@ -82,10 +94,8 @@ export class Timeline implements Readable<TimelineView> {
     this.#changeTracker = new MessageChangeTracker(client.changes, roomId, {
       first: () => this.#window.first?.seq,
       replace: (states) => this.#window.replace(states) && this.#changed(),
-      reload: () => {
-        this.#isStale = true;
-        void this.#fill();
-      },
+      reload: () => this.#restart(),
+      fetched: () => this.#retain(),
       since: (range) => client.api.changes.since(roomId, range, { signal: this.#abort.signal }),
     });
     this.#overlay = new PendingChangeOverlay(client.pendingChanges, roomId, client.userId, () =>
@@ -102,19 +112,21 @@ export class Timeline implements Readable<TimelineView> {
       }),
       client.on("restored", (room) => {
         if (room.roomId === roomId) {
-          this.#knownSeq = room.lastSeq;
-          this.#isStale = true;
-          void this.#fill();
+          this.#restart(room.lastSeq);
         }
       }),
+      client.on("head", (head) => this.#onHead(head)),
       client.on("welcome", ({ rooms }) => {
         const lastSeq = rooms.find((room) => room.roomId === roomId)?.lastSeq ?? 0;
         this.#knownSeq = Math.max(this.#knownSeq, lastSeq);
+        if (this.#isUnverified) {
+          this.#verify();
+        }
         void this.#fill();
       }),
       client.outbox.subscribe(() => this.#outboxChanged()),
     ];
-    void this.#fill();
+    void this.#open();
   }
 
   /** Loads the previous page. Does nothing unless `hasBefore`, or while it is loading one. */
@@ -125,7 +137,7 @@ export class Timeline implements Readable<TimelineView> {
     }
     this.#isLoadingBefore = true;
     this.#view.changed();
-    const page = await this.#tryFetchPage({ beforeSeq: first.seq, limit: PAGE_SIZE });
+    const page = await this.#attempt(this.#fetchBefore(first.seq));
     // The window may have been replaced during the request.
     if (page && this.#window.first?.seq === first.seq) {
       this.#window.prepend(page);
@@ -138,14 +150,14 @@ export class Timeline implements Readable<TimelineView> {
 
   /** Loads the next page. Does nothing unless `hasAfter`, or while it is loading one. */
   async loadAfter(): Promise<void> {
-    const { last, hasAfter } = this.#window;
-    if (!last || !hasAfter || this.#isLoadingAfter || this.#isClosed) {
+    const { lastSeq, hasAfter } = this.#window;
+    if (!hasAfter || this.#isLoadingAfter || this.#isClosed) {
       return;
     }
     this.#isLoadingAfter = true;
     this.#view.changed();
-    const page = await this.#tryFetchPage({ afterSeq: last.seq, limit: PAGE_SIZE });
-    if (page && this.#window.last?.seq === last.seq) {
+    const page = await this.#attempt(this.#fetchAfter(PAGE_SIZE));
+    if (page && this.#window.lastSeq === lastSeq) {
       this.#window.extend(page);
       this.#changeTracker.joined(page.rev);
     }
@@ -162,6 +174,8 @@ export class Timeline implements Readable<TimelineView> {
   async loadNewest(): Promise<void> {
     if (this.#window.hasAfter) {
       this.#isStale = true;
+      this.#from = undefined;
+      this.#showCopy(this.#retained?.find());
       await this.#fill();
     }
   }
@@ -171,7 +185,10 @@ export class Timeline implements Readable<TimelineView> {
    * exist.
    */
   async loadAround(seq: number): Promise<void> {
-    const page = await this.#tryFetchPage({ aroundSeq: seq, limit: PAGE_SIZE });
+    if (this.#showCopy(this.#retained?.find(seq), seq)) {
+      return this.#fill();
+    }
+    const page = await this.#attempt(this.#fetchPage({ aroundSeq: seq, limit: PAGE_SIZE }));
     if (!page) {
       const isNotFound = this.#error instanceof ProblemError && this.#error.code === "not_found";
       this.#error = isNotFound ? undefined : this.#error;
@@ -180,6 +197,7 @@ export class Timeline implements Readable<TimelineView> {
     }
     this.#window.move(page, seq);
     this.#changeTracker.reset(page.rev);
+    this.#setVerified();
     this.#isStale = false;
     this.#changed();
     await this.#fill();
@@ -203,8 +221,12 @@ export class Timeline implements Readable<TimelineView> {
   }
 
   close(): void {
+    if (!this.#isClosed) {
+      this.#retained?.release(this.#window.readingSeq);
+    }
     this.#isClosed = true;
     this.#abort.abort();
+    this.#retryTimer.stop();
     this.#changeTracker.close();
     for (const cleanup of this.#cleanups) {
       cleanup();
@@ -232,6 +254,7 @@ export class Timeline implements Readable<TimelineView> {
 
   #changed(): void {
     if (!this.#isClosed) {
+      this.#retain();
       this.#view.changed();
     }
   }
@@ -272,6 +295,32 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
+  #onHead({ roomId, lastSeq, lastRev, expiredSeq }: RoomHead): void {
+    if (roomId !== this.roomId) {
+      return;
+    }
+    if (expiredSeq < this.#window.expiredSeq) {
+      this.#restart();
+    }
+    this.#knownSeq = Math.max(this.#knownSeq, lastSeq);
+    const isExpired = this.#window.expire(expiredSeq);
+    this.#changeTracker.observe(lastRev);
+    if (isExpired || this.#isBehind) {
+      void this.#fill();
+    }
+  }
+
+  /** Reloads the window, because the server was restored from a backup. */
+  #restart(lastSeq = this.#retained?.version?.lastSeq ?? this.#knownSeq): void {
+    this.#knownSeq = lastSeq;
+    this.#isStale = true;
+    this.#isUnverified = false;
+    this.#window.expire(0);
+    this.#changeTracker.clear();
+    this.#retained?.clear();
+    void this.#fill();
+  }
+
   /** Trims the window, unless a page is loading: that page would no longer be adjacent. */
   #trim(): void {
     if (!this.#isLoadingBefore && !this.#isLoadingAfter) {
@@ -292,10 +341,82 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
+  // -------------------------------------------------------------------------------------------
+  // Retained copies
+
+  async #open(): Promise<void> {
+    if (this.#client.restoring) {
+      this.#isFilling = true;
+      await this.#client.restoring;
+      this.#isFilling = false;
+    }
+    this.#showCopy(this.#retained?.find(this.#from), this.#from);
+    await this.#fill();
+  }
+
+  /** Replaces the window with a copy, to be read at `seq`. Returns false if there is none. */
+  #showCopy(copy: TimelineSnapshot | undefined, seq?: number): boolean {
+    if (!copy || this.#isClosed) {
+      return false;
+    }
+    this.#window.restore(copy, seq);
+    this.#changeTracker.reset(copy.rev);
+    this.#from = seq;
+    this.#status = "ready";
+    this.#isStale = false;
+    this.#isUnverified = true;
+    this.#verify();
+    this.#changed();
+    return true;
+  }
+
+  /** Compares the copy with the room's version, if that is known yet. */
+  #verify(): void {
+    const version = this.#retained?.version;
+    if (!this.#retained?.findAny()) {
+      this.#restart(); // The cache has discarded the copy.
+    } else if (version) {
+      this.#knownSeq = Math.max(this.#knownSeq, version.lastSeq);
+      this.#changeTracker.observe(version.lastRev);
+      if (!this.#isBehind) {
+        this.#setVerified();
+      }
+    }
+  }
+
+  #setVerified(): void {
+    this.#isUnverified = false;
+    this.#from = undefined;
+  }
+
+  #retain(): void {
+    const rev = this.#changeTracker.currentRev;
+    if (rev !== undefined && !this.#isStale && !this.#isUnverified && !this.#isClosed) {
+      this.#retained?.save(this.#window.snapshot(this.roomId, rev));
+    }
+  }
+
+  /** Shows any retained messages after a failed load, unless the server denied access. */
+  #fallBack(error: unknown): void {
+    if (error instanceof ProblemError && ["not_found", "not_allowed"].includes(error.code)) {
+      this.#retained?.clear();
+      return;
+    }
+    if (this.#isStale) {
+      this.#showCopy(this.#retained?.findAny(), this.#from);
+    }
+    if (this.#isUnverified && this.#isBehind && !this.#isClosed) {
+      this.#retryTimer.set(RETRY_DELAY_MS, () => this.#fill());
+    }
+  }
+
+  // -------------------------------------------------------------------------------------------
+  // Loading
+
   /** Returns a page of history, or undefined after storing the failure in `#error`. */
-  async #tryFetchPage(range: HistoryRange): Promise<MessagePage | undefined> {
+  async #attempt(request: Promise<MessagePage | undefined>): Promise<MessagePage | undefined> {
     try {
-      const page = await this.#fetchPage(range);
+      const page = await request;
       this.#error = undefined;
       return page;
     } catch (error) {
@@ -326,6 +447,7 @@ export class Timeline implements Readable<TimelineView> {
       this.#status = "ready";
       this.#error = undefined;
     } catch (error) {
+      this.#fallBack(error);
       this.#status = this.#isStale ? "failed" : "ready";
       this.#error = toError(error);
     } finally {
@@ -335,24 +457,28 @@ export class Timeline implements Readable<TimelineView> {
   }
 
   async #load(): Promise<void> {
-    if (this.#isStale) {
+    const isFarBehind = this.#isUnverified && this.#knownSeq - this.#window.lastSeq >= PAGE_SIZE;
+    if (this.#isStale || (isFarBehind && this.#from === undefined && this.#window.isReadAtEnd)) {
       await this.#loadFirstPage();
       this.#isStale = false;
+    } else if (isFarBehind || this.#from !== undefined) {
+      // The missing messages are history. A view would scroll past them if they arrived as live ones.
+      this.#window.detach();
+      await this.loadAfter();
     } else {
-      const page = await this.#fetchPage({
-        afterSeq: this.#window.lastSeq,
-        limit: FIRST_PAGE_SIZE,
-      });
-      this.#window.append(page.messages);
-      this.#changeTracker.joined(page.rev);
-      this.#trim();
+      const page = await this.#fetchAfter(this.#isUnverified ? PAGE_SIZE : FIRST_PAGE_SIZE);
+      if (page) {
+        this.#window.append(page.messages);
+        this.#changeTracker.joined(page.rev);
+        this.#trim();
+      }
     }
   }
 
   /** Loads the page around the starting message, or else the newest page. */
   async #loadFirstPage(): Promise<void> {
     const from = this.#from;
-    let page = await this.#fetchPage(firstPage(from));
+    let page = await this.#fetchPage(firstPage(from), this.#status !== "ready");
     if (from === undefined) {
       this.#window.reset(page);
     } else if (page.messages.length > 0) {
@@ -362,11 +488,37 @@ export class Timeline implements Readable<TimelineView> {
       this.#window.reset(page);
     }
     this.#changeTracker.reset(page.rev);
-    this.#from = undefined;
+    this.#setVerified();
   }
 
-  #fetchPage(range: HistoryRange): Promise<MessagePage> {
-    return this.#client.api.messages(this.roomId, range, { signal: this.#abort.signal });
+  async #fetchBefore(seq: number): Promise<MessagePage> {
+    if (this.#retained) {
+      const page = await this.#fetchPage(alignedPageBefore(seq));
+      // The server shortens a page of very large messages, which can leave only the overlap.
+      if (!page.hasMore || page.messages.some((message) => message.seq < seq)) {
+        return page;
+      }
+    }
+    return this.#fetchPage({ beforeSeq: seq, limit: PAGE_SIZE });
+  }
+
+  /**
+   * Fetches the page after the window. For an unverified copy it includes the last message: if that
+   * differs, the room was restored and has grown again, so this restarts and returns undefined.
+   */
+  async #fetchAfter(limit: number): Promise<MessagePage | undefined> {
+    const last = this.#isUnverified ? this.#window.last : undefined;
+    const page = await this.#fetchPage({ afterSeq: this.#window.lastSeq - (last ? 1 : 0), limit });
+    if (last && page.messages[0]?.messageId !== last.messageId) {
+      this.#restart();
+      return undefined;
+    }
+    this.#setVerified();
+    return page;
+  }
+
+  #fetchPage(range: HistoryRange, isFirst = false): Promise<MessagePage> {
+    return this.#client.fetchPage(this.roomId, range, { signal: this.#abort.signal, isFirst });
   }
 }
 

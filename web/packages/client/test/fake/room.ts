@@ -36,6 +36,7 @@ interface Change {
 export class FakeRoom {
   readonly messages: FakeMessage[] = [];
   readonly members: Set<string>;
+  expiredSeq = 0;
   readonly #changes: Change[] = [];
 
   constructor(members: readonly string[]) {
@@ -52,6 +53,22 @@ export class FakeRoom {
     this.#changes.length = 0;
     for (const message of this.messages) {
       delete message.rev;
+    }
+  }
+
+  /** Returns a backup of the room. */
+  copy(): FakeRoom {
+    const copy = new FakeRoom([...this.members]);
+    copy.messages.push(...structuredClone(this.messages));
+    copy.#changes.push(...this.#changes);
+    copy.expiredSeq = this.expiredSeq;
+    return copy;
+  }
+
+  /** Simulates retention, which deletes all messages up to `seq`. */
+  expire(seq: number): void {
+    while (this.expiredSeq < Math.min(seq, this.messages.length)) {
+      this.delete(++this.expiredSeq);
     }
   }
 

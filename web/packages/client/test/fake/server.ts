@@ -53,6 +53,8 @@ export class FakeConnection {
   batch = false;
   changes = false;
   readonly received: Frame[] = [];
+  features: string[] = [];
+  focused: string[] = [];
   watched: string[] = [];
   /** The rooms whose live events the connection watches. */
   watchedRooms: string[] = [];
@@ -108,7 +110,7 @@ export class FakeServer {
   /** The maximum number of rooms in a welcome. */
   maxListed = 1_000;
   /** The features that a welcome accepts. */
-  features = ["state", "focus"];
+  features = ["state", "focus", "head"];
   readonly calls: string[] = [];
   /** The URLs of `calls`, including the query string. */
   readonly queries: string[] = [];
@@ -334,6 +336,7 @@ export class FakeServer {
     const mine = [...this.rooms].filter(([, room]) => room.members.has(userId));
     const requested = (frame["features"] ?? []) as string[];
     const features = requested.filter((name) => this.features.includes(name));
+    connection.features = features;
     connection.send({
       type: "welcome",
       user_id: userId,
@@ -352,6 +355,28 @@ export class FakeServer {
       ...(mine.length > this.maxListed && { more_rooms: true }),
       ...(features.length > 0 && { features }),
     });
+  }
+
+  #focus(connection: FakeConnection, userId: string, roomIds: string[]): void {
+    const added = roomIds.filter((roomId) => !connection.focused.includes(roomId));
+    connection.focused = roomIds;
+    for (const roomId of connection.features.includes("head") ? added : []) {
+      const room = this.rooms.get(roomId);
+      if (room?.members.has(userId)) {
+        connection.send({
+          type: "head",
+          room_id: roomId,
+          last_seq: room.messages.length,
+          last_rev: room.lastRev,
+          expired_seq: room.expiredSeq,
+          state_rev: "1",
+          read_markers: [...room.members].map((user_id) => ({
+            user_id,
+            seq: this.reads.get(`${roomId} ${user_id}`) ?? 0,
+          })),
+        });
+      }
+    }
   }
 
   #serve(connection: FakeConnection, userId: string, frame: Frame, isMute: boolean): void {
@@ -411,9 +436,11 @@ export class FakeServer {
         this.toRoom(roomId, { type: "read", room_id: roomId, user_id: userId, seq: frame["seq"] });
         break;
       }
+      case "focus":
+        this.#focus(connection, userId, frame["room_ids"] as string[]);
+        break;
       case "delivered":
       case "signal":
-      case "focus":
       case "typing":
         break;
       case "watch_presence": {
@@ -544,9 +571,11 @@ export class FakeServer {
         this.#json(response, 200, room.page(userId, after, number("min_seq"), number("limit")));
       }
     } else if (found && tail) {
-      const { messages, lastRev } = found[1];
+      const { messages, lastRev, expiredSeq } = found[1];
       const thread = number("thread_seq");
+      // Only `after_seq` returns the placeholders of expired messages.
       const seen = messages
+        .slice(number("after_seq") === undefined ? expiredSeq : 0)
         .filter((message) => thread === undefined || message.thread_seq === thread)
         .map((message) => found[1].seenBy(userId, message));
       if ((number("around_seq") ?? 0) > messages.length) {
