@@ -25,6 +25,12 @@ export interface ClientOptions {
   readonly locks?: Locks | undefined;
   /** Optional parts of the protocol to request; default: none. `welcome` lists the accepted ones. */
   readonly features?: readonly Feature[] | undefined;
+  /**
+   * Requests the features `focus` and `head`, which enable the `head` event. The server then also
+   * delays reactions, votes, pins and reply counts of unfocused rooms, and omits most `read` events
+   * in rooms of more than 50 members. Default: false.
+   */
+  readonly head?: boolean | undefined;
   /** Default `live`. */
   readonly startAt?: StartAt | undefined;
   /** The maximum number of messages per room to deliver after a reconnect. Default: unlimited. */

@@ -77,7 +77,9 @@ export class KodamaClient {
       ...common,
       url: options.url ?? webSocketUrl(this.api.baseUrl),
       tokens: session,
-      features: options.features,
+      features: options.head
+        ? [...new Set([...(options.features ?? []), "focus", "head"])]
+        : options.features,
       webSocket,
       wakeUps: options.wakeUps ?? globalThis,
       onWelcome: (link, welcome) => {
@@ -293,7 +295,6 @@ export class KodamaClient {
       changes: this.#router.feed,
       versions: this.#router.versions,
       pendingChanges: this.#changes.pending,
-      fetchPage: (roomId, range, { signal }) => this.api.messages(roomId, range, { signal }),
     };
   }
 

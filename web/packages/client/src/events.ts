@@ -37,7 +37,7 @@ export interface KodamaEvents {
   gap: Gap;
   /**
    * Emitted for each room that `focus` adds, and for all focused rooms after a reconnect. Requires
-   * the features `focus` and `head`.
+   * the option `head`.
    */
   head: RoomHead;
   /**

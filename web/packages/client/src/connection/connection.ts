@@ -1,7 +1,7 @@
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
 import * as CloseCode from "./close-codes.js";
 import { type ClientFrame, parseFrames, type ServerFrame, writeFrame } from "./frames.js";
-import type { ErrorCode, Feature } from "./types.js";
+import type { ErrorCode } from "./types.js";
 
 /** How a connection ended. */
 export interface ConnectionEnd {
@@ -17,7 +17,7 @@ export interface ConnectionOptions {
   readonly url: string;
   readonly deviceId: string;
   readonly token: string;
-  readonly features?: readonly Feature[] | undefined;
+  readonly features?: readonly string[] | undefined;
   readonly webSocket: typeof WebSocket;
   readonly timing: Timing;
   /** Called in order for each frame except `pong`. Not called after the connection has closed. */

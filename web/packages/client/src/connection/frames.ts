@@ -7,7 +7,6 @@ import type { Keep, LiveEvent } from "../live-events/types.js";
 import type { OutboxEntry } from "../outbox/types.js";
 import type {
   ErrorCode,
-  Feature,
   MarkedUnread,
   ReadMark,
   RoomChange,
@@ -26,7 +25,7 @@ export type ClientFrame =
       batch: true;
       changes: true;
       people: true;
-      features?: readonly Feature[] | undefined;
+      features?: readonly string[] | undefined;
     }
   | ({ type: "send"; fileIds?: readonly string[] } & Pick<
       OutboxEntry,

@@ -6,12 +6,12 @@ import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
 import * as CloseCode from "./close-codes.js";
 import { Connection, type ConnectionEnd, type FrameSender } from "./connection.js";
 import type { ServerFrame } from "./frames.js";
-import type { ConnectionState, Feature, StopReason, Welcome } from "./types.js";
+import type { ConnectionState, StopReason, Welcome } from "./types.js";
 
 export interface ReconnectorOptions {
   readonly url: string;
   readonly tokens: TokenSource;
-  readonly features?: readonly Feature[] | undefined;
+  readonly features?: readonly string[] | undefined;
   readonly webSocket: typeof WebSocket;
   /** The source of `online`, `offline` and `visibilitychange` events. */
   readonly wakeUps: Partial<EventTarget>;

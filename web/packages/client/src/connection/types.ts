@@ -143,10 +143,8 @@ export interface Welcome {
  * An optional part of the protocol. `state` and `sidebar` enable the events of those names. `focus`
  * limits other users' `read` and `typing` events to the rooms passed to `KodamaClient.focus`.
  * `calls` enables `KodamaClient.calls` and signalling, and `ephemeral` the event of that name.
- * `head`, together with `focus`, enables the `head` event. The server then also delays reactions,
- * votes and reply counts of unfocused rooms, and omits most `read` events above 50 members.
  */
-export type Feature = "state" | "focus" | "head" | "sidebar" | "calls" | "ephemeral";
+export type Feature = "state" | "focus" | "sidebar" | "calls" | "ephemeral";
 
 /**
  * The user changed their own state on some device, possibly this one, or a thread that they follow

@@ -6,7 +6,7 @@ import { sleep } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
 import { MessageChangeTracker, mergeNewer } from "./message-change-tracker.js";
 import { PendingChangeOverlay } from "./pending-change-overlay.js";
-import type { TimelineSource } from "./timeline.js";
+import { pageFetcher, type TimelineSource } from "./timeline.js";
 import type { ThreadView } from "./types.js";
 
 const PAGE_SIZE = 100;
@@ -389,7 +389,7 @@ export class Thread implements Readable<ThreadView> {
   #fetchPage(range: HistoryRange): Promise<MessagePage> {
     const { roomId, rootSeq: threadSeq } = this;
     const options = { signal: this.#abort.signal, isFirst: false };
-    return this.#client.fetchPage(roomId, { threadSeq, limit: PAGE_SIZE, ...range }, options);
+    return pageFetcher(this.#client)(roomId, { threadSeq, limit: PAGE_SIZE, ...range }, options);
   }
 }
 

@@ -4,7 +4,7 @@ import { sleep } from "../runtime/timing.js";
 import { PAGE_SIZE } from "./pages.js";
 import { RetainedRoom } from "./retained-room.js";
 import type { ThreadSource } from "./thread.js";
-import { Timeline } from "./timeline.js";
+import { pageFetcher, Timeline } from "./timeline.js";
 import type { TimelineCacheOptions, TimelineStore } from "./types.js";
 
 const MAX_ROOMS = 50;
@@ -79,11 +79,9 @@ export class TimelineCache {
     if (!room || (tail && (!tail.hasBefore || tail.messages.length >= PAGE_SIZE))) {
       return;
     }
-    const {
-      messages,
-      hasMore,
-      rev = 0,
-    } = await this.source().fetchPage(roomId, { limit: PAGE_SIZE }, { signal, isFirst: false });
+    const options = { signal, isFirst: false };
+    const page = await pageFetcher(this.source())(roomId, { limit: PAGE_SIZE }, options);
+    const { messages, hasMore, rev = 0 } = page;
     // An older page would undo a deletion that arrived during the request.
     if (rev >= (room.version?.lastRev ?? 0)) {
       const expiredSeq = room.findAny()?.expiredSeq ?? 0;
@@ -101,7 +99,7 @@ export class TimelineCache {
   source(): ThreadSource {
     return {
       ...this.#source,
-      fetchPage: this.#options.fetchPage ?? this.#source.fetchPage,
+      fetchPage: this.#options.fetchPage,
       retained: (roomId) => this.#rooms.get(roomId),
       restoring: this.#restoring,
     };

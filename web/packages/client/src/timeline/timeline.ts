@@ -1,3 +1,4 @@
+import type { KodamaApi } from "../api/kodama-api.js";
 import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
 import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
 import type { ChangeFeed } from "../changes/change-feed.js";
@@ -18,8 +19,11 @@ import type { PageFetcher, TimelineSnapshot, TimelineView } from "./types.js";
 
 /** The client dependencies of a timeline. */
 export interface TimelineSource {
-  readonly api: { readonly changes: Pick<MessageChangesApi, "since"> };
-  readonly fetchPage: PageFetcher;
+  readonly api: Pick<KodamaApi, "messages"> & {
+    readonly changes: Pick<MessageChangesApi, "since">;
+  };
+  /** Replaces `api.messages`. */
+  readonly fetchPage?: PageFetcher | undefined;
   /** Returns what a `TimelineCache` retains of a room. */
   readonly retained?: (roomId: string) => RetainedRoom | undefined;
   /** Present while a `TimelineCache` is reading its store. */
@@ -33,6 +37,10 @@ export interface TimelineSource {
     event: K,
     listener: (value: KodamaEvents[K]) => void,
   ): () => void;
+}
+
+export function pageFetcher({ api, fetchPage }: TimelineSource): PageFetcher {
+  return fetchPage ?? ((roomId, range, { signal }) => api.messages(roomId, range, { signal }));
 }
 
 /** The base delay after a fetch that made no progress, and the number of such fetches allowed. */
@@ -518,7 +526,7 @@ export class Timeline implements Readable<TimelineView> {
   }
 
   #fetchPage(range: HistoryRange, isFirst = false): Promise<MessagePage> {
-    return this.#client.fetchPage(this.roomId, range, { signal: this.#abort.signal, isFirst });
+    return pageFetcher(this.#client)(this.roomId, range, { signal: this.#abort.signal, isFirst });
   }
 }
 

@@ -40,7 +40,7 @@ export class Reader {
   constructor(server: FakeServer, options: TimelineCacheOptions) {
     this.#server = server;
     this.client = new TestClient(server, "ann", {
-      features: ["focus", "head"],
+      head: true,
       maxCatchUp: 120,
       random: () => 0.5,
     }).client;

@@ -19,8 +19,8 @@ class Scenario implements TimelineSource {
   readonly changes = new ChangeFeed();
   readonly outbox = new Cell<readonly OutboxEntry[]>([]);
   readonly pendingChanges = new Cell<readonly PendingChange[]>([]);
-  readonly fetchPage = async (_: string, range: HistoryRange) => this.#page(range);
   readonly api = {
+    messages: async (_: string, range: HistoryRange = {}) => this.#page(range),
     changes: { since: async () => ({ messages: [], rev: 0, hasMore: false }) },
   };
   readonly #events = new Emitter<KodamaEvents>();
