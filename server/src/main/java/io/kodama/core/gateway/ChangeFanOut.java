@@ -1,6 +1,7 @@
 package io.kodama.core.gateway;
 
 import io.kodama.core.gateway.coalesce.ChangeBacklog;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ final class ChangeFanOut {
         continue;
       }
       byte[] bytes = frame.bytesFor(connection);
-      if (bytes != frame.bytes()) {
+      if (!Arrays.equals(bytes, frame.bytes())) {
         catchUp(subscription, earlier, Flush.SOON);
         subscription.advanceRev(frame.rev());
         connection.send(bytes);

@@ -20,7 +20,7 @@ record ChangesFrame(
     PersonalizedFrames own,
     List<GatewayConnection> actors) {
 
-  /** Returns the connection's variant of the frame, or else the same array as {@link #bytes}. */
+  /** Returns the connection's variant of the frame, or else {@link #bytes}. */
   byte[] bytesFor(GatewayConnection connection) {
     ConnectionState.Identity identity = connection.identity();
     return identity == null ? bytes : own.forViewer(identity.viewer(), bytes);
