@@ -115,7 +115,7 @@ java_tests() { # java_tests STEP MAVEN_ARGUMENT…
 server_tests() { java_tests "$@" -pl server -am -DskipTests -DskipServerTests=false; }
 
 remote_store_tests() { # remote_store_tests STEP memory|cassandra: the features' tests, with the messages in that external store
-  local classes='**/feature/**/*IT.java'
+  local classes='**/feature/**/*IT.java,**/HistoryCoherenceIT.java'
   # These take a third of the time, so only the long tier repeats them.
   local slow='!KodamaRoundTripIT,!ImportReportIT,!NotifierIT,!DeliveryReportsIT,!ThumbnailRepairIT,!FilesIT,!LinkPreviewsIT,!UnreadStateIT'
   [ "$2" = cassandra ] || classes+=,$slow

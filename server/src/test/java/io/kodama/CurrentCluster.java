@@ -26,8 +26,11 @@ public final class CurrentCluster {
   /** Classes that share PostgreSQL with standbys. */
   public static final int STANDBYS = BROKERS + 1;
 
+  /** A class that promotes one of those standbys. */
+  public static final int PROMOTION = STANDBYS + 1;
+
   /** Classes that share the Kodama cluster and stop none of its nodes. */
-  public static final int INTACT = STANDBYS + 1;
+  public static final int INTACT = PROMOTION + 1;
 
   /** A class that needs the intact Kodama cluster at first and then stops nodes. */
   public static final int FIRST_FAULTS = INTACT + 1;

@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.kodama.app.Installation;
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.room.MemberStateStore.MemberState;
@@ -30,6 +32,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class ImportCommandIT {
 
+  private static final String API_KEY = "made.up.by-an-operator";
   private static final String USERS =
       """
       {"type":"channel","channel":{"team":"a","name":"plans","display_name":"計画","type":"P"}}
@@ -111,6 +115,20 @@ class ImportCommandIT {
     return messages;
   }
 
+  private List<String> newestPage(Server server, String username) throws Exception {
+    try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
+      CoreStores stores = installation.stores();
+      UserId user = stores.users().findCredentials(username).orElseThrow().user().userId();
+      RoomId room = stores.rooms().listPositions(user).getFirst().roomId();
+      ValidatingApiClient client = new ValidatingApiClient(URI.create(server.url()));
+      var headers =
+          ValidatingApiClient.onBehalfOf(API_KEY, new ApiUser(client, user, username, ""));
+      return client
+          .exchange("GET", "/api/v1/rooms/" + room + "/messages", null, headers)
+          .fieldValues("messages", "seq");
+    }
+  }
+
   /** Once a member has read mentions, the read marker no longer decides which are unread. */
   private List<UnreadMention> unreadMentionsThenRead(String username) throws Exception {
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {
@@ -127,7 +145,7 @@ class ImportCommandIT {
   @Test
   void shouldImportEachMessageOnceWithAllData() throws Exception {
     TestServers.initDataDirectory(folder);
-    try (Server _ = TestServers.start(folder)) {
+    try (Server server = Server.start(TestServers.config(folder, Map.of("api-key", API_KEY)))) {
       String export = export(POSTS, USERS).toString();
       List<String> dryRun = run(export, "--dry-run");
       List<String> first = run(export);
@@ -141,7 +159,9 @@ class ImportCommandIT {
           """
           {"type":"post","post":{"team":"a","channel":"plans","user":"yuzu","message":"@maru","create_at":1777700000000}}
           """;
+      assertThat(newestPage(server, "maru")).hasSize(5);
       assertThat(run(export(later, POSTS, USERS).toString())).contains("messages 4 1 3 0 0");
+      assertThat(newestPage(server, "maru")).as("the server had cached the page").hasSize(6);
       assertThat(unreadMentionsThenRead("maru")).isEmpty();
     }
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {

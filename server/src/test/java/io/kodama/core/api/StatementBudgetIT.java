@@ -115,6 +115,39 @@ class StatementBudgetIT {
     assertThat(STATEMENTS).hasSize(budget);
   }
 
+  @ParameterizedTest(name = "GET messages?{0}")
+  @CsvSource({
+    "limit=50, 2",
+    "in_room=true, 2",
+    "thread_seq=1, 2",
+    "before_seq=4, 1",
+    "after_seq=0&limit=2, 1",
+    "around_seq=1&limit=2, 1",
+  })
+  void shouldCheckOnlyTheMembershipForACachedPage(String query, int afterNewMessage) {
+    ApiFixture api = ApiFixture.shared();
+    List<ApiUser> members = api.createUsers(3);
+    ApiUser author = members.getFirst();
+    RoomId cached = api.createGroup(author, members.get(1), members.get(2));
+    String messages = "/rooms/" + cached + "/messages";
+    String page = messages + "?" + query;
+    ApiFixture.sendMessages(author, cached, 4);
+    assertThat(api.client.call(author.token(), "PUT", messages + "/1/reactions/ok").status())
+        .isBetween(200, 204);
+    statementsOf(author, page);
+    statementsOf(members.get(1), page);
+
+    assertThat(members).allSatisfy(member -> assertThat(statementsOf(member, page)).hasSize(1));
+    ApiFixture.sendMessages(author, cached, 1);
+    assertThat(statementsOf(author, page)).hasSize(afterNewMessage);
+  }
+
+  private static List<String> statementsOf(ApiUser user, String path) {
+    STATEMENTS.clear();
+    assertThat(user.withClient(reader.client()).get(path).status()).isEqualTo(200);
+    return List.copyOf(STATEMENTS);
+  }
+
   @Test
   void shouldAddNoStatementToSendingForModerationRules() {
     ApiFixture api = ApiFixture.shared();

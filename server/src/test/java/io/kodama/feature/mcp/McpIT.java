@@ -45,8 +45,10 @@ public class McpIT {
                 .jsonMapper(new JacksonMcpJsonMapper(new JsonMapper()))
                 .requestCustomizer(
                     McpHttpRequestCustomizer.fromSync(
-                        (request, headers, context) ->
-                            headers.set("Authorization", "Bearer " + added.text("token"))))
+                        (request, headers, context) -> {
+                          headers.set("Authorization", "Bearer " + added.text("token"));
+                          headers.set("Accept-Encoding", "gzip");
+                        }))
                 .build())
         .build();
   }
@@ -82,6 +84,21 @@ public class McpIT {
             .call();
     assertThat(rejected.isError()).isTrue();
     assertThat(rejected.toString()).contains("not_found");
+  }
+
+  @Test
+  void shouldReadALongPageForAClientThatAcceptsGzip() {
+    String text = "long🌸".repeat(500);
+    ann.post("/rooms/" + room + "/messages", ApiFixture.newMessage(text));
+
+    var page =
+        statelessClient(createMcpToken(ann))
+            .tool("read_messages")
+            .arguments(Map.of("room_id", room.toString()))
+            .call();
+
+    assertThat(page.isError()).isNotEqualTo(true);
+    assertThat(page.toString()).contains("long");
   }
 
   @Test

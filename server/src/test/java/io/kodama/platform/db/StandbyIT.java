@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
 @Requires(Program.POSTGRESQL)
 class StandbyIT {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final List<PostgresServer> STANDBYS =
       TestStandbys.servers().members().subList(1, 3);
 
@@ -60,12 +59,8 @@ class StandbyIT {
   @AfterEach
   void close() {
     STANDBYS.forEach(ClusterComponent::start);
-    replay("resume");
+    TestStandbys.replay("resume");
     store.close();
-  }
-
-  private static void replay(String what) {
-    STANDBYS.forEach(standby -> standby.sql("SELECT pg_wal_replay_" + what + "()", TIMEOUT));
   }
 
   private MessagePage page(long after, int limit) {
@@ -100,7 +95,7 @@ class StandbyIT {
 
   @Test
   void shouldReadOldMessagesFromLaggingStandbyAndNewFromPrimary() {
-    replay("pause");
+    TestStandbys.replay("pause");
     Message newest = store.send(room, ann, "newest");
     double answered = count("answered");
     double behind = count("behind");
@@ -123,7 +118,7 @@ class StandbyIT {
   void shouldListRecentChangesDespiteStandbyLag() {
     assertThat(store.rooms.listRooms(ann, null, 10).items()).hasSize(1);
 
-    replay("pause");
+    TestStandbys.replay("pause");
     RoomId another = store.group(List.of(ann));
     store.rooms.removeMember(room, ann, StoreFixture.NOW);
 
@@ -132,7 +127,7 @@ class StandbyIT {
         .containsExactly(another);
     await().until(() -> number("kodama_standby_lag_seconds ") > 0.5);
 
-    replay("resume");
+    TestStandbys.replay("resume");
     await().until(() -> number("kodama_standby_lag_seconds ") == 0);
   }
 

@@ -21,7 +21,7 @@ public final class TestStandbys {
 
   private TestStandbys() {}
 
-  static PostgresGroup servers() {
+  public static PostgresGroup servers() {
     return CurrentCluster.get(PostgresGroup.class, TestStandbys::start, TestStandbys::kill);
   }
 
@@ -59,13 +59,25 @@ public final class TestStandbys {
   }
 
   /** Waits until every standby has replayed what the primary has written so far. */
-  static void awaitReplay() {
+  public static void awaitReplay() {
     String position = servers().primary().sql("SELECT pg_current_wal_flush_lsn()", TIMEOUT).strip();
     String query = "SELECT pg_last_wal_replay_lsn() >= '" + position + "'";
     servers()
         .members()
         .subList(1, 3)
         .forEach(standby -> await().until(() -> standby.sql(query, TIMEOUT).strip().equals("t")));
+  }
+
+  /**
+   * Controls the replay on every standby.
+   *
+   * @param action {@code pause} or {@code resume}
+   */
+  public static void replay(String action) {
+    servers()
+        .members()
+        .subList(1, 3)
+        .forEach(standby -> standby.sql("SELECT pg_wal_replay_" + action + "()", TIMEOUT));
   }
 
   private static DbConfig config(PostgresGroup servers, String url, String database) {
