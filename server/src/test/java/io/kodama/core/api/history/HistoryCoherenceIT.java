@@ -144,8 +144,7 @@ class HistoryCoherenceIT {
     api.database
         .write(
             Sql.parse(
-                "/* unversioned */ UPDATE messages SET content = 'x' WHERE room_id = "
-                    + roomId))
+                "/* unversioned */ UPDATE messages SET content = 'x' WHERE room_id = " + roomId))
         .update();
 
     assertThat(
