@@ -1772,6 +1772,57 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /users/me/state:
+    get:
+      operationId: getUserState
+      x-permission: read
+      tags: [users]
+      summary: Get several parts of the current user's state
+      description: Each part requires the permission of its own operation. If one part fails, the request fails.
+      parameters:
+        - name: include
+          in: query
+          description: The parts to return in `included`, separated by commas. The example lists all of them.
+          schema: {type: string}
+          example: self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled
+      responses:
+        "200":
+          description: The requested parts.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UserState"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /profile-changes:
+    get:
+      operationId: listProfileChanges
+      x-permission: read
+      tags: [users]
+      summary: List changed profiles
+      description: |
+        Returns the users whose profile changed since the request that returned `cursor`. Get the first cursor before reading any
+        profile. A change can be returned more than once. New users can be omitted.
+
+        `reset` is true without a valid cursor, after more than 500 users have changed, after a restart, failover or restore of the
+        database, and always for a guest.
+      parameters:
+        - {name: cursor, in: query, description: The `next_cursor` of the previous response., schema: {type: string, maxLength: 256}}
+      responses:
+        "200":
+          description: The changed profiles.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ChangedProfiles"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /users:
     get:
       operationId: findUsers
@@ -2167,6 +2218,12 @@ paths:
       description: |
         Members receive the same fields as in `GET /rooms`. Any user can get a channel. For a non-member, `role` is null, the read
         marker and unread count are 0, and the latest message is omitted.
+      parameters:
+        - name: include
+          in: query
+          description: The parts to return in `included`, separated by commas. The example lists all of them.
+          schema: {type: string}
+          example: threads
       responses:
         "200":
           description: The room.
@@ -2608,6 +2665,11 @@ paths:
         `in_room` excludes replies that appear only in their thread. `thread_seq` returns only the replies in that thread. `limit` and
         `has_more` apply after these filters.
       parameters:
+        - name: include
+          in: query
+          description: The parts to return in `included`, separated by commas. The example lists all of them.
+          schema: {type: string}
+          example: members,pins,events,authors
         - name: after_seq
           in: query
           schema: {type: integer, format: int64, minimum: 0}
@@ -8293,7 +8355,7 @@ components:
             The settings that are fixed by the configuration file or environment and need not be chosen during setup. Absent if there
             are none.
           type: array
-          items: {enum: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person]}
+          items: {enum: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person, offline_storage]}
     Login:
       type: object
       required: [username, password]
@@ -8577,10 +8639,34 @@ components:
         former: {const: true, description: True for a deleted user. Otherwise absent.}
         deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
         guest: {const: true, description: True for a guest. Otherwise absent.}
+    UserState:
+      type: object
+      required: [included]
+      properties:
+        included:
+          type: object
+          properties:
+            self: {$ref: "#/components/schemas/Self", description: "The body of `GET /users/me`."}
+            notifications: {$ref: "#/components/schemas/NotificationSettings", description: "The body of `GET /users/me/notifications`."}
+            sidebar: {$ref: "#/components/schemas/Sidebar", description: "The body of `GET /users/me/sidebar`."}
+            threads: {$ref: "#/components/schemas/ThreadPage", description: "The body of `GET /threads`."}
+            mentions: {$ref: "#/components/schemas/MessageList", description: "The body of `GET /mentions`."}
+            saved: {$ref: "#/components/schemas/SavedMessageList", description: "The body of `GET /saved?limit=200`."}
+            blocks: {$ref: "#/components/schemas/UserPage", description: "The body of `GET /blocks`."}
+            groups: {$ref: "#/components/schemas/GroupPage", description: "The body of `GET /users/me/groups`."}
+            scheduled: {$ref: "#/components/schemas/ScheduledMessagePage", description: "The body of `GET /scheduled?limit=200`."}
+    ChangedProfiles:
+      type: object
+      required: [users, next_cursor, reset]
+      properties:
+        users: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/KnownUser"}}
+        next_cursor: {type: string}
+        reset: {type: boolean, description: "True if the changes are unknown. `users` is empty then: treat every profile as stale."}
     Self:
       type: object
       required: [user_id, username, display_name, admin, created_at]
       properties:
+        offline_storage: {type: boolean, description: "The team setting. If false, a client must delete the messages that it has stored on the device."}
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
@@ -8661,6 +8747,11 @@ components:
       type: object
       required: [room_id, room_type, name, members_count, last_seq, last_rev, read_seq, unread, role, created_at]
       properties:
+        included:
+          type: object
+          description: The parts that the `include` parameter of `GET /rooms/{room_id}` requested.
+          properties:
+            threads: {$ref: "#/components/schemas/ThreadPage", description: "The body of `GET /threads?room_id=`."}
         room_id: {$ref: "#/components/schemas/Id"}
         room_type: {$ref: "#/components/schemas/RoomType"}
         name:
@@ -9408,6 +9499,21 @@ components:
             `rev`.
         has_before: {type: boolean, description: Whether older messages exist. Present with `around_seq`.}
         has_after: {type: boolean, description: Whether newer messages exist. Present with `around_seq`.}
+        included:
+          type: object
+          description: The parts that `include` requested.
+          required: [state_rev]
+          properties:
+            state_rev: {type: string, description: "The version of the members and events, read before them. Compare it only for equality."}
+            members: {$ref: "#/components/schemas/MemberPage", description: "The body of `GET /rooms/{room_id}/members`."}
+            pins: {$ref: "#/components/schemas/Pins", description: "The body of `GET /rooms/{room_id}/pins`."}
+            events: {$ref: "#/components/schemas/EventPage", description: "The body of `GET /rooms/{room_id}/events`."}
+            authors:
+              type: object
+              description: The body of `GET /users?ids=` for up to 100 authors of the page who are not in `members`.
+              required: [users]
+              properties:
+                users: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/KnownUser"}}
     ThreadPage:
       type: object
       required: [threads]
@@ -10499,6 +10605,7 @@ components:
         file_quota_per_person:
           {type: integer, format: int64, minimum: 0, description: "The storage quota per user, in bytes. The default, 0, means unlimited."}
         audit_retention_days: {type: integer, description: "The days after which audit log entries expire. 0, the default, keeps them."}
+        offline_storage: {type: boolean, description: Whether clients may store messages on the device. Defaults to true.}
         link_previews: {type: boolean, description: Whether the server fetches previews of links in messages. Defaults to false.}
         meeting_url_template: {type: string, description: The template for links to external meetings. Absent if there is none.}
         blocked_words: {type: array, maxItems: 1000, items: {type: string}, description: The words and phrases that messages must not contain.}
@@ -10507,7 +10614,7 @@ components:
             The settings that are fixed by the configuration file or environment and cannot be changed through the API. Absent if there
             are none.
           type: array
-          items: {enum: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person]}
+          items: {enum: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person, offline_storage]}
     SettingsChange:
       type: object
       properties:
@@ -10531,6 +10638,7 @@ components:
         file_quota: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
         file_quota_per_person: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
         audit_retention_days: {type: [integer, "null"], minimum: 0, maximum: 36500}
+        offline_storage: {type: [boolean, "null"]}
         link_previews: {type: [boolean, "null"]}
         meeting_url_template:
           description: |

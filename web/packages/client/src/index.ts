@@ -44,6 +44,7 @@ export type * from "./api/scheduled/types.js";
 export type * from "./api/search/types.js";
 export { AccessApi } from "./api/signin/access-api.js";
 export type * from "./api/signin/types.js";
+export type * from "./api/users/state-types.js";
 export type * from "./api/users/types.js";
 export { Session, type SessionOptions } from "./auth/session.js";
 export { TokenSession, type TokenSessionOptions } from "./auth/token-session.js";

@@ -41,6 +41,7 @@ const SETTINGS = {
   roomRetention: "admins",
   emailDomains: [],
   linkPreviews: false,
+  offlineStorage: true,
   auditRetentionDays: 0,
   fileQuota: 0,
   fileQuotaPerPerson: 0,
@@ -223,6 +224,16 @@ describe("server settings", () => {
     );
     await screen.findByRole("switch", { name: "Link previews", checked: true });
     expect(api.changeSettings).toHaveBeenCalledExactlyOnceWith({ linkPreviews: true });
+  });
+
+  it("turn off offline reading", async () => {
+    const { api } = show();
+    await userEvent.click(screen.getByRole("radio", { name: "Settings" }));
+    await userEvent.click(
+      await screen.findByRole("switch", { name: "Offline reading", checked: true }),
+    );
+    await screen.findByRole("switch", { name: "Offline reading", checked: false });
+    expect(api.changeSettings).toHaveBeenCalledExactlyOnceWith({ offlineStorage: false });
   });
 
   it("update the team name across the app", async () => {

@@ -1,3 +1,4 @@
+import type { UserState } from "../../src/api/users/state-types.js";
 import type { KodamaApi as Api, PasskeyResponse, Proof } from "../../src/index.js";
 
 type ProofBody = PasskeyResponse & { readonly password: string };
@@ -50,6 +51,10 @@ export const CALLS = {
   changeSelf: (api, body: Parameters<Api["updateMe"]>[0]) => api.updateMe(body),
   putPicture: (api) => api.setPicture(new Blob(["a"])),
   deletePicture: (api) => api.removePicture(),
+  getUserState: async (api): Promise<{ included: UserState }> => ({
+    included: await api.myState(["self"]),
+  }),
+  listProfileChanges: (api) => api.profileChanges(),
   findUsers: (api) => api.findUsers("a"),
   getUser: (api) => api.user("1"),
   getPresence: (api) => api.presence("1"),

@@ -67,8 +67,10 @@ type Intended =
   | `${ReturnsBot}.commands[].${"description" | "hint"} can be null`
   | `${"get" | "replace"}Sidebar.response.sections[].collapsed can be null`
   | `${"scheduleMessage" | "updateScheduledMessage" | "listScheduledMessages"}.response.${string} can be null`
+  | `getUserState.response.included.${"sidebar" | "scheduled"}.${string} can be null`
   // The schema is shared with an operation that differs in this field.
   | "beginExport.response.url can be undefined"
+  | `getUserState.response.included.${"blocks" | "groups"}.nextCursor is undeclared`
   | "getSignInCodeAccount.request.deviceId cannot be sent"
   // Exact types would break programs that compile against a released client.
   | `${ReturnsBot}.rights[] can be ${"rooms" | "users"}`

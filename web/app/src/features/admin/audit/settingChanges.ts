@@ -45,6 +45,10 @@ export const SETTINGS: Readonly<
     t("team.linkPreviews"),
     t(value === "true" ? "team.on" : "team.off"),
   ],
+  offline_storage: (value, { t }) => [
+    t("team.offlineStorage"),
+    t(value === "true" ? "team.on" : "team.off"),
+  ],
   meeting_url_template: (value, { t }) => [t("meetingLinks.template"), value || t("team.off")],
   file_quota: (value, formatters) => [formatters.t("team.quota"), quota(value, formatters)],
   file_quota_per_person: (value, formatters) => [

@@ -112,19 +112,21 @@ export function TeamSettings() {
         onChange={(emoji) => void change({ emoji })}
       />
       <CustomEmojiSetting />
-      {isFixed(settings, "linkPreviews") ? (
-        <FixedSetting
-          label={t("team.linkPreviews")}
-          value={t(settings.linkPreviews ? "team.on" : "team.off")}
+      <SwitchSetting
+        name="linkPreviews"
+        label={t("team.linkPreviews")}
+        hint={t("team.linkPreviews.hint")}
+        settings={settings}
+        onChange={(linkPreviews) => void change({ linkPreviews })}
+      />
+      {settings.offlineStorage !== undefined && (
+        <SwitchSetting
+          name="offlineStorage"
+          label={t("team.offlineStorage")}
+          hint={t("team.offlineStorage.hint")}
+          settings={settings}
+          onChange={(offlineStorage) => void change({ offlineStorage })}
         />
-      ) : (
-        <Setting label={t("team.linkPreviews")} hint={t("team.linkPreviews.hint")}>
-          <Switch
-            label={t("team.linkPreviews")}
-            isOn={settings.linkPreviews === true}
-            onChange={(linkPreviews) => void change({ linkPreviews })}
-          />
-        </Setting>
       )}
       {isFixed(settings, "blockedWords") ? (
         <FixedSetting label={t("words.title")} value={settings.blockedWords?.join(", ") ?? ""} />
@@ -261,6 +263,30 @@ function ChoiceSetting<K extends "registration" | "invites" | "emoji" | "roomRet
     />
   ) : (
     <SegmentedControl label={label} value={value} options={options} onChange={onChange} />
+  );
+}
+
+function SwitchSetting({
+  name,
+  label,
+  hint,
+  settings,
+  onChange,
+}: {
+  readonly name: "linkPreviews" | "offlineStorage";
+  readonly label: string;
+  readonly hint: string;
+  readonly settings: ServerSettings;
+  readonly onChange: (isOn: boolean) => void;
+}) {
+  const t = useT();
+  const isOn = settings[name] === true;
+  return isFixed(settings, name) ? (
+    <FixedSetting label={label} value={t(isOn ? "team.on" : "team.off")} />
+  ) : (
+    <Setting label={label} hint={hint}>
+      <Switch label={label} isOn={isOn} onChange={onChange} />
+    </Setting>
   );
 }
 

@@ -388,6 +388,9 @@ export const texts = {
   "team.linkPreviews": "Link previews",
   "team.linkPreviews.hint":
     "The server fetches linked pages to show their title and image. Those sites see the server's IP address.",
+  "team.offlineStorage": "Offline reading",
+  "team.offlineStorage.hint":
+    "Browsers store recent messages. If you turn this off, each browser deletes its copy when it next connects.",
   "team.on": "On",
   "team.off": "Off",
   "deliveries.open": "Notification delivery",

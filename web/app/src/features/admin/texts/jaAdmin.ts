@@ -389,6 +389,9 @@ export const texts: Translated<typeof english> = {
   "team.linkPreviews": "リンクのプレビュー",
   "team.linkPreviews.hint":
     "サーバーがリンク先を取得し、タイトルと画像を表示します。リンク先にはサーバーの IP アドレスが伝わります。",
+  "team.offlineStorage": "オフラインでの閲覧",
+  "team.offlineStorage.hint":
+    "最近のメッセージをブラウザーに保存します。オフにすると、各ブラウザーは次回の接続時に保存した内容を削除します。",
   "team.on": "オン",
   "team.off": "オフ",
   "deliveries.open": "通知の配信状況",

@@ -2,7 +2,7 @@ import type { PageRange } from "../../http/types.js";
 import type { Attachment } from "../attachments/types.js";
 import type { CallSummary } from "../calls/types.js";
 import type { Confirmations, NewPoll, Poll } from "../polls/types.js";
-import type { EventPage, MemberPage } from "../rooms/types.js";
+import type { EventPage, MemberPage } from "../rooms/member-types.js";
 import type { User } from "../users/types.js";
 
 /** The optional fields that relate a message to a quote or a thread, or make it silent. */

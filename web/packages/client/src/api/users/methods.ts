@@ -2,14 +2,8 @@ import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type {
-  ChangedProfiles,
-  ProfileChange,
-  Self,
-  User,
-  UserPresence,
-  UserState,
-} from "./types.js";
+import type { UserState } from "./state-types.js";
+import type { ChangedProfiles, ProfileChange, Self, User, UserPresence } from "./types.js";
 
 /** The `KodamaApi` methods for users and profiles. */
 export abstract class UserMethods extends ApiBase {

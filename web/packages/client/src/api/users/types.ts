@@ -1,10 +1,3 @@
-import type { Group } from "../groups/types.js";
-import type { MessageList, ThreadPage } from "../messages/types.js";
-import type { NotificationSettings } from "../notifications/types.js";
-import type { SidebarLayout } from "../rooms/types.js";
-import type { SavedMessageList } from "../saved/types.js";
-import type { ScheduledMessagePage } from "../scheduled/types.js";
-
 export interface User {
   readonly userId: string;
   /** Empty if the user was removed. */
@@ -62,23 +55,6 @@ export interface Self extends User {
   readonly createdAt?: string;
   /** Whether clients may store messages on the device. Older servers omit the field. */
   readonly offlineStorage?: boolean;
-}
-
-/** The caller's private state. Each part is the response of its own endpoint. */
-export interface UserState {
-  readonly self?: Self;
-  readonly notifications?: NotificationSettings;
-  readonly sidebar?: SidebarLayout;
-  /** The first 50. */
-  readonly threads?: ThreadPage;
-  /** The first 50. */
-  readonly mentions?: MessageList;
-  /** The first 200. */
-  readonly saved?: SavedMessageList;
-  readonly blocks?: { readonly users: readonly User[] };
-  readonly groups?: { readonly groups: readonly Group[] };
-  /** The first 200. */
-  readonly scheduled?: ScheduledMessagePage;
 }
 
 export interface ChangedProfiles {

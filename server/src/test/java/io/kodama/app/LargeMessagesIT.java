@@ -95,6 +95,9 @@ class LargeMessagesIT {
 
       assertThat(sync(reader, room))
           .isEqualTo(LongStream.rangeClosed(1, MESSAGES).boxed().toList());
+      assertThat(
+              reader.get("/rooms/" + room + "/messages?include=pins").json().at("/included/pins"))
+          .isEqualTo(reader.get("/rooms/" + room + "/pins").json());
       assertThat(reader.get("/rooms/" + room + "/pins").fieldValues("messages", "seq"))
           .hasSize(PINS)
           .doesNotHaveDuplicates();

@@ -123,7 +123,10 @@ public final class ApiSpecification {
     JsonNode resolved = schema.has("$ref") ? target(schema) : schema;
     for (Map.Entry<String, JsonNode> field : resolved.path("properties").properties()) {
       names.add(field.getKey());
-      names.addAll(fields(field.getValue()));
+      // An included part is the body of another operation, whose examples cover its fields.
+      if (!field.getKey().equals("included")) {
+        names.addAll(fields(field.getValue()));
+      }
     }
     resolved.path("oneOf").forEach(one -> names.addAll(fields(one)));
     if (resolved.has("items")) {

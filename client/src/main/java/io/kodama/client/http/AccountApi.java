@@ -91,6 +91,14 @@ public final class AccountApi {
     return transport.call("POST", "/push/test", null, TestResponse.class).devices();
   }
 
+  /** Reads the caller's private state in one request. Requires server 0.4.0. Not for bots. */
+  public UserState state() {
+    String parts = "self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled";
+    return transport
+        .call("GET", "/users/me/state?include=" + parts, null, StateResponse.class)
+        .included();
+  }
+
   public Sidebar sidebar() {
     return transport.call("GET", "/users/me/sidebar", null, Sidebar.class);
   }
@@ -107,6 +115,8 @@ public final class AccountApi {
   private static String pushPath(String deviceId) {
     return "/devices/" + QueryBuilder.encode(deviceId) + "/push";
   }
+
+  private record StateResponse(UserState included) {}
 
   private record TestResponse(List<DeviceDelivery> devices) {}
 

@@ -202,6 +202,17 @@ public final class AdminApi {
     transport.call("PATCH", "/admin/settings", new WordList(words));
   }
 
+  /** Returns whether clients may store messages on the device. */
+  public boolean offlineStorage() {
+    Boolean allowed =
+        transport.call("GET", "/admin/settings", null, OfflineSetting.class).offlineStorage();
+    return allowed == null || allowed;
+  }
+
+  public void setOfflineStorage(boolean allowed) {
+    transport.call("PATCH", "/admin/settings", new OfflineSetting(allowed));
+  }
+
   /** Returns whether the server fetches link previews. */
   public boolean linkPreviews() {
     return transport.call("GET", "/admin/settings", null, PreviewSetting.class).linkPreviews();
@@ -241,6 +252,8 @@ public final class AdminApi {
   }
 
   private record PreviewSetting(boolean linkPreviews) {}
+
+  private record OfflineSetting(@Nullable Boolean offlineStorage) {}
 
   private record AuditSetting(int auditRetentionDays) {}
 

@@ -231,6 +231,15 @@ public final class KodamaApi {
     return transport.call("GET", path, null, UsersResponse.class).users();
   }
 
+  /**
+   * Returns the profiles that changed since the call that returned {@code cursor}. Get the first
+   * cursor with null, before reading any profile. Requires server 0.4.0.
+   */
+  public ChangedProfiles profileChanges(@Nullable String cursor) {
+    QueryBuilder path = new QueryBuilder("/profile-changes").with("cursor", cursor);
+    return transport.call("GET", path, null, ChangedProfiles.class);
+  }
+
   public User user(String userId) {
     return transport.call("GET", "/users/" + QueryBuilder.encode(userId), null, User.class);
   }

@@ -93,6 +93,15 @@ public final class PostApi {
     transport.call("DELETE", messagePath(roomId, seq) + "/pin", null);
   }
 
+  /** Reads a page together with the room's members, pins and events, in one request. */
+  public OpenedRoom open(String roomId, PostRange range) {
+    QueryBuilder path =
+        range
+            .toQuery(roomPath(roomId) + "/messages")
+            .with("include", "members,pins,events,authors");
+    return transport.call("GET", path, null, OpenedRoom.class);
+  }
+
   /** Returns the pinned messages, most recently pinned first. */
   public List<Post> pins(String roomId) {
     return transport.call("GET", roomPath(roomId) + "/pins", null, PinsResponse.class).messages();

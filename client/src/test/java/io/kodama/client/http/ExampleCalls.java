@@ -63,6 +63,7 @@ final class ExampleCalls {
           entry("getSelf", (api, b) -> api.me()),
           entry("changeSelf", (api, b) -> api.rename(text(b, "display_name"))),
           entry("findUsers", (api, b) -> api.findUsers("a", null)),
+          entry("listProfileChanges", (api, b) -> api.profileChanges(null)),
           entry("getPresence", (api, b) -> api.presence("1")),
           entry("createRoom", (api, b) -> api.createRoom(room(b))),
           entry("listRooms", (api, b) -> api.rooms(null, null)),
@@ -308,6 +309,8 @@ final class ExampleCalls {
       admin.setBlockedWords(texts(body.get("blocked_words")));
     } else if (body.has("link_previews")) {
       admin.setLinkPreviews(true);
+    } else if (body.has("offline_storage")) {
+      admin.setOfflineStorage(false);
     } else if (body.has("audit_retention_days")) {
       admin.setAuditRetentionDays(body.get("audit_retention_days").intValue());
     } else if (body.has("meeting_url_template")) {

@@ -49,6 +49,8 @@ class HttpWireExamplesIT {
           "slow_mode_s",
           "blocked_words",
           "link_previews",
+          "offline_storage",
+          "included",
           "audit_retention_days",
           "meeting_url_template",
           "topic",

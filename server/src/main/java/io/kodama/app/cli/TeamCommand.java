@@ -57,6 +57,7 @@ final class TeamCommand implements Runnable {
     keys.put("retention-days", "team.retention-days");
     keys.put("room-retention", "team.room-retention");
     keys.put("email-domains", "team.email-domains");
+    keys.put("offline-storage", "team.offline-storage");
     return keys;
   }
 
@@ -86,6 +87,7 @@ final class TeamCommand implements Runnable {
     out.println(
         "email-domains="
             + (current.emailDomains().isEmpty() ? "*" : String.join(",", current.emailDomains())));
+    out.println("offline-storage=" + current.offlineStorage());
     out.println(LINK_PREVIEWS + "=" + installation.stores().settings().linkPreviewsEnabled());
     Optional<MeetingUrlTemplate> template =
         installation.stores().settings().findMeetingUrlTemplate();
@@ -133,7 +135,7 @@ final class TeamCommand implements Runnable {
           "file-quota=500GiB  file-quota-per-person=5GiB (0: unlimited)",
           "retention-days=365 (0: keep forever)  room-retention=admins|owners",
           "email-domains=example.com,example.org (*: any; requires mail.host)",
-          "link-previews=true|false",
+          "link-previews=true|false  offline-storage=true|false",
           "meeting-url-template=https://meet.example.com/{id} (empty: none)",
           "blocked-words=WORD,WORD (empty: none)  blocked-words-file=FILE (one per line)"
         })

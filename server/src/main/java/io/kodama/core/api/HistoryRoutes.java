@@ -9,6 +9,9 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.IncludedParts;
+import io.kodama.core.rest.Part;
+import io.kodama.core.rest.PartRegistry;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
@@ -26,31 +29,40 @@ public final class HistoryRoutes implements Routes {
   private final MessageChangeStore changes;
   private final HistoryPages pages;
   private final RoomAccess access;
+  private final PartRegistry registry;
   private final ServerStatus status;
 
-  public HistoryRoutes(CoreStores stores, RoomAccess access, ServerStatus status, Metrics metrics) {
+  public HistoryRoutes(
+      CoreStores stores,
+      RoomAccess access,
+      PartRegistry registry,
+      ServerStatus status,
+      Metrics metrics) {
     this.messages = stores.messages();
     this.changes = stores.changes();
     this.pages = new HistoryPages(stores.rooms(), messages, changes, metrics);
     this.access = access;
+    this.registry = registry;
     this.status = status;
   }
 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", "/rooms/:room_id/messages", READ, this::page),
+        Endpoint.of("GET", Part.OF_HISTORY, READ, this::page),
         Endpoint.of("GET", MessageChangeRoutes.MESSAGE_PATH, READ, this::getMessage));
   }
 
   private ApiResponse page(ApiRequest request) {
     RoomId room = request.roomInPath();
     HistoryQuery query = HistoryQuery.parse(request);
+    IncludedParts parts = registry.select(Part.OF_HISTORY, request);
     long startNanos = System.nanoTime();
     Membership member = access.requireMember(room, request.userId());
-    EncodedPage page = pages.read(member, request.viewer(), query, request.acceptsGzip());
+    EncodedPage page =
+        pages.read(member, request.viewer(), query, parts.isEmpty() && request.acceptsGzip());
     status.recordHistoryRead(Duration.ofNanos(System.nanoTime() - startNanos));
-    return ApiResponse.ok(page.body());
+    return parts.isEmpty() ? ApiResponse.ok(page.body()) : HistoryParts.addTo(page, member, parts);
   }
 
   private ApiResponse getMessage(ApiRequest request) {

@@ -10,6 +10,7 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import java.util.function.Supplier;
 
 /**
  * Checks access to rooms. Non-members get 404, so they cannot learn that a room exists. Any user
@@ -18,8 +19,24 @@ import io.kodama.model.UserId;
  */
 public record RoomAccess(RoomStore rooms, UserVisibility visibility, RoomGuard guard) {
 
+  private static final ScopedValue<Membership> CHECKED = ScopedValue.newInstance();
+
+  /**
+   * Runs read-only work in which {@link #requireMember} reuses a membership that this request has
+   * read.
+   */
+  static <T> T reusing(Membership member, Supplier<T> work) {
+    return ScopedValue.where(CHECKED, member).call(work::get);
+  }
+
   /** Returns the user's membership, or throws 404. */
   public Membership requireMember(RoomId room, UserId user) {
+    if (CHECKED.isBound()) {
+      Membership checked = CHECKED.get();
+      if (checked.room().roomId().equals(room) && checked.userId().equals(user)) {
+        return checked;
+      }
+    }
     return rooms.findMembership(room, user).orElseThrow(RoomAccess::notFound);
   }
 

@@ -25,7 +25,8 @@ public record SettingsUpdate(
     @Nullable String roomRetention,
     @Nullable List<@Nullable String> emailDomains,
     @Nullable Long fileQuota,
-    @Nullable Long fileQuotaPerPerson) {
+    @Nullable Long fileQuotaPerPerson,
+    @Nullable Boolean offlineStorage) {
 
   private static final long MAX_EDIT_WINDOW_SECONDS = Duration.ofDays(3650).toSeconds();
 
@@ -49,7 +50,8 @@ public record SettingsUpdate(
         parseEnum(roomRetention, "room_retention", RoomOverridePolicy.class),
         Optional.ofNullable(emailDomains).map(SettingsUpdate::parseDomains),
         requireInRange(fileQuota, "file_quota", 0, MAX_QUOTA_BYTES),
-        requireInRange(fileQuotaPerPerson, "file_quota_per_person", 0, MAX_QUOTA_BYTES));
+        requireInRange(fileQuotaPerPerson, "file_quota_per_person", 0, MAX_QUOTA_BYTES),
+        Optional.ofNullable(offlineStorage));
   }
 
   private static List<String> parseDomains(List<@Nullable String> domains) {
@@ -103,6 +105,7 @@ public record SettingsUpdate(
     fixed.emailDomains().ifPresent(_ -> names.add("email_domains"));
     fixed.fileQuota().ifPresent(_ -> names.add("file_quota"));
     fixed.fileQuotaPerPerson().ifPresent(_ -> names.add("file_quota_per_person"));
+    fixed.offlineStorage().ifPresent(_ -> names.add("offline_storage"));
     return names;
   }
 }

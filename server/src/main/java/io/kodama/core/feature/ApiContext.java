@@ -130,7 +130,7 @@ public record ApiContext(
     CoreStores stores = core.stores();
     add(new MessageRoutes(messageSubmitter, stores.profiles()));
     add(new MessageChangeRoutes(stores.changes(), messageChanges, access));
-    add(new HistoryRoutes(stores, access, status, core.metrics()));
+    add(new HistoryRoutes(stores, access, api.parts(), status, core.metrics()));
     add(new SyncRoutes(new DeviceCursorStore(stores.database())));
     add(
         new LiveEventRoutes(

@@ -44,6 +44,7 @@ public final class Api {
   private final List<Map.Entry<String, Handler<RoutingContext>>> filters = new ArrayList<>();
   private final Map<String, Handler<RoutingContext>> mounts = new LinkedHashMap<>();
   private final RequestDispatcher front;
+  private final PartRegistry parts;
   private final CorsHandler crossOrigin;
   private final Buffer description = Buffer.buffer(description());
 
@@ -66,6 +67,7 @@ public final class Api {
             settings.maxRequests(),
             settings.linger(),
             diskFull);
+    this.parts = new PartRegistry(authentication);
     this.crossOrigin = new CorsHandler(settings.origins());
   }
 
@@ -74,6 +76,11 @@ public final class Api {
    */
   public void add(Routes routes) {
     declared(routes).forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
+    parts.add(routes);
+  }
+
+  public PartRegistry parts() {
+    return parts;
   }
 
   /**

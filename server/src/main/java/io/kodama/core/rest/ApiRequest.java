@@ -86,6 +86,11 @@ public record ApiRequest(
     return requireUser().viewer();
   }
 
+  /** Returns the same caller's request with another query. */
+  ApiRequest withQuery(Map<String, String> other) {
+    return new ApiRequest(caller, address, client, server, path, other, body, headers, stream);
+  }
+
   public <T> T body(Class<T> type) {
     return ApiJson.read(body.getBytes(), type);
   }

@@ -10,6 +10,11 @@ public interface Routes {
 
   List<Endpoint> endpoints();
 
+  /** Returns the endpoints of this group that other endpoints can include. */
+  default List<Part> parts() {
+    return List.of();
+  }
+
   /**
    * Returns the audit declarations by operation.
    *

@@ -149,7 +149,8 @@ public record TeamSettingsStore(ChatDatabase database) {
         .changed("room_retention", before.roomRetention(), after.roomRetention())
         .changed("email_domains", before.emailDomains(), after.emailDomains())
         .changed("file_quota", before.fileQuota(), after.fileQuota())
-        .changed("file_quota_per_person", before.fileQuotaPerPerson(), after.fileQuotaPerPerson());
+        .changed("file_quota_per_person", before.fileQuotaPerPerson(), after.fileQuotaPerPerson())
+        .changed("offline_storage", before.offlineStorage(), after.offlineStorage());
   }
 
   private static TeamOverrides read(Connection connection, Sql sql) throws SQLException {
@@ -168,7 +169,8 @@ public record TeamSettingsStore(ChatDatabase database) {
         toEnumName(row.getString(8)).map(RoomOverridePolicy::valueOf),
         readDomains(row.getArray(9)),
         Optional.ofNullable(SqlValues.longOrNull(row, 10)),
-        Optional.ofNullable(SqlValues.longOrNull(row, 11)));
+        Optional.ofNullable(SqlValues.longOrNull(row, 11)),
+        Optional.ofNullable(row.getObject(12, Boolean.class)));
   }
 
   private static Optional<List<String>> readDomains(@Nullable Array domains) throws SQLException {
@@ -202,7 +204,8 @@ public record TeamSettingsStore(ChatDatabase database) {
                 "room_retention",
                 overrides.roomRetention().map(SqlValues::toColumnValue).orElse(null))
             .setOrNull("file_quota", overrides.fileQuota().orElse(null))
-            .setOrNull("file_quota_per_person", overrides.fileQuotaPerPerson().orElse(null));
+            .setOrNull("file_quota_per_person", overrides.fileQuotaPerPerson().orElse(null))
+            .set("offline_storage", overrides.offlineStorage().map(Object::toString).orElse(null));
     if (domains.isPresent()) {
       statement.setTexts("email_domains", domains.get(), domain -> domain);
     } else {

@@ -1,18 +1,18 @@
 -- name: read_settings
 SELECT name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains,
-  file_quota, file_quota_per_person
+  file_quota, file_quota_per_person, offline_storage
 FROM team_settings
 
 -- name: lock_settings
 SELECT name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains,
-  file_quota, file_quota_per_person
+  file_quota, file_quota_per_person, offline_storage
 FROM team_settings FOR UPDATE
 
 -- name: update_settings
 UPDATE team_settings SET name = :name, registration = :registration, invites = :invites, emoji = :emoji,
   edit_window_s = :edit_window_s, max_file_size = :max_file_size, retention_days = :retention_days::integer,
   room_retention = :room_retention, email_domains = :email_domains::text[], file_quota = :file_quota,
-  file_quota_per_person = :file_quota_per_person
+  file_quota_per_person = :file_quota_per_person, offline_storage = :offline_storage::boolean
 
 -- name: revoke_self_registrations
 -- Revokes the invitations that were sent for self-registration. Runs when the registration policy changes.

@@ -12,6 +12,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.platform.db.Slice;
@@ -36,6 +37,11 @@ record GroupRoutes(GroupStore groups, CoreStores stores, RoomAccess access, Room
         Endpoint.of("GET", "/users/me/groups", USER_READ, this::listOwn),
         Endpoint.of("GET", "/admin/groups", ADMIN_READ, request -> list(request, true)),
         Endpoint.of("GET", "/admin/groups/:group_id/members", ADMIN_READ, this::listMembers));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_USER_STATE, "groups", "/users/me/groups"));
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)

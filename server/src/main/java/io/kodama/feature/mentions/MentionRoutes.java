@@ -6,6 +6,7 @@ import io.kodama.core.api.MessageList;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageChangeStore;
 import java.util.List;
@@ -16,6 +17,11 @@ record MentionRoutes(MentionStore store, MessageChangeStore changes) implements 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("GET", "/mentions", READ, this::list));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_USER_STATE, "mentions", "/mentions"));
   }
 
   private ApiResponse list(ApiRequest request) {

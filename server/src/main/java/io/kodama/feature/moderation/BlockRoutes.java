@@ -14,6 +14,7 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.model.UserId;
@@ -38,6 +39,11 @@ record BlockRoutes(
             .audited(Action.USER_BLOCKED),
         Endpoint.of("DELETE", "/blocks/:user_id", USER_WRITE, request -> set(request, false))
             .audited(Action.USER_UNBLOCKED));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_USER_STATE, "blocks", "/blocks"));
   }
 
   record UserList(List<RoomViews.UserView> users) {}

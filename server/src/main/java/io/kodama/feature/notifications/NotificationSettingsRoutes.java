@@ -13,6 +13,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.room.RoomNotificationSettings;
@@ -48,6 +49,11 @@ public record NotificationSettingsRoutes(DeviceStore devices, RoomChangePublishe
         Endpoint.of("GET", "/rooms/:room_id/notifications", USER_READ, this::getRoomSettings),
         Endpoint.of("PUT", "/rooms/:room_id/notifications", USER_WRITE, this::putRoomSettings)
             .notAudited(Exemption.PERSONAL));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_USER_STATE, "notifications", "/users/me/notifications"));
   }
 
   public record GlobalSettings(@Nullable String level, @Nullable QuietHoursFields quietHours) {

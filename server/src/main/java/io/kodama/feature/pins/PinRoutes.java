@@ -11,6 +11,7 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.BatchedList;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
@@ -32,6 +33,11 @@ record PinRoutes(MessageChangeStore store, MessageChangeService changes, RoomAcc
         Endpoint.of("DELETE", PATH, WRITE, request -> pin(request, false))
             .notAudited(Exemption.CONVERSATION),
         Endpoint.of("GET", "/rooms/:room_id/pins", READ, this::listPins));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_HISTORY, "pins", "/rooms/:room_id/pins"));
   }
 
   record PinnedMessagesResponse(BatchedList<Message> messages) {}

@@ -5,12 +5,14 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kodama.core.api.HistoryParts;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
@@ -26,6 +28,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +65,11 @@ public record MemberRoutes(
             .audited(Action.MEMBER_SOURCE_CHANGED));
   }
 
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_HISTORY, "members", "/rooms/:room_id/members"));
+  }
+
   public record PutMemberRequest(@Nullable String role) {}
 
   /**
@@ -93,7 +102,14 @@ public record MemberRoutes(
   record Page(
       List<MemberView> members,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasGuests,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor)
+      implements HistoryParts.MemberList {
+
+    @Override
+    public Set<UserId> userIds() {
+      return members.stream().map(MemberView::userId).collect(Collectors.toSet());
+    }
+  }
 
   private ApiResponse list(ApiRequest request) {
     RoomId id = request.roomInPath();

@@ -7,6 +7,7 @@ import io.kodama.core.api.RoomAccess;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomStore;
@@ -22,6 +23,11 @@ record RoomEventRoutes(RoomStore rooms, RoomAccess access) implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(Endpoint.of("GET", "/rooms/:room_id/events", READ, this::list));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_HISTORY, "events", "/rooms/:room_id/events"));
   }
 
   /** Events are ordered oldest first, like messages. */

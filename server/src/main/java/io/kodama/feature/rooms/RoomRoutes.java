@@ -12,6 +12,9 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.IncludedParts;
+import io.kodama.core.rest.Part;
+import io.kodama.core.rest.PartRegistry;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
@@ -34,6 +37,7 @@ public record RoomRoutes(
     RoomStore rooms,
     RoomAccess access,
     RoomViews views,
+    PartRegistry registry,
     RoomCreator creator,
     BiConsumer<UserId, RoomId> botConversationOpened)
     implements Routes {
@@ -43,7 +47,7 @@ public record RoomRoutes(
     return List.of(
         Endpoint.of("POST", "/rooms", USER_WRITE, this::create).audited(Action.ROOM_CREATED),
         Endpoint.of("GET", "/rooms", READ, this::list),
-        Endpoint.of("GET", "/rooms/:room_id", READ, this::get));
+        Endpoint.of("GET", Part.OF_ROOM, READ, this::get));
   }
 
   public record CreateRoomRequest(
@@ -105,10 +109,12 @@ public record RoomRoutes(
 
   private ApiResponse get(ApiRequest request) {
     RoomId id = request.roomInPath();
+    IncludedParts parts = registry.select(Part.OF_ROOM, request);
     Optional<Membership> membership = rooms.findMembership(id, request.userId());
-    return ApiResponse.ok(
+    RoomView room =
         membership.isPresent()
             ? views.of(request.viewer(), membership.get(), null)
-            : views.ofChannel(access.requireChannel(id, request.userId())));
+            : views.ofChannel(access.requireChannel(id, request.userId()));
+    return parts.isEmpty() ? ApiResponse.ok(room) : parts.addTo(room);
   }
 }

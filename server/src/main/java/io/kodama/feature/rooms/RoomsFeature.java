@@ -59,7 +59,14 @@ public final class RoomsFeature implements Feature {
   public void registerRoutes(ApiContext api) {
     RoomStore rooms = core.stores().rooms();
     RoomAdminService administration = administration(api);
-    api.add(new RoomRoutes(rooms, api.access(), api.views(), creator(api), botConversationOpened));
+    api.add(
+        new RoomRoutes(
+            rooms,
+            api.access(),
+            api.views(),
+            api.api().parts(),
+            creator(api),
+            botConversationOpened));
     api.add(new RoomSettingsRoutes(rooms, api.access(), api.views(), administration));
     api.add(
         new RoomManagementRoutes(

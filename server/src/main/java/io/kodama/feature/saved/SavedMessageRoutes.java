@@ -14,6 +14,7 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ListedMessage;
@@ -23,6 +24,7 @@ import io.kodama.platform.db.Slice;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,11 @@ public record SavedMessageRoutes(
         Endpoint.of("GET", "/saved", READ, this::list),
         Endpoint.of("PUT", ITEM_PATH, WRITE, this::save).notAudited(Exemption.PERSONAL),
         Endpoint.of("DELETE", ITEM_PATH, WRITE, this::remove).notAudited(Exemption.PERSONAL));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_USER_STATE, "saved", "/saved", Map.of("limit", "200")));
   }
 
   private ApiResponse list(ApiRequest request) {

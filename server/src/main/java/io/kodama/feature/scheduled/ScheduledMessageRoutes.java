@@ -13,6 +13,7 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -65,6 +67,11 @@ public record ScheduledMessageRoutes(
             .notAudited(Exemption.CONVERSATION),
         Endpoint.of("DELETE", ITEM_PATH, Permission.WRITE, this::cancel)
             .notAudited(Exemption.CONVERSATION));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_USER_STATE, "scheduled", "/scheduled", Map.of("limit", "200")));
   }
 
   private ApiResponse list(ApiRequest request) {

@@ -7,6 +7,7 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
@@ -29,6 +30,11 @@ record SidebarRoutes(SidebarStore store, ApiRateLimits limits, RoomChangePublish
             request -> ApiResponse.ok(store.find(request.userId()))),
         Endpoint.of("PUT", "/users/me/sidebar", Permission.USER_WRITE, this::replace)
             .notAudited(Exemption.PERSONAL));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(new Part(Part.OF_USER_STATE, "sidebar", "/users/me/sidebar"));
   }
 
   private ApiResponse replace(ApiRequest request) {

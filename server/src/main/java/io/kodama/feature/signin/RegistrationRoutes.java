@@ -69,7 +69,7 @@ public record RegistrationRoutes(
 
     TeamOverrides choices() {
       return new SettingsUpdate(
-              name, registration, null, null, null, null, null, null, null, null, null)
+              name, registration, null, null, null, null, null, null, null, null, null, null)
           .choices();
     }
   }

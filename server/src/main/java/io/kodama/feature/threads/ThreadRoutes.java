@@ -16,6 +16,7 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageChangeStore;
@@ -64,6 +65,13 @@ public final class ThreadRoutes implements Routes {
                 WRITE,
                 request -> setFollowing(request, false))
             .notAudited(Exemption.PERSONAL));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(
+        new Part(Part.OF_ROOM, "threads", "/threads"),
+        new Part(Part.OF_USER_STATE, "threads", "/threads"));
   }
 
   record ThreadList(

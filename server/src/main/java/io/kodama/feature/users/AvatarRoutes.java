@@ -3,6 +3,7 @@ package io.kodama.feature.users;
 import static io.kodama.core.rest.Permission.WRITE;
 
 import io.kodama.core.audit.Exemption;
+import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
@@ -51,11 +52,14 @@ public final class AvatarRoutes implements Routes {
 
   private final ProfileStore profiles;
   private final ApiRateLimits limits;
+  private final TeamSettingsService teamSettings;
   private final AvatarProcessor resizer = new AvatarProcessor(RESIZE_TIMEOUT);
 
-  public AvatarRoutes(ProfileStore profiles, ApiRateLimits limits) {
+  public AvatarRoutes(
+      ProfileStore profiles, ApiRateLimits limits, TeamSettingsService teamSettings) {
     this.profiles = profiles;
     this.limits = limits;
+    this.teamSettings = teamSettings;
   }
 
   @Override
@@ -104,7 +108,9 @@ public final class AvatarRoutes implements Routes {
 
   private ApiResponse replace(UserId user, @Nullable Avatar avatar) {
     return ApiResponse.ok(
-        OwnUserView.of(profiles.setAvatar(user, avatar).orElseThrow(ApiException::userDeleted)));
+        SelfView.of(
+            profiles.setAvatar(user, avatar).orElseThrow(ApiException::userDeleted),
+            teamSettings.current()));
   }
 
   private ApiResponse get(ApiRequest request) {

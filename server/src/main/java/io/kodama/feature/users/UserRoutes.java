@@ -7,6 +7,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.UserView;
 import io.kodama.core.audit.Exemption;
+import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.Presence.Status;
 import io.kodama.core.rest.ApiException;
@@ -14,6 +15,7 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Part;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.TimedWaits;
@@ -45,6 +47,7 @@ public final class UserRoutes implements Routes {
   private final Presence presence;
   private final RoomViews views;
   private final ApiRateLimits limits;
+  private final TeamSettingsService teamSettings;
   private final InstantSource clock;
 
   public UserRoutes(
@@ -52,12 +55,14 @@ public final class UserRoutes implements Routes {
       Presence presence,
       RoomViews views,
       ApiRateLimits limits,
+      TeamSettingsService teamSettings,
       InstantSource clock) {
     this.visibility = stores.visibility();
     this.profiles = stores.profiles();
     this.presence = presence;
     this.views = views;
     this.limits = limits;
+    this.teamSettings = teamSettings;
     this.clock = clock;
   }
 
@@ -70,6 +75,13 @@ public final class UserRoutes implements Routes {
         Endpoint.of("GET", "/users", READ, this::list),
         Endpoint.of("GET", "/users/:user_id", READ, this::get),
         Endpoint.of("GET", "/users/:user_id/presence", READ, this::getPresence));
+  }
+
+  @Override
+  public List<Part> parts() {
+    return List.of(
+        new Part(Part.OF_HISTORY, "authors", "/users"),
+        new Part(Part.OF_USER_STATE, "self", "/users/me"));
   }
 
   public record UpdateProfileRequest(
@@ -99,16 +111,18 @@ public final class UserRoutes implements Routes {
 
   private ApiResponse getCurrentUser(ApiRequest request) {
     return ApiResponse.ok(
-        OwnUserView.of(
-            findProfile(request, request.userId()).orElseThrow(ApiException::userDeleted)));
+        SelfView.of(
+            findProfile(request, request.userId()).orElseThrow(ApiException::userDeleted),
+            teamSettings.current()));
   }
 
   private ApiResponse updateCurrentUser(ApiRequest request) {
     Update change = request.body(UpdateProfileRequest.class).toChange(clock.instant());
     limits.checkProfileChange(request.userId());
     return ApiResponse.ok(
-        OwnUserView.of(
-            profiles.update(request.userId(), change).orElseThrow(ApiException::userDeleted)));
+        SelfView.of(
+            profiles.update(request.userId(), change).orElseThrow(ApiException::userDeleted),
+            teamSettings.current()));
   }
 
   private ApiResponse list(ApiRequest request) {

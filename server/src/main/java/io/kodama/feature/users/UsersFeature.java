@@ -20,8 +20,18 @@ public record UsersFeature(CoreServices core) implements Feature {
   public void registerRoutes(ApiContext api) throws StartupException {
     api.add(
         new UserRoutes(
-            core.stores(), core.adapters().presence(), api.views(), api.limits(), core.clock()));
-    api.add(new AvatarRoutes(core.stores().profiles(), api.limits()));
+            core.stores(),
+            core.adapters().presence(),
+            api.views(),
+            api.limits(),
+            core.teamSettings(),
+            core.clock()));
+    api.add(new AvatarRoutes(core.stores().profiles(), api.limits(), core.teamSettings()));
+    api.add(
+        new ReconnectRoutes(
+            api.api().parts(),
+            new ProfileChangeStore(core.database()),
+            core.stores().visibility()));
     api.add(new UserListRoutes(administration(api)));
   }
 }

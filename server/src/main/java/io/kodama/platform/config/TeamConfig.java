@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  *     empty for no verification
  * @param fileQuota the total storage quota in bytes; 0 for unlimited
  * @param fileQuotaPerPerson the storage quota per user in bytes; 0 for unlimited
+ * @param offlineStorage whether clients may store messages on the device
  */
 public record TeamConfig(
     String name,
@@ -33,7 +34,8 @@ public record TeamConfig(
     RoomOverridePolicy roomRetention,
     List<String> emailDomains,
     long fileQuota,
-    long fileQuotaPerPerson) {
+    long fileQuotaPerPerson,
+    boolean offlineStorage) {
 
   /** The longest retention period that can be set, in days. */
   public static final int MAX_RETENTION_DAYS = 36_500;
@@ -51,7 +53,8 @@ public record TeamConfig(
           RoomOverridePolicy.ADMINS,
           List.of(),
           0,
-          0);
+          0,
+          true);
 
   private static final Pattern DOMAIN =
       Pattern.compile("(?=.{3,253}$)[\\p{L}\\p{N}-]+([.][\\p{L}\\p{N}-]+)+");
@@ -91,7 +94,8 @@ public record TeamConfig(
         overrides.roomRetention().orElse(roomRetention),
         overrides.emailDomains().orElse(emailDomains),
         overrides.fileQuota().orElse(fileQuota),
-        overrides.fileQuotaPerPerson().orElse(fileQuotaPerPerson));
+        overrides.fileQuotaPerPerson().orElse(fileQuotaPerPerson),
+        overrides.offlineStorage().orElse(offlineStorage));
   }
 
   /**

@@ -22,11 +22,13 @@ public record TeamOverrides(
     Optional<RoomOverridePolicy> roomRetention,
     Optional<List<String>> emailDomains,
     Optional<Long> fileQuota,
-    Optional<Long> fileQuotaPerPerson) {
+    Optional<Long> fileQuotaPerPerson,
+    Optional<Boolean> offlineStorage) {
 
   /** Overrides nothing. */
   public static final TeamOverrides NONE =
       new TeamOverrides(
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
@@ -55,7 +57,8 @@ public record TeamOverrides(
             describeChange("room_retention", roomRetention, before.roomRetention),
             describeChange("email_domains", emailDomains, before.emailDomains),
             describeChange("file_quota", fileQuota, before.fileQuota),
-            describeChange("file_quota_per_person", fileQuotaPerPerson, before.fileQuotaPerPerson))
+            describeChange("file_quota_per_person", fileQuotaPerPerson, before.fileQuotaPerPerson),
+            describeChange("offline_storage", offlineStorage, before.offlineStorage))
         .flatMap(Optional::stream)
         .collect(Collectors.joining(", "));
   }
@@ -86,6 +89,7 @@ public record TeamOverrides(
         roomRetention.or(fallback::roomRetention),
         emailDomains.or(fallback::emailDomains),
         fileQuota.or(fallback::fileQuota),
-        fileQuotaPerPerson.or(fallback::fileQuotaPerPerson));
+        fileQuotaPerPerson.or(fallback::fileQuotaPerPerson),
+        offlineStorage.or(fallback::offlineStorage));
   }
 }

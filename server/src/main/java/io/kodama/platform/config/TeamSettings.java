@@ -89,6 +89,13 @@ public final class TeamSettings {
           "Who can set a room's own retention period: only administrators, or also the room"
               + " owner.");
 
+  static final Setting<Optional<Boolean>> OFFLINE_STORAGE =
+      SECTION.add(
+          "team.offline-storage",
+          "",
+          optional(SettingType.flag()),
+          "Whether the web app stores recent messages in the browser for offline reading. The"
+              + " initial value is true.");
   static final Setting<Optional<List<String>>> EMAIL_DOMAINS =
       SECTION.add(
           "team.email-domains",
@@ -127,6 +134,7 @@ public final class TeamSettings {
         v.get(ROOM_RETENTION),
         v.get(EMAIL_DOMAINS),
         v.get(FILE_QUOTA),
-        v.get(FILE_QUOTA_PER_PERSON));
+        v.get(FILE_QUOTA_PER_PERSON),
+        v.get(OFFLINE_STORAGE));
   }
 }

@@ -318,6 +318,12 @@ class ApiWireExamplesTest {
           .forEach(body -> shown.addAll(WireExamples.fields(body)));
 
       Set<String> described = new TreeSet<>(DESCRIPTION.fields(schema));
+      if (!DESCRIPTION
+          .at(operation.pointer() + "/parameters")
+          .findValuesAsText("name")
+          .contains("include")) {
+        described.remove("included");
+      }
       if (id(operation).equals("listThreads")) {
         described.removeAll(REPLY_FIELDS);
       } else if (id(operation).equals("listReaders")) {

@@ -43,6 +43,8 @@ final class AuthorizationTables {
       DELETE  /users/me/picture              | 200 200 200 403
       GET     /users/me/notifications        | 200 200 200 403
       PUT     /users/me/notifications        | 204 204 204 403
+      GET     /users/me/state?include=blocks | 200 200 200 403
+      GET     /profile-changes               | 200 200 200 403
       GET     /users/me/files                | 200 200 200 403
       GET     /users/me/sidebar              | 200 200 200 403
       PUT     /users/me/sidebar              | 200 200 200 403

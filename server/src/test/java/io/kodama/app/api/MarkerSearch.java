@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
+import io.kodama.docs.ApiSpecification;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackTs;
 import io.kodama.model.Message;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 
@@ -102,7 +104,18 @@ final class MarkerSearch {
             .replaceAll("\\{\\w+}", "1")
         + "?after_rev=0&q="
         + MarkedRoom.MARKER
-        + "text";
+        + "text"
+        + includeAll(operation);
+  }
+
+  /** The example of an {@code include} parameter lists every part. */
+  private static String includeAll(Operation operation) {
+    return ApiSpecification.strict("openapi.yaml")
+        .at(operation.pointer() + "/parameters")
+        .valueStream()
+        .filter(parameter -> parameter.path("name").asText().equals("include"))
+        .map(parameter -> "&include=" + parameter.required("example").asText())
+        .collect(Collectors.joining());
   }
 
   private List<String> bodies(Operation operation) {

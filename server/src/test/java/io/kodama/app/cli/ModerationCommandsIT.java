@@ -69,6 +69,8 @@ class ModerationCommandsIT {
       assertThat(kodama(0, "team", "show")).contains("link-previews=false");
       assertThat(kodama(0, "team", "set", "link-previews=true")).contains("link-previews=true");
       assertThat(kodama(1, "team", "set", "link-previews=no")).contains("must be true or false");
+      assertThat(kodama(0, "team", "set", "offline-storage=false"))
+          .contains("offline-storage=false");
       kodama(1, "team", "set", "link-previews=false", "unknown=1");
       assertThat(kodama(0, "team", "show")).contains("link-previews=true");
 

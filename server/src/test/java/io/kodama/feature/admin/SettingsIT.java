@@ -32,9 +32,28 @@ class SettingsIT {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
 
   private final ApiFixture api = ApiFixture.shared();
+
+  @Test
+  void shouldReturnOfflineStorageWithEveryViewOfTheOwnAccount() {
+    ApiUser user = api.createUser();
+    assertThat(user.get("/users/me").json().get("offline_storage")).hasToString("true");
+
+    TestResponse changed = api.admin().patch("/admin/settings", Map.of("offline_storage", false));
+
+    assertThat(
+            List.of(
+                changed,
+                user.get("/users/me"),
+                user.patch("/users/me", Map.of()),
+                user.delete("/users/me/picture")))
+        .allSatisfy(
+            response -> assertThat(response.json().get("offline_storage")).hasToString("false"));
+    assertThat(api.admin().get("/admin/audit?limit=1").body()).contains("offline_storage");
+  }
 
   @Test
   void shouldUpdateOnlyGivenSettings() {

@@ -49,7 +49,8 @@ class QuotasIT {
               Optional.empty(),
               Optional.empty(),
               Optional.empty(),
-              Optional.of((long) QUOTA)));
+              Optional.of((long) QUOTA),
+              Optional.empty()));
   private final ApiUser ann = api.createUser().withClient(limited);
   private final RoomId room = api.createDirectRoom(ann, api.createUser());
 

@@ -30,6 +30,7 @@ class RetentionIT {
               Optional.of(RoomOverridePolicy.OWNERS),
               Optional.empty(),
               Optional.empty(),
+              Optional.empty(),
               Optional.empty()));
 
   @Test

@@ -184,6 +184,7 @@ class EmailIT {
         Optional.empty(),
         Optional.of(List.of(domains)),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -153,6 +153,7 @@ class KodamaRoundTripIT {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -203,7 +203,8 @@ final class RandomTeamGenerator {
         maybe(any(List.of(TeamConfig.RoomOverridePolicy.values()))),
         maybe(List.of("team.example")),
         maybe(1L),
-        maybe(1L));
+        maybe(1L),
+        Optional.of(false));
   }
 
   private void history(RoomId room, List<UserId> members, boolean mayChange) {

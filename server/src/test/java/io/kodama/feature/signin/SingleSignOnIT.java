@@ -51,6 +51,7 @@ class SingleSignOnIT {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     return api.serve(choices, provider.config("company", domains, rooms));
   }

@@ -69,6 +69,7 @@ final class KodamaExportWriter implements ExportWriter {
     overrides.emailDomains().ifPresent(value -> all.put("email_domains", value));
     overrides.fileQuota().ifPresent(value -> all.put("file_quota", value));
     overrides.fileQuotaPerPerson().ifPresent(value -> all.put("file_quota_per_person", value));
+    overrides.offlineStorage().ifPresent(value -> all.put("offline_storage", value));
     return all;
   }
 

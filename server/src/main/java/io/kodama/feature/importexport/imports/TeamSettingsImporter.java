@@ -72,7 +72,8 @@ final class TeamSettingsImporter {
         unlessSet(current.roomRetention(), exported.roomRetention()),
         unlessSet(current.emailDomains(), exported.emailDomains()),
         unlessSet(current.fileQuota(), exported.fileQuota()),
-        unlessSet(current.fileQuotaPerPerson(), exported.fileQuotaPerPerson()));
+        unlessSet(current.fileQuotaPerPerson(), exported.fileQuotaPerPerson()),
+        unlessSet(current.offlineStorage(), exported.offlineStorage()));
   }
 
   private static <T> Optional<T> unlessSet(Optional<T> chosen, Optional<T> exported) {

@@ -141,7 +141,8 @@ class FileMethodsIT extends ChatFixture {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.of(5L));
+            Optional.of(5L),
+            Optional.empty());
     SlackBot limited = new SlackBot(bot.user().withClient(api.serve(quota)));
     Upload first = start(limited, "a", 3);
     Upload second = start(limited, "b", 3);

@@ -81,7 +81,10 @@ final class KodamaExportFields {
             ? Optional.of(domains(all.path("email_domains")))
             : Optional.empty(),
         number(all.path("file_quota"), 0, 1L << 50),
-        number(all.path("file_quota_per_person"), 0, 1L << 50));
+        number(all.path("file_quota_per_person"), 0, 1L << 50),
+        Optional.of(all.path("offline_storage"))
+            .filter(JsonNode::isBoolean)
+            .map(JsonNode::booleanValue));
   }
 
   static int slowModeSeconds(JsonNode room) {
