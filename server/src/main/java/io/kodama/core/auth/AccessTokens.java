@@ -1,11 +1,14 @@
 package io.kodama.core.auth;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
+import io.kodama.core.store.TokenHash;
 import io.kodama.core.user.TokenStore;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
@@ -40,6 +43,9 @@ public final class AccessTokens {
   /** Longer input is rejected without parsing. A valid token has about 300 characters. */
   private static final int MAX_TOKEN_LENGTH = 2048;
 
+  /** An entry takes about 400 bytes. */
+  private static final int MAX_CACHED_TOKENS = 20_000;
+
   private static final String DEVICE_CLAIM = "device_id";
   private static final String ADMIN_CLAIM = "admin";
   private static final String SESSION_CLAIM = "sid";
@@ -51,6 +57,17 @@ public final class AccessTokens {
   private final InstantSource clock;
   private final RevocationCache revocations;
   private final List<TokenVerifier> verifiers = new CopyOnWriteArrayList<>();
+
+  /**
+   * The claims of tokens whose signature is valid, which cannot change while the keys stay the
+   * same. Expiry, revocation and the account's status are checked at every use.
+   */
+  private final Cache<TokenHash, Verified.Valid> signedClaims =
+      Caffeine.newBuilder()
+          .maximumSize(MAX_CACHED_TOKENS)
+          .expireAfterAccess(Duration.ofMinutes(15))
+          .executor(Runnable::run)
+          .build();
 
   public AccessTokens(SigningKeys keys, RevocationCache revocations, InstantSource clock) {
 
@@ -127,7 +144,7 @@ public final class AccessTokens {
       }
     }
     try {
-      return read(signer.verify(token));
+      return checkCurrent(claimsOf(token));
     } catch (ParseException | IllegalArgumentException e) {
       return new Verified.Invalid(Reason.MALFORMED);
     } catch (JOSEException e) {
@@ -135,30 +152,51 @@ public final class AccessTokens {
     }
   }
 
-  private Verified read(JWTClaimsSet claims) throws ParseException {
+  private Verified.Valid claimsOf(String token) throws ParseException, JOSEException {
+    TokenHash hash = Secrets.hash(token);
+    Verified.Valid issued = signedClaims.getIfPresent(hash);
+    if (issued == null) {
+      issued = read(signer.verify(token));
+      signedClaims.put(hash, issued);
+    }
+    return issued;
+  }
+
+  /** Returns what a token granted when it was issued. */
+  private static Verified.Valid read(JWTClaimsSet claims) throws ParseException {
     Date expiry = claims.getExpirationTime();
     String subject = claims.getSubject();
     UserId user = subject == null ? null : UserId.parse(subject).orElse(null);
     if (expiry == null || user == null) {
-      return new Verified.Invalid(Reason.MALFORMED);
+      throw new ParseException("the token has no expiry or no user", 0);
     }
-    Instant expiresAt = expiry.toInstant();
-    if (!clock.instant().isBefore(expiresAt)) {
-      return new Verified.Invalid(Reason.EXPIRED);
-    }
-    Credential credential = credential(user, claims);
-    if (revocations.isRevoked(credential) || revocations.isBlocked(user)) {
-      return new Verified.Invalid(Reason.REVOKED);
-    }
-    AccountStatus status = revocations.statusOf(user);
     String device = claims.getStringClaim(DEVICE_CLAIM);
     return new Verified.Valid(
         user,
         device == null ? null : new DeviceId(device),
-        credential,
-        status == null ? Boolean.TRUE.equals(claims.getBooleanClaim(ADMIN_CLAIM)) : status.admin(),
-        expiresAt,
-        botRights(status, claims));
+        credential(user, claims),
+        Boolean.TRUE.equals(claims.getBooleanClaim(ADMIN_CLAIM)),
+        expiry.toInstant(),
+        botRights(claims));
+  }
+
+  private Verified checkCurrent(Verified.Valid issued) {
+    if (!clock.instant().isBefore(issued.expiresAt())) {
+      return new Verified.Invalid(Reason.EXPIRED);
+    }
+    if (revocations.isRevoked(issued.credential()) || revocations.isBlocked(issued.userId())) {
+      return new Verified.Invalid(Reason.REVOKED);
+    }
+    AccountStatus status = revocations.statusOf(issued.userId());
+    return status == null
+        ? issued
+        : new Verified.Valid(
+            issued.userId(),
+            issued.deviceId(),
+            issued.credential(),
+            status.admin(),
+            issued.expiresAt(),
+            status.bot() ? status.rights() : null);
   }
 
   /** A token with neither claim is from an earlier release, and belongs to epoch 0. */
@@ -171,13 +209,11 @@ public final class AccessTokens {
     return Credential.parse(encoded == null ? user.toString() : encoded);
   }
 
-  private static @Nullable Set<Right> botRights(@Nullable AccountStatus status, JWTClaimsSet claims)
-      throws ParseException {
-    if (status != null) {
-      return status.bot() ? status.rights() : null;
-    }
+  private static @Nullable Set<Right> botRights(JWTClaimsSet claims) throws ParseException {
     List<String> names = claims.getStringListClaim(BOT_RIGHTS_CLAIM);
-    return names == null ? null : names.stream().map(Right::valueOf).collect(Collectors.toSet());
+    return names == null
+        ? null
+        : names.stream().map(Right::valueOf).collect(Collectors.toUnmodifiableSet());
   }
 
   /** See {@link RevocationCache#isRevoked}. */

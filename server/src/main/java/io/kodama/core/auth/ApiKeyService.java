@@ -43,6 +43,9 @@ public final class ApiKeyService {
 
   /** Returns the active key that matches, or empty. */
   public Optional<VerifiedKey> verify(String key) {
+    if (configured.isEmpty() && !key.startsWith(Secrets.API_KEY_PREFIX)) {
+      return Optional.empty();
+    }
     TokenHash hash = Secrets.hash(key);
     if (configured.isPresent()
         && MessageDigest.isEqual(

@@ -65,6 +65,12 @@ final class BodyReader {
     return reader.result.future();
   }
 
+  /** Returns whether the headers announce a body (RFC 9112, 6.3). */
+  static boolean hasBody(HttpServerRequest request) {
+    return parseContentLength(request.getHeader(HttpHeaders.CONTENT_LENGTH)) != 0
+        || request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
+  }
+
   private void append(Buffer chunk) {
     if (result.future().isComplete()) {
       return;

@@ -114,6 +114,8 @@ final class RequestDispatcher {
     if (endpoint.acceptsLargeBody()) {
       request.pause();
       start(exchange, null);
+    } else if (!BodyReader.hasBody(request)) {
+      start(exchange, Buffer.buffer(0));
     } else {
       BodyReader.read(request, endpoint.maxBody(), exchange.memory(), context)
           .onSuccess(body -> start(exchange, body))

@@ -43,15 +43,18 @@ FROM users WHERE username_key = :username
 -- is a line break followed by the folded text, or null for none. Each part is limited, so that a single letter does not
 -- read half the table. Bots are found by name but omitted from the unfiltered list.
 SELECT user_id, username, display_name, is_admin, created_at FROM (
-  (SELECT * FROM users, (SELECT :prefix::text AS prefix) w
+  (SELECT user_id, username, display_name, is_admin, created_at, username_key, search_key
+   FROM users, (SELECT :prefix::text AS prefix) w
    WHERE username_key ~>=~ w.prefix AND username_key ~<~ (w.prefix || chr(1114111)) AND (NOT is_bot OR w.prefix <> '')
    ORDER BY username_key USING ~<~ LIMIT :limit)
   UNION
-  (SELECT * FROM users, (SELECT :prefix::text AS prefix) w
+  (SELECT user_id, username, display_name, is_admin, created_at, username_key, search_key
+   FROM users, (SELECT :prefix::text AS prefix) w
    WHERE display_key ~>=~ w.prefix AND display_key ~<~ (w.prefix || chr(1114111)) AND (NOT is_bot OR w.prefix <> '')
    ORDER BY display_key USING ~<~ LIMIT :limit)
   UNION
-  (SELECT * FROM users, (SELECT :prefix::text AS prefix) w
+  (SELECT user_id, username, display_name, is_admin, created_at, username_key, search_key
+   FROM users, (SELECT :prefix::text AS prefix) w
    WHERE name_parts(search_key) @> name_parts(:beginning) AND strpos(search_key, :beginning) > 0
    LIMIT 1000)
 ) AS found

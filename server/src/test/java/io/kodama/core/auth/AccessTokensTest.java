@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,20 @@ class AccessTokensTest {
 
     assertThat(at(NOW.plusSeconds(59), keys).verify(token)).isInstanceOf(Verified.Valid.class);
     assertThat(at(NOW.plusSeconds(60), keys).verify(token)).isEqualTo(invalid(Reason.EXPIRED));
+  }
+
+  @Test
+  void shouldCheckRevocationAndExpiryAtEveryUse() {
+    AtomicReference<Instant> now = new AtomicReference<>(NOW);
+    RevocationCache revocations = new RevocationCache(Duration.ofHours(1), now::get);
+    AccessTokens verifier = new AccessTokens(keys, revocations, now::get);
+    String token = tokens.issue(ALICE, PHONE, false, Duration.ofSeconds(60));
+    assertThat(verifier.verify(token)).isInstanceOf(Verified.Valid.class);
+
+    revocations.setBlockedUsers(List.of(ALICE));
+    assertThat(verifier.verify(token)).isEqualTo(invalid(Reason.REVOKED));
+    now.set(NOW.plusSeconds(60));
+    assertThat(verifier.verify(token)).isEqualTo(invalid(Reason.EXPIRED));
   }
 
   @Test
