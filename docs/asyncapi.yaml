@@ -147,7 +147,7 @@ info:
     | Other changes, such as reactions, votes, reply counts and pins, in a room outside the focus | Merged for up to 30 seconds, then sent with the next frame or heartbeat. They always precede the room's `head`. |
     | The same changes in a focused room that more than 100 connections show | May be merged for up to 4 seconds |
 
-    Changes stay in `rev` order. The `after_rev` of a merged frame may be lower than the client's revision.
+    Changes stay in `rev` order, and merging causes no gaps.
 
     ## Live events
 

@@ -146,7 +146,6 @@ public final class GatewayConnection extends ProtocolConnection
   LiveSession live() {
     LiveSession session = live;
     if (session == null) {
-      flushIfQueued(); // deferred frames would hold back live events
       session = handlers.live().openSession(this, shard::flushedNanos);
       live = session;
     }
@@ -293,12 +292,9 @@ public final class GatewayConnection extends ProtocolConnection
     }
   }
 
-  /**
-   * Returns whether queued frames may wait for a paced flush. They must not fill the write queue,
-   * or hold back live events, which are written only to an idle connection.
-   */
+  /** Returns whether the queued frames are few enough to wait for a later flush. */
   boolean canWaitForFlush() {
-    return live == null && outboxBytes() <= handlers.config().outboxBytes() / 16;
+    return outboxBytes() <= handlers.config().outboxBytes() / 16;
   }
 
   @Override

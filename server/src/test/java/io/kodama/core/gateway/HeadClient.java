@@ -41,7 +41,7 @@ record HeadClient(RawConnection socket) {
     return next("head");
   }
 
-  /** Waits for another {@code head}, {@code changes} or {@code state} frame. Returns the latest. */
+  /** Waits for another frame of a type that {@link ServerFrame} lacks. Returns the latest. */
   JsonNode next(String type) {
     socket.await(new ServerFrame.Unknown(type)::equals, TIMEOUT);
     return frames(type).getLast();

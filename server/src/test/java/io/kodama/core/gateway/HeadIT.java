@@ -230,6 +230,50 @@ class HeadIT {
   }
 
   @Test
+  void shouldNotHoldBackLiveEventsBehindDeferredChanges() throws IOException {
+    HeadClient actor = connect(0);
+    HeadClient watcher = connect(1);
+    change(0, 1, new Change.React("👍", true), actor);
+    tick(ChangeFanOut.MAX_BACKLOG_TICKS);
+
+    watcher.socket().sendText("{\"type\":\"watch\",\"room_ids\":[\"" + room + "\"]}");
+
+    watcher.next("event");
+    assertThat(watcher.writes()).startsWith("changes", "event");
+  }
+
+  @Test
+  void shouldServeBothKindsOfConnectionsAfterOthersLeave() throws IOException {
+    connectWith(0);
+    HeadClient removed = connect(1);
+    HeadClient legacy = connectWith(2);
+    HeadClient elsewhere = connect(3);
+    change(0, 1, new Change.React("👍", true), legacy);
+    FIXTURE.remove(room, USERS.get(1));
+    change(0, 2, new Change.React("👍", true), legacy);
+
+    tick(ChangeFanOut.MAX_BACKLOG_TICKS);
+    removed.ping();
+    elsewhere.ping();
+
+    assertThat(changes(removed)).isEmpty();
+    assertThat(changes(elsewhere)).containsExactly("0-2 [1, 2]");
+  }
+
+  @Test
+  void shouldNotHideAnOwnReactionFromBeforeTheConnection() throws IOException {
+    HeadClient viewer = connect(0);
+    viewer.open(room);
+    change(1, 1, new Change.React("👍", true), viewer);
+    HeadClient reconnected = connect(1);
+    change(2, 1, new Change.React("👍", true), viewer);
+
+    reconnected.open(room);
+
+    assertThat(changes(reconnected)).containsExactly("1-2 [1]");
+  }
+
+  @Test
   void shouldNotDeferEditsDeletionsOrOwnReactions() throws IOException {
     HeadClient legacy = connectWith(0);
     HeadClient elsewhere = connect(1);
@@ -241,7 +285,7 @@ class HeadIT {
     change(2, 3, new Change.React("👍", true), legacy);
     change(1, 1, new Change.React("👍", true), legacy, elsewhere);
 
-    assertThat(changes(elsewhere)).containsExactly("0-2 [1, 2]", "1-4 [2]", "4-5 [3]", "5-6 [1]");
+    assertThat(changes(elsewhere)).containsExactly("0-2 [1, 2]", "2-4 [2]", "4-5 [3]", "5-6 [1]");
     assertThat(elsewhere.frames("changes").getLast().at("/messages/0/reactions/0/mine").asBoolean())
         .isTrue();
   }

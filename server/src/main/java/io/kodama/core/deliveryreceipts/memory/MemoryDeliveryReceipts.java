@@ -26,7 +26,12 @@ public final class MemoryDeliveryReceipts implements DeliveryReceipts {
   private static final long MAX_AGE_NANOS = DEVICE_RETENTION.toNanos();
   private static final Receipts NONE = new Receipts(0, null, 0, null);
 
-  private record Key(RoomId room, UserId user) {}
+  /** Unboxed, because a large team has hundreds of thousands of entries. */
+  private record Key(long room, long user) {
+    Key(RoomId room, UserId user) {
+      this(room.value(), user.value());
+    }
+  }
 
   private record Generations(Map<Key, Receipts> newer, Map<Key, Receipts> older, long sinceNanos) {}
 

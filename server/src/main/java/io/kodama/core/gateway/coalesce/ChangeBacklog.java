@@ -27,8 +27,8 @@ public final class ChangeBacklog {
   /** Ascending by {@code rev}. */
   private final List<Message> messages = new ArrayList<>();
 
-  /** Encoded frames, by the index of their first message. */
-  private final Map<Integer, byte[]> frames = new HashMap<>();
+  /** Encoded frames, by their {@code after_rev}. */
+  private final Map<Long, byte[]> frames = new HashMap<>();
 
   private long rev;
   private int age;
@@ -91,21 +91,19 @@ public final class ChangeBacklog {
 
   /**
    * Returns the frame for a client at this revision, or null if it lacks nothing from the backlog.
-   * Clients that lack the same messages share one array.
+   * Clients at the same revision share one array. The frame never starts earlier: it has no {@code
+   * mine} flags, so it must not hide a gap in which the client missed its user's own reaction.
    */
   public byte @Nullable [] frameAfter(long clientRev) {
     if (clientRev >= rev || messages.isEmpty()) {
       return null;
     }
-    int first = 0;
-    while (first < messages.size() && messages.get(first).revision().rev() <= clientRev) {
-      first++;
-    }
-    return frames.computeIfAbsent(first, this::encodeFrom);
+    return frames.computeIfAbsent(Math.max(clientRev, afterRev), this::encodeAfter);
   }
 
-  private byte[] encodeFrom(int first) {
-    long after = first == 0 ? afterRev : messages.get(first - 1).revision().rev();
-    return ServerFrames.changes(room, after, rev, messages.subList(first, messages.size()), false);
+  private byte[] encodeAfter(long after) {
+    List<Message> missing =
+        messages.stream().filter(message -> message.revision().rev() > after).toList();
+    return ServerFrames.changes(room, after, rev, missing, false);
   }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 public final class LargeRoomMarkers {
 
   /** Limits the effect of a signal that was lost unnoticed. */
-  public static final Duration MAX_AGE = Duration.ofMinutes(5);
+  static final Duration MAX_AGE = Duration.ofMinutes(5);
 
   private final long stateRev;
   private final Instant expiresAt;

@@ -20,6 +20,9 @@ public interface LiveConnection {
   /** Returns true if the connection is open and has nothing but events waiting to be written. */
   boolean isIdle();
 
+  /** Schedules a write of the other waiting frames, which may have been deferred. */
+  void flushSoon();
+
   /** Returns the session id sent in {@code welcome}. */
   String sessionId();
 

@@ -57,6 +57,9 @@ final class LiveEventWriter {
   void send(List<LiveEvent> events) {
     events.forEach(backlog::add);
     drainBacklog();
+    if (!backlog.isEmpty() && writer.isWritable()) {
+      connection.flushSoon(); // the events wait for its write queue
+    }
   }
 
   /** Writes the backlog while the socket is writable. */

@@ -128,7 +128,14 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
 
   /** Queues a text frame. Closes the connection if the client reads too slowly. */
   public final void send(byte[] text) {
-    if (enqueue(text) && !unflushed) {
+    if (enqueue(text)) {
+      flushSoon();
+    }
+  }
+
+  /** Schedules a flush, unless one is scheduled. */
+  public final void flushSoon() {
+    if (!unflushed) {
       unflushed = true;
       scheduleFlush();
     }
@@ -215,6 +222,7 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
 
   /** Advances the idle timer by one tick, and pings or closes an idle client. */
   protected final void checkIdle() {
+    writeQueue.trim();
     switch (idleTimer.tick()) {
       case NOTHING -> {}
       case PING -> {

@@ -14,10 +14,14 @@ public final class WriteQueue {
   /** Size limit of one write, so that a large backlog is sent in pieces. */
   private static final int MAX_WRITE_BYTES = 32 * 1024;
 
+  /** After a write of more frames than this, {@link #trim} replaces the array. */
+  private static final int BURST_FRAMES = 16;
+
   private final int maxBytes;
-  private final Deque<byte[]> pending = new ArrayDeque<>(2);
+  private Deque<byte[]> pending = new ArrayDeque<>(2);
   private int bytes;
   private boolean merging;
+  private boolean hadBurst;
 
   public WriteQueue(int maxBytes) {
     this.maxBytes = maxBytes;
@@ -65,7 +69,16 @@ public final class WriteQueue {
       textBytes += text.length;
     }
     bytes -= textBytes;
+    hadBurst |= count > BURST_FRAMES;
     return merging ? merged(allocator, count, textBytes) : single(allocator, count, textBytes);
+  }
+
+  /** Frees the capacity that a burst has left, such as the initial presence of all contacts. */
+  void trim() {
+    if (hadBurst && pending.isEmpty()) {
+      pending = new ArrayDeque<>(2);
+      hadBurst = false;
+    }
   }
 
   public void clear() {

@@ -45,6 +45,9 @@ record IdleLiveConnection(EmbeddedChannel channel, SocketWriter writer) implemen
   }
 
   @Override
+  public void flushSoon() {}
+
+  @Override
   public String sessionId() {
     return "here:1";
   }

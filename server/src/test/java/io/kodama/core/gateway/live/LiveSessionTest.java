@@ -101,6 +101,9 @@ class LiveSessionTest {
       List<ErrorCode> errors)
       implements LiveConnection {
     @Override
+    public void flushSoon() {}
+
+    @Override
     public boolean isMember(RoomId roomId) {
       return false;
     }
