@@ -60,6 +60,10 @@ test("two users chat in a widget embedded in another application", async () => {
   expect(await room.getByRole("link", { name: "track it" }).getAttribute("href")).toBe(
     "https://example.com/4711",
   );
+  const reads = seller.requested.filter((address) => /\/rooms\/\d+\/|\/users\?/.test(address));
+  expect(reads.filter((address) => !address.includes("after_seq"))).toEqual([
+    expect.stringMatching(/\/messages\?limit=50&include=members/),
+  ]);
   const style = await room.locator("body").evaluate((body) => {
     const { color, backgroundColor, fontFamily } = getComputedStyle(body);
     return { color, backgroundColor, fontFamily };

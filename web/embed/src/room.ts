@@ -2,12 +2,13 @@ import {
   KodamaClient,
   type PostsFrom,
   type Timeline,
+  TimelineCache,
   TokenSession,
   UnauthenticatedError,
-  type User,
 } from "@kodama/client";
 import { actionsId, describeRejection, type ItemContext, messageItem } from "./message-item";
 import { moderate } from "./moderation-dialog";
+import { Profiles } from "./profiles";
 import type { Theme, TokenRequest, TokenResponse } from "./protocol";
 import { responseHandlers } from "./responses";
 import { LANGUAGE, texts } from "./texts";
@@ -24,7 +25,6 @@ const send = get<HTMLButtonElement>("send");
 /** Within this distance of the bottom, the list scrolls to show new messages. */
 const NEAR_END_PX = 40;
 
-const users = new Map<string, User>();
 const blocked = new Set<string>();
 /** The `seq` of each blocked user's message that the reader chose to see. */
 const revealed = new Set<number>();
@@ -59,15 +59,20 @@ function showNotice(message: string): void {
   notice.hidden = message === "";
 }
 
-async function loadMembers(client: KodamaClient, roomId: string): Promise<void> {
-  let cursor: string | undefined;
-  do {
-    const page = await client.api.members(roomId, { cursor, limit: 200 });
-    for (const member of page.members) {
-      users.set(member.userId, member);
-    }
-    cursor = page.nextCursor;
-  } while (cursor && users.size < 1_000);
+/** Resolves when the first page has loaded. Rejects if the user cannot read the room. */
+function loaded(timeline: Timeline): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const unsubscribe = timeline.subscribe(() => {
+      const { status, error } = timeline.get();
+      if (status === "ready") {
+        unsubscribe();
+        resolve();
+      } else if (status === "failed") {
+        timeline.close();
+        reject(error);
+      }
+    });
+  });
 }
 
 async function loadBlocks(client: KodamaClient): Promise<void> {
@@ -111,7 +116,7 @@ function focus(id: string | undefined): void {
   }
 }
 
-function itemContext(client: KodamaClient, update: () => void): ItemContext {
+function itemContext(client: KodamaClient, { users }: Profiles, update: () => void): ItemContext {
   return {
     selfId: client.userId,
     users,
@@ -172,20 +177,20 @@ async function open(): Promise<void> {
       return token;
     },
   });
-  const client = new KodamaClient({ session, features: ["focus"] });
+  const client = new KodamaClient({ session, head: true });
   const { roomId } = first;
   client.focus([roomId]);
+  const profiles = new Profiles(client.api);
+  profiles.add(session.user ? [session.user] : []);
+  const timeline = new TimelineCache(client, { fetchPage: profiles.fetchPage }).open(roomId);
   // The room also opens if the blocks cannot be loaded, as on a server of the previous release.
-  await Promise.all([loadMembers(client, roomId), loadBlocks(client).catch(() => undefined)]);
-  const timeline = client.timeline(roomId);
-  const update = (): void => render(client, timeline, context);
-  const context = itemContext(client, update);
+  await Promise.all([loaded(timeline), loadBlocks(client).catch(() => undefined)]);
+  const update = (): void => {
+    render(client, timeline, context);
+    void profiles.loadMissing(timeline.get().messages).then((isLoaded) => isLoaded && update());
+  };
+  const context = itemContext(client, profiles, update);
   timeline.subscribe(update);
-  client.on("message", ({ roomId: messageRoomId, userId }) => {
-    if (messageRoomId === roomId && !users.has(userId)) {
-      void loadMembers(client, roomId).then(update);
-    }
-  });
   client.on("outbox", (entry) => {
     if (entry.state === "refused") {
       get("alert").textContent = describeRejection(entry);
