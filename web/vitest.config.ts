@@ -6,7 +6,7 @@ import { TierJUnitReporter } from "./junit-reporter.ts";
 /** Browser test files that start their own servers. They run first, so that no worker idles at the end. */
 const SLOWEST = /e2e\/test\/(cluster|screens|proxies)\.test\.ts$/;
 /** App tests that create a whole chat, which leaves listeners on the window. */
-const NEEDS_OWN_WINDOW = ["src/chat/chat.test.ts"];
+const NEEDS_OWN_WINDOW = ["src/chat/chat.test.ts", "src/chat/requests.test.ts"];
 
 /** JUnit class names are paths within a workspace. */
 const WORKSPACE = /^(app|e2e|packages\/client)\//;

@@ -15,12 +15,23 @@ async function prefetchChat(): Promise<void> {
   void import("./app/ChatPage");
   const api = new KodamaApi({ baseUrl: SERVER, tokens: session, fetch: prefetch });
   const route = parseRoute(location.pathname);
-  const requested: Promise<unknown>[] = [api.rooms(), api.me(), api.moderation.blockedUsers()];
+  const rooms = api.rooms();
+  const requested: Promise<unknown>[] = [
+    api.profileChanges(),
+    api.myState(["blocks", "notifications", "self"]),
+    rooms,
+  ];
   if (route.page === "room") {
     const { roomId, seq } = route;
+    const include = ["members", "pins", "events", "authors"] as const;
+    const pageAt = (from?: number) => api.messages(roomId, { ...firstPage(from), include });
     requested.push(
-      api.messages(roomId, firstPage(seq)),
-      seq === undefined ? prefetchUnread(roomId, api) : api.room(roomId),
+      pageAt(seq),
+      // Without a position, a room opens at its first unread message.
+      rooms.then((page) => {
+        const room = page.rooms.find((room) => room.roomId === roomId);
+        return seq === undefined && room?.unread ? pageAt(room.readSeq + 1) : undefined;
+      }),
     );
   }
   await Promise.allSettled(requested);
@@ -31,14 +42,6 @@ async function prefetchSignIn(): Promise<void> {
   void import("./features/signin/AuthPage");
   const api = new KodamaApi({ baseUrl: SERVER, fetch: prefetch });
   await Promise.allSettled([api.server(), api.access.providers()]);
-}
-
-/** Prefetches the page at the first unread message, which is where a room opens. */
-async function prefetchUnread(roomId: string, api: KodamaApi): Promise<void> {
-  const { unread, readSeq } = await api.room(roomId);
-  if (unread > 0) {
-    await api.messages(roomId, firstPage(readSeq + 1));
-  }
 }
 
 // This listener runs before the app's, so the requests are already in flight when the app needs

@@ -36,7 +36,7 @@ test("a room that is not shown gets no receipts, and is current when it is opene
     });
   });
   page.on("request", (request) => {
-    if (request.url().endsWith(`/rooms/${first}/pins`)) {
+    if (new RegExp(`/rooms/${first}/.*pins`).test(request.url())) {
       pinRequests.push(request.url());
     }
   });

@@ -4,6 +4,7 @@ import { callsPlugin } from "../features/calls/store";
 import { draftsPlugin } from "../features/drafts/plugin";
 import { ephemeralPlugin } from "../features/integrations/bots/commandResponses";
 import { sidebarPlugin } from "../features/rooms/sidebarLayout";
+import { scheduledPlugin } from "../features/scheduled/scheduledList";
 import { searchPlugin } from "../features/search/plugin";
 
 /** The features whose state starts and ends with the chat, in the order in which they start. */
@@ -11,6 +12,7 @@ export const PLUGINS: readonly ChatPlugin[] = [
   callsPlugin,
   draftsPlugin,
   ephemeralPlugin,
+  scheduledPlugin,
   searchPlugin,
   sidebarPlugin,
   uploadsPlugin,

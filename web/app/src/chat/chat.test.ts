@@ -4,7 +4,6 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { until } from "../../test/until";
 import { entry, member, message, OTHER, room, SELF } from "../../test/values";
 import { draftsOf } from "../features/drafts/plugin";
-import { NO_MEMBERS, ReadCounter } from "./store/members";
 import { clearSnapshot, saveSnapshot } from "./store/snapshot";
 
 /** A fake SDK. Tests emit its events and stub its responses. */
@@ -17,6 +16,8 @@ const fake = vi.hoisted(() => {
       room: vi.fn(),
       members: vi.fn(),
       me: vi.fn(),
+      myState: async () => ({}),
+      profileChanges: async () => ({ users: [] }),
       leave: vi.fn(),
       groups: { mine: async () => [] },
       moderation: { blockedUsers: vi.fn(async (): Promise<User[]> => []) },
@@ -116,16 +117,6 @@ describe("Chat", () => {
     emit("typing", { roomId: "r1", userId: OTHER, isTyping: true });
     expect(state().rooms.get("r1")?.unreadMentions).toBeUndefined();
     expect(state().typing.size).toBe(0);
-  });
-
-  it("refetches the blocked users only after a long absence", async () => {
-    await open([]);
-    emit("welcome", { maxContent: 4000 } as never);
-    expect(fake.api.moderation.blockedUsers).toHaveBeenCalledOnce();
-    const later = Date.now() + 3_600_000;
-    vi.spyOn(Date, "now").mockReturnValue(later);
-    emit("welcome", { maxContent: 4000 } as never);
-    expect(fake.api.moderation.blockedUsers).toHaveBeenCalledTimes(2);
   });
 
   it("starts the slow mode countdown from a rejection or an ack", async () => {
@@ -292,6 +283,7 @@ describe("Chat", () => {
     const { chat, state } = await open([room()]);
     fake.api.members.mockResolvedValueOnce({ members: [member(SELF), member(OTHER)] });
     await chat.members.load("r1");
+    chat.members.show("r1");
     fake.api.room.mockResolvedValue(room({ membersCount: 3 }));
     fake.api.members.mockResolvedValue({ members: [member(SELF), member(OTHER), member("u3")] });
     emit("message", message(2, { userId: "u3" }));
@@ -453,84 +445,19 @@ describe("unread state", () => {
 });
 
 describe("the shown room", () => {
-  const WELCOME = {
-    userId: SELF,
-    deviceId: "d",
-    sessionId: "s",
-    serverId: "x",
-    heartbeatMs: 25_000,
-    maxContent: 4000,
-    rooms: [],
-    moreRooms: false,
-  };
-  const sample = Array.from({ length: 100 }, (_, n) => member(`u${n}`));
-
-  async function openWith(rooms: readonly Room[], page: object) {
-    const opened = await open(rooms);
-    fake.api.members.mockReset().mockResolvedValue(page);
-    const list = () => opened.state().members.get("r1") ?? NO_MEMBERS;
-    const loaded = () => until(() => expect(list().status).toBe("ready"));
-    const readersOf = (seq: number) => new ReadCounter(list(), SELF).of(seq);
-    return { ...opened, list, loaded, readersOf };
-  }
-
-  it("is focused before its read markers are fetched, each time it is opened", async () => {
-    const rooms = [room(), room({ roomId: "r2" })];
-    const { chat, loaded, readersOf } = await openWith(rooms, { members: [member(OTHER)] });
-    const hide = chat.show("r1");
-    expect(fake.focus).toHaveBeenCalledBefore(fake.api.members);
-    await loaded();
+  it("is focused with one frame for each switch", async () => {
+    const { chat } = await open([room(), room({ roomId: "r2" })]);
+    chat.show("r1")();
+    const hide = chat.show("r2");
+    await Promise.resolve();
     hide();
-    chat.show("r2")();
-    fake.api.members.mockResolvedValue({ members: [member(OTHER, { readSeq: 5 })] });
-    const hideAgain = chat.show("r1");
-    await until(() => expect(readersOf(5)).toBe(1));
-    hideAgain();
-    await until(() => expect(fake.focus.mock.calls.flat()).toEqual([["r1"], ["r2"], ["r1"], []]));
-  });
-
-  it("keeps a read marker that arrives while the members load", async () => {
-    const { chat, loaded, readersOf } = await openWith([room()], { members: [member(OTHER)] });
-    chat.show("r1");
-    emit("read", { roomId: "r1", userId: OTHER, seq: 4 });
-    await loaded();
-    expect(readersOf(4)).toBe(1);
-  });
-
-  it("loads one page of a large room once, and watches none of its members", async () => {
-    const page = { members: sample, nextCursor: "u99" };
-    const { chat, loaded, readersOf } = await openWith([room({ membersCount: 15_000 })], page);
-    chat.show("r1")();
-    await loaded();
-    chat.show("r1");
-    expect(fake.api.members.mock.calls).toEqual([["r1", { limit: 100, cursor: undefined }]]);
-    expect(fake.watchPresence).not.toHaveBeenCalled();
-
-    emit("read", { roomId: "r1", userId: SELF, seq: 9 });
-    expect(readersOf(9)).toBe(0);
-    emit("read", { roomId: "r1", userId: "not-loaded", seq: 9 });
-    expect(readersOf(9)).toBe(1);
-  });
-
-  it("refetches a large room once for a message that may have been read meanwhile", async () => {
-    const large = room({ membersCount: 100, lastSeq: 5 });
-    const { chat, loaded } = await openWith([large], { members: sample });
-    chat.show("r1")();
-    await loaded();
-    chat.show("r1");
-    chat.members.verifyUnread("r1", 6); // Sent while the room is in focus.
-    expect(fake.api.members).toHaveBeenCalledTimes(1);
-    chat.members.verifyUnread("r1", 5);
-    chat.members.verifyUnread("r1", 5);
-    expect(fake.api.members).toHaveBeenCalledTimes(2);
+    await until(() => expect(fake.focus.mock.calls.flat()).toEqual([["r1"], ["r2"], []]));
   });
 
   it("watches the members of a large room only while they are listed", async () => {
-    const { chat, loaded, state } = await openWith([room({ membersCount: 100 })], {
-      members: sample,
-    });
-    chat.show("r1");
-    await loaded();
+    const { chat, state } = await open([room({ membersCount: 100 })]);
+    chat.members.accept("r1", { members: Array.from({ length: 100 }, (_, n) => member(`u${n}`)) });
+    expect(fake.watchPresence).not.toHaveBeenCalled();
     chat.store.setState({ listedRoomId: "r1" });
     expect(fake.watchPresence.mock.lastCall?.[0]).toHaveLength(100);
     emit("presence", { userId: "u1", status: "online", lastSeen: null });
@@ -538,38 +465,4 @@ describe("the shown room", () => {
     expect(fake.watchPresence).toHaveBeenLastCalledWith([]);
     expect(state().presence.size).toBe(0);
   });
-
-  it("is the only room whose members are refetched after a reconnect", async () => {
-    const rooms = ["r1", "r2"].map((roomId) => room({ roomId, membersCount: 100 }));
-    const { chat, loaded } = await openWith(rooms, { members: sample });
-    chat.show("r2")();
-    const hide = chat.show("r1");
-    await loaded();
-    emit("welcome", WELCOME);
-    const requested = () => fake.api.members.mock.calls.map(([roomId]) => roomId);
-    expect(requested()).toEqual(["r2", "r1", "r1"]);
-    hide();
-    chat.show("r2");
-    expect(requested()).toEqual(["r2", "r1", "r1", "r2"]);
-  });
-});
-
-it("refetches the thread list and the room on a state frame, and not on a reply", async () => {
-  const { chat, runTimers } = await open([room({ lastSeq: 2 })]);
-  await chat.threads.list.load();
-  fake.api.threads.list.mockClear();
-  emit("message", message(3, { threadSeq: 1 }));
-  emit("message", message(4, { threadSeq: 2, userId: SELF }));
-  runTimers();
-  expect(fake.api.threads.list).not.toHaveBeenCalled();
-  expect(fake.api.room).not.toHaveBeenCalled();
-
-  const threads = [{ message: message(2, { userId: SELF }), unread: 1, readSeq: 2 }];
-  fake.api.threads.list.mockResolvedValueOnce({ threads });
-  emit("message", message(5, { threadSeq: 2 }));
-  emit("state", { changed: "threads", roomId: "r1" });
-  runTimers();
-  await until(() => expect(chat.threads.list.items).toEqual(threads));
-  expect(fake.api.threads.list).toHaveBeenCalledOnce();
-  expect(fake.api.room).toHaveBeenCalledOnce();
 });

@@ -8,14 +8,15 @@ import {
 import { currentTranslator } from "../i18n/i18n";
 import { describeError } from "../requests/errors";
 import type { AvatarSource } from "../ui/avatars";
-import { syncBlocks } from "./store/blocks";
 import { applyEvents } from "./store/events";
 import { GroupMemberLoader } from "./store/groupMembers";
 import { Membership } from "./store/membership";
 import { MentionStore } from "./store/mentions";
 import { MessageCache } from "./store/messageCache";
+import { syncProfiles } from "./store/profileChanges";
 import { ReadTracker } from "./store/readTracker";
 import { Refresher, type Schedule } from "./store/refresher";
+import { RoomCache } from "./store/roomCache";
 import { RoomList } from "./store/roomList";
 import { SavedMessageStore } from "./store/saved";
 import { trackSlowMode } from "./store/slowMode";
@@ -45,7 +46,7 @@ interface ChatOptions extends Partial<ClientOptions> {
 /**
  * The chat of one signed-in user in one tab: the live connection and the state that the UI shows.
  * Events are applied to the store in arrival order. Data that events do not fully carry is fetched
- * from the HTTP API, and again after each reconnect.
+ * from the HTTP API, and again when it may have changed.
  */
 export class Chat {
   readonly client: KodamaClient;
@@ -57,6 +58,7 @@ export class Chat {
   readonly groupMembers: GroupMemberLoader;
   readonly rooms: RoomList;
   readonly members: Membership;
+  readonly roomCache: RoomCache = new RoomCache(this);
   readonly saved: SavedMessageStore;
   readonly messageCache: MessageCache;
   readonly threads: ThreadStore;
@@ -83,6 +85,7 @@ export class Chat {
       session,
       maxCatchUp: MAX_CATCH_UP,
       features: ["state", "focus", "sidebar", "calls", "ephemeral"],
+      head: true,
       ...options,
     });
     const { api, changes, connection } = this.client;
@@ -98,16 +101,18 @@ export class Chat {
       },
       subscribe: this.store.subscribe,
     };
-    this.rooms = new RoomList(api, this.store, this.users, refresher, (room) => {
+    this.threads = new ThreadStore(api, changes, refresher);
+    this.rooms = new RoomList(api, this.store, this.users, this.threads, refresher, (room) => {
       this.reads.confirm(room.roomId, room.readSeq);
       return this.reads.applyTo(room);
     });
     this.members = new Membership(api, this.store, this.users, this.rooms);
-    this.timelines = new TimelineLoader(this.client, this.store, this.rooms);
+    this.timelines = new TimelineLoader(this.client, this.store, this.rooms, {
+      fetchPage: this.roomCache.fetchPage,
+    });
     this.messageCache = new MessageCache(this.client, (roomId, seq) =>
       this.timelines.findMessage(roomId, seq),
     );
-    this.threads = new ThreadStore(api, changes, refresher);
     this.mentions = new MentionStore(api, self.userId, refresher);
     this.saved = new SavedMessageStore(api, changes, refresher);
     this.groupMembers = new GroupMemberLoader(api, this.store, self.userId);
@@ -117,7 +122,8 @@ export class Chat {
     const { client, store } = this;
     this.#cleanups.push(
       ...syncUserState(this),
-      ...syncBlocks(this),
+      syncProfiles(this),
+      ...this.roomCache.listen(),
       onPageLeave(() => {
         this.#saveSnapshot();
         this.refresher.flush();
@@ -153,13 +159,14 @@ export class Chat {
   }
 
   /**
-   * Focuses a room and loads its members. Call the returned function when the room is no longer
-   * shown.
+   * Focuses a room and keeps its members, pins and events current. Call the returned function when
+   * the room is no longer shown.
    */
   show(roomId: string): () => void {
     // Focus first, so that no read marker is lost between the response and the live frames.
     this.client.focus([roomId]);
     this.members.show(roomId);
+    this.roomCache.show(roomId);
     return () => {
       this.members.show(undefined);
       // Deferred, so that a switch to another room sends one frame.

@@ -56,7 +56,7 @@ export class TimelineLoader {
 
   async #preload(roomId: string, targetSeq: number | undefined): Promise<void> {
     const preloaded = this.#preloadTimeline(roomId, targetSeq);
-    await this.#rooms.loadOne(roomId);
+    await this.#rooms.loadUnlisted(roomId);
     if (this.#preloaded !== preloaded) {
       return;
     }

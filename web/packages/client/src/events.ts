@@ -33,7 +33,11 @@ export interface KodamaEvents {
    * `changed` events of a room were missed, so data that is derived from them may be stale. It
    * precedes the `welcome` or `head` event that reveals the gap. Timelines catch up automatically.
    */
-  changeGap: { readonly roomId: string };
+  changeGap: {
+    readonly roomId: string;
+    /** The room's revision after the gap, if it is known. Data that was read at it is current. */
+    readonly lastRev?: number | undefined;
+  };
   gap: Gap;
   /**
    * Emitted for each room that `focus` adds, and for all focused rooms after a reconnect. Requires

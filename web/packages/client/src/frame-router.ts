@@ -42,7 +42,9 @@ export class FrameRouter {
   readonly streams: RoomStreams;
   readonly signals: Signals;
   readonly feed = new ChangeFeed();
-  readonly versions = new RoomVersions((roomId) => this.#events.emit("changeGap", { roomId }));
+  readonly versions: RoomVersions = new RoomVersions((roomId) =>
+    this.#events.emit("changeGap", { roomId, lastRev: this.versions.get(roomId)?.lastRev }),
+  );
   readonly calls = new CurrentCalls();
   /** The open connection, from its welcome until it closes. */
   link: FrameSender | undefined;

@@ -31,12 +31,6 @@ export function applyEvents(chat: EventContext): (() => void)[] {
   const selfId = client.userId;
   let watched = "";
 
-  /** Refetches what may have been missed. Runs after each connect. */
-  function catchUp(): void {
-    chat.members.catchUp();
-    chat.users.catchUp();
-  }
-
   function onMessage({ roomId, userId }: Message): void {
     chat.members.ensureMember(roomId, userId);
     store.setState((state) => ({
@@ -48,7 +42,6 @@ export function applyEvents(chat: EventContext): (() => void)[] {
     const t = currentTranslator();
     const before = store.getState().rooms.get(change.roomId);
     store.setState((state) => ({ rooms: withRoomChange(state.rooms, change, selfId) }));
-    chat.members.invalidate(change.roomId);
     switch (change.change) {
       case "added":
       case "updated":
@@ -64,10 +57,6 @@ export function applyEvents(chat: EventContext): (() => void)[] {
           const name = before.name ?? before.peer?.displayName ?? t("room.unnamed");
           chat.notify(t(change.change === "removed" ? "room.removed" : "room.deleted", { name }));
         }
-        store.setState((state) => {
-          const members = new Map(state.members);
-          return members.delete(change.roomId) ? { members } : {};
-        });
     }
   }
 
@@ -109,7 +98,6 @@ export function applyEvents(chat: EventContext): (() => void)[] {
       }));
     }),
     client.on("welcome", (welcome) => {
-      catchUp();
       store.setState(({ connects }) => ({
         maxContent: welcome.maxContent,
         connects: connects + 1,
@@ -119,7 +107,13 @@ export function applyEvents(chat: EventContext): (() => void)[] {
     client.on("refused", (change) => chat.notify(describeRejection(change, currentTranslator()))),
     client.on("read", (mark) => {
       if (mark.userId !== selfId) {
+        chat.members.ensureMember(mark.roomId, mark.userId);
         chat.members.onRead(mark);
+      }
+    }),
+    client.on("head", ({ roomId, readMarkers }) => {
+      for (const marker of readMarkers.filter(({ userId }) => userId !== selfId)) {
+        chat.members.onRead({ roomId, ...marker });
       }
     }),
     client.on("typing", (signal) => {
@@ -137,7 +131,7 @@ export function applyEvents(chat: EventContext): (() => void)[] {
       }));
     }),
     client.on("people", (users) => {
-      // An unknown user is fetched when shown, and from then on again after each reconnect.
+      // An unknown user is fetched when shown.
       chat.users.update(users.filter(({ userId }) => store.getState().users.has(userId)));
     }),
     client.on("room", (change) => onRoomChange(change)),

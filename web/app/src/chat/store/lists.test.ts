@@ -22,7 +22,7 @@ function openSaved() {
     unsave: vi.fn(),
     pending: { get: () => pending, subscribe: () => () => undefined },
   };
-  const api = { savedMessages: vi.fn(async () => ({ messages: [message(1)] })) };
+  const api = { myState: vi.fn(), savedMessages: vi.fn(async () => ({ messages: [message(1)] })) };
   return { changes, pending, saved: new SavedMessageStore(api, changes as never, manual()) };
 }
 
@@ -77,7 +77,10 @@ test("only the server decides who is mentioned", () => {
 
 test("mentions are added live and removed when an edit drops them", async () => {
   const named = { mentions: [{ from: 0, to: 5, userId: SELF }] };
-  const api = { mentions: vi.fn(async () => ({ messages: [message(1, named)] })) };
+  const api = {
+    myState: vi.fn(),
+    mentions: vi.fn(async () => ({ messages: [message(1, named)] })),
+  };
   const refresher = manual();
   const mentions = new MentionStore(api, SELF, refresher);
   mentions.changed(message(2));
@@ -101,7 +104,7 @@ test("a thread with a new reply moves to the top with its unread count", async (
   const pending = { get: () => [] };
   const changes = { follow: vi.fn(), unfollow: vi.fn(), pending } as never;
   const refresher = manual();
-  const threads = new ThreadStore({ threads: api as never }, changes, refresher);
+  const threads = new ThreadStore({ threads: api } as never, changes, refresher);
   await threads.list.load();
   const answered = [{ ...thread(2), unread: 1 }, thread(1)];
   api.list.mockResolvedValue({ threads: answered });

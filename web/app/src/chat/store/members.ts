@@ -15,6 +15,9 @@ export interface MemberList {
 /** The maximum number of members for which per-user read receipts and presence are shown. */
 export const SMALL_ROOM = 50;
 
+/** The maximum number of members that are loaded when a room opens. */
+export const INCLUDED_MEMBERS = 100;
+
 export const NO_MEMBERS: MemberList = { status: "loading", byId: new Map(), complete: false };
 
 const RANKS = { owner: 0, admin: 1, member: 2 } as const;

@@ -2,6 +2,7 @@ import type { KodamaApi, Message, Room } from "@kodama/client";
 import { withUpdatedMessage } from "./messageUpdates";
 import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
+import { fetchState } from "./stateBatch";
 
 const PAGE_SIZE = 50;
 
@@ -28,10 +29,11 @@ export class MentionStore {
   readonly #selfId: string;
   readonly list: ServerList<Message>;
 
-  constructor(api: Pick<KodamaApi, "mentions">, selfId: string, refresher: Refresher) {
+  constructor(api: Pick<KodamaApi, "mentions" | "myState">, selfId: string, refresher: Refresher) {
     this.#selfId = selfId;
     this.list = new ServerList("mentions", refresher, async (cursor) => {
-      const { messages, nextCursor } = await api.mentions({ limit: PAGE_SIZE, cursor });
+      const read = () => api.mentions({ limit: PAGE_SIZE, cursor });
+      const { messages, nextCursor } = await (cursor ? read() : fetchState(api, "mentions", read));
       return { items: messages, nextCursor };
     });
   }

@@ -9,16 +9,19 @@ const MAX_ENTRIES = 500;
 type Entries = ReadonlyMap<string, Message | null>;
 
 export const keyOf = (roomId: string, seq: number) => `${roomId}/${seq}`;
+const isOfRoom = (key: string, roomId: string) => key.startsWith(`${roomId}/`);
 
 /**
  * A cache of single messages shown outside their position, such as quotes, kept up to date.
- * Messages of the open conversation are reused, and others are fetched individually.
+ * Messages of loaded timelines are reused, and others are fetched individually.
  */
 export class MessageCache {
   readonly entries = createStore<Entries>(() => new Map());
   readonly #client: Pick<KodamaClient, "api" | "on">;
   readonly #find: (roomId: string, seq: number) => Message | undefined;
   readonly #requested = new Set<string>();
+  /** The requests to repeat after the next connect. */
+  readonly #failed = new Set<string>();
   readonly #queue: (readonly [roomId: string, seq: number])[] = [];
   #running = 0;
 
@@ -33,10 +36,6 @@ export class MessageCache {
 
   /** Keeps the cache up to date. Returns a function that stops listening. */
   listen(): () => void {
-    const invalidate = () => {
-      this.#requested.clear();
-      this.entries.setState(new Map(this.entries.getState()), true);
-    };
     const ends = [
       this.#client.on("changed", (message) => {
         const known = this.entries.getState().get(keyOf(message.roomId, message.seq));
@@ -44,11 +43,27 @@ export class MessageCache {
           this.#put(message.roomId, message.seq, message);
         }
       }),
-      // Changes during a disconnect are not replayed, so make the components request their messages
-      // again.
-      this.#client.on("welcome", invalidate),
+      this.#client.on("changeGap", ({ roomId }) => this.#invalidateRoom(roomId)),
+      this.#client.on("restored", ({ roomId }) => this.#invalidateRoom(roomId)),
       // Joining or leaving a room changes which linked messages the user can read.
-      this.#client.on("room", ({ change }) => change !== "updated" && invalidate()),
+      this.#client.on(
+        "room",
+        ({ roomId, change }) => change !== "updated" && this.#invalidateRoom(roomId),
+      ),
+      this.#client.on("welcome", ({ rooms }) => {
+        const entries = this.entries.getState();
+        // The user may have joined the room of an unreadable message during the disconnect.
+        const mayBeReadable = (key: string) =>
+          !entries.get(key) && rooms.some(({ roomId }) => isOfRoom(key, roomId));
+        this.#invalidate((key) => this.#failed.delete(key) || mayBeReadable(key));
+      }),
+      this.#client.on("head", ({ roomId, expiredSeq }) => {
+        for (const message of this.entries.getState().values()) {
+          if (message?.roomId === roomId && message.seq <= expiredSeq) {
+            this.#put(roomId, message.seq, null);
+          }
+        }
+      }),
     ];
     return () => ends.forEach((end) => void end());
   }
@@ -60,12 +75,28 @@ export class MessageCache {
       return;
     }
     this.#requested.add(key);
-    const here = this.#find(roomId, seq);
+    // After a gap, the timeline may not have caught up yet.
+    const here = !this.entries.getState().has(key) && this.#find(roomId, seq);
     if (here) {
       this.#put(roomId, seq, here);
     } else {
       this.#queue.push([roomId, seq]);
       this.#pump();
+    }
+  }
+
+  #invalidateRoom(roomId: string): void {
+    this.#invalidate((key) => isOfRoom(key, roomId));
+  }
+
+  /** Makes the components request these messages again. */
+  #invalidate(isStale: (key: string) => boolean): void {
+    const stale = [...this.#requested].filter(isStale);
+    for (const key of stale) {
+      this.#requested.delete(key);
+    }
+    if (stale.length > 0) {
+      this.entries.setState(new Map(this.entries.getState()), true);
     }
   }
 
@@ -84,6 +115,8 @@ export class MessageCache {
           (error: { readonly status?: number }) => {
             if ([403, 404, 422].includes(error.status ?? 0)) {
               this.#put(roomId, seq, null);
+            } else {
+              this.#failed.add(keyOf(roomId, seq));
             }
           },
         )

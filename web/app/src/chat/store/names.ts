@@ -114,9 +114,9 @@ export function roomTitle(room: Room, t: Translate): string {
 export function useName(userId: string): string {
   const chat = useChat();
   const name = useChatState((state) => nameOf(state, userId));
-  const connects = useChatState((state) => state.connects);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a reconnect invalidates the profile
-  useEffect(() => chat.users.request(userId), [chat, userId, connects]);
+  const profileSyncs = useChatState((state) => state.profileSyncs);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a sync can invalidate the profile
+  useEffect(() => chat.users.request(userId), [chat, userId, profileSyncs]);
   return name ?? "…";
 }
 

@@ -24,9 +24,10 @@ test("a large room ignores other groups, and notices a new membership with one l
     store,
     refresher: new Refresher(() => true),
   };
-  const isForOthers = watchOwnGroups(parts as unknown as ChatParts, onJoined);
+  const { load, isForOthers } = watchOwnGroups(parts as unknown as ChatParts, onJoined);
   const ignores = (target: Partial<GroupMention>, roomId = "r1") =>
     isForOthers(message(1, { roomId, groupMentions: [{ from: 0, to: 5, ...target }] }));
+  load();
   await vi.runAllTimersAsync();
 
   expect([

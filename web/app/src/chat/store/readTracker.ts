@@ -47,6 +47,8 @@ export class ReadTracker {
   readonly #pending = new Map<string, Pending>();
   /** The highest marker that this page has reported for each thread. */
   readonly #threadMarkers = new Map<string, number>();
+  /** The markers of threads that the user did not follow when reading them. */
+  readonly #unreported = new Map<string, number>();
 
   constructor(chat: ChatParts, userId: string) {
     this.#chat = chat;
@@ -84,6 +86,14 @@ export class ReadTracker {
     if (seq <= Math.max(this.#threadMarkers.get(key) ?? rootSeq, before?.readSeq ?? 0)) {
       return;
     }
+    // An unread thread can also be beyond the loaded pages of the list.
+    const mayBeUnlisted =
+      threads.list.store.getState().list?.cursor &&
+      store.getState().rooms.get(roomId)?.unreadThreads;
+    if (!threads.mayList(roomId, rootSeq) && !mayBeUnlisted) {
+      this.#unreported.set(key, Math.max(seq, this.#unreported.get(key) ?? 0));
+      return;
+    }
     this.#threadMarkers.set(key, seq);
     threads.read(roomId, rootSeq, seq);
     if (before?.unread && !listed()?.unread) {
@@ -97,6 +107,19 @@ export class ReadTracker {
     this.#change(roomId, (pending) => {
       pending.threads[rootSeq] = seq;
     });
+  }
+
+  /** The server marks a thread as read up to the user's own reply. */
+  replied(roomId: string, rootSeq: number, seq: number): void {
+    this.#threadMarkers.set(`${roomId} ${rootSeq}`, seq);
+  }
+
+  /** Reports what the user read in threads before they appeared in the list. */
+  reportListedThreads(): void {
+    for (const { message } of this.#chat.threads.list.items) {
+      const { roomId, seq } = message;
+      this.thread(roomId, seq, this.#unreported.get(`${roomId} ${seq}`) ?? 0);
+    }
   }
 
   mention(message: Message): void {
@@ -157,7 +180,7 @@ export class ReadTracker {
 
   /** Sends thread markers and mentions. The live connection sends the room's marker. */
   async #send(roomId: string): Promise<void> {
-    const { client, rooms, threads } = this.#chat;
+    const { client, rooms } = this.#chat;
     const pending = this.#pending.get(roomId);
     if (!pending) {
       return;
@@ -167,7 +190,7 @@ export class ReadTracker {
       if (pending.threads[rootSeq] === seq) {
         delete pending.threads[rootSeq];
       }
-      threads.list.loadSoon();
+      rooms.invalidateThreads(roomId);
     }
     for (;;) {
       const seqs = Object.keys(pending.mentions).slice(0, BATCH_SIZE).map(Number);

@@ -26,6 +26,10 @@ export class Refresher {
 
   enqueue(key: string, task: Task): void {
     this.#waiting.set(key, task);
+    this.#scheduleFlush();
+  }
+
+  #scheduleFlush(): void {
     if (!this.#isScheduled) {
       this.#isScheduled = true;
       const doublings = Math.min(this.#failedRounds, MAX_DOUBLINGS);
@@ -68,9 +72,12 @@ export class Refresher {
     }
   }
 
-  /** Ends the backoff after a reconnect: the next call of `soon` schedules all waiting tasks. */
+  /** Ends the backoff after a reconnect, and schedules the waiting tasks. */
   reset(): void {
     this.#isScheduled = false;
     this.#failedRounds = 0;
+    if (this.#waiting.size > 0) {
+      this.#scheduleFlush();
+    }
   }
 }

@@ -3,11 +3,13 @@ import type { Refresher } from "./refresher";
 import { mergeRoom, withoutRoom } from "./rooms";
 import { roomsChangedSince } from "./snapshot";
 import type { ChatStore } from "./store";
+import type { ThreadStore } from "./threads";
 import type { UserCache } from "./users";
 
 const SEARCH_LIMIT = 20;
 /** The counts cover the loaded rooms, so at least this many are loaded without scrolling. */
 const MIN_LOADED_ROOMS = 1_000;
+const DEFAULT_PAGE_SIZE = 100;
 const MAX_PAGE_SIZE = 500;
 
 /** Loads the user's rooms into the store, and creates, joins and leaves rooms. */
@@ -18,8 +20,10 @@ export class RoomList {
   /** Rooms that this tab is leaving or deleting, which need no notice. */
   readonly #leaving = new Set<string>();
 
+  readonly #threads: ThreadStore;
   readonly #refresher: Refresher;
   readonly #withPendingReads: (room: Room) => Room;
+  #listRequest: Promise<unknown> | undefined;
   /** Orders requests and events. */
   #clock = 0;
   /** By room: when the last event changed it, and when the request for its stored state began. */
@@ -30,9 +34,11 @@ export class RoomList {
     api: KodamaApi,
     store: ChatStore,
     users: UserCache,
+    threads: ThreadStore,
     refresher: Refresher,
     withPendingReads: (room: Room) => Room,
   ) {
+    this.#threads = threads;
     this.#refresher = refresher;
     this.#withPendingReads = withPendingReads;
     this.#api = api;
@@ -56,6 +62,12 @@ export class RoomList {
     this.#refetch(roomId);
   }
 
+  /** The user's threads in the room changed, and with them the room's counts. */
+  invalidateThreads(roomId: string): void {
+    this.#threads.invalidate(roomId);
+    this.invalidate(roomId);
+  }
+
   /** Fetches the room soon, unless the user reads it to its end first. */
   verifyUnreadCount(roomId: string, isInDoubt: boolean): void {
     const key = `count ${roomId}`;
@@ -68,12 +80,19 @@ export class RoomList {
 
   /** Fetches the room list. A failure is retried. */
   async load(): Promise<void> {
-    try {
-      await this.#refresher.runNow("rooms", this.#fetchAll);
-    } catch {
+    this.#listRequest = this.#refresher.runNow("rooms", this.#fetchAll).catch(() => {
       this.#store.setState((state) => ({
         roomsStatus: state.roomsStatus === "ready" ? "ready" : "failed",
       }));
+    });
+    await this.#listRequest;
+  }
+
+  /** Loads a room unless it is known once the room list has arrived. */
+  async loadUnlisted(roomId: string): Promise<void> {
+    await this.#listRequest;
+    if (!this.#store.getState().rooms.has(roomId)) {
+      await this.loadOne(roomId);
     }
   }
 
@@ -83,12 +102,15 @@ export class RoomList {
 
   readonly #fetchAll = async (): Promise<void> => {
     const store = this.#store;
-    const requested = Math.max(MIN_LOADED_ROOMS, store.getState().rooms.size);
+    const { rooms, roomsStatus } = store.getState();
+    const requested = Math.max(MIN_LOADED_ROOMS, rooms.size);
+    // A page load starts with a short page, so that the first rooms show sooner.
+    const isLong = roomsStatus === "ready" && rooms.size >= DEFAULT_PAGE_SIZE;
     const listed = new Set<string>();
     let cursor: string | undefined;
     do {
       const accept = this.#begin();
-      const page = await this.#api.rooms(cursor ? { cursor, limit: MAX_PAGE_SIZE } : {});
+      const page = await this.#api.rooms(cursor || isLong ? { cursor, limit: MAX_PAGE_SIZE } : {});
       accept(page.rooms, true);
       cursor = page.nextCursor;
       for (const { roomId } of page.rooms) {
@@ -148,7 +170,7 @@ export class RoomList {
     const accept = this.#begin();
     const startedAt = this.#clock;
     try {
-      accept([await this.#api.room(roomId)]);
+      accept([await this.#threads.fetchRoom(roomId)]);
     } catch (error) {
       // Checks the error code rather than the status, because a proxy without a backend may also
       // return 404.

@@ -2,6 +2,7 @@ import type { KodamaApi, LocalChanges, Message, SavedMessage } from "@kodama/cli
 import { withUpdatedMessage } from "./messageUpdates";
 import type { Refresher } from "./refresher";
 import { ServerList } from "./serverList";
+import { fetchState } from "./stateBatch";
 
 /** The page size. Further saved messages are loaded from the list page. */
 const PAGE_SIZE = 200;
@@ -12,13 +13,14 @@ export class SavedMessageStore {
   readonly list: ServerList<SavedMessage>;
 
   constructor(
-    api: Pick<KodamaApi, "savedMessages">,
+    api: Pick<KodamaApi, "savedMessages" | "myState">,
     changes: Pick<LocalChanges, "save" | "unsave" | "pending">,
     refresher: Refresher,
   ) {
     this.#changes = changes;
     this.list = new ServerList("saved", refresher, async (cursor) => {
-      const { messages, nextCursor } = await api.savedMessages({ limit: PAGE_SIZE, cursor });
+      const read = () => api.savedMessages({ limit: PAGE_SIZE, cursor });
+      const { messages, nextCursor } = await (cursor ? read() : fetchState(api, "saved", read));
       return { items: this.#withPending(messages, cursor === undefined), nextCursor };
     });
   }

@@ -25,8 +25,11 @@ export class ServerList<T> {
   readonly #key: string;
   readonly #refresher: Refresher;
   #pages = 1;
-  /** The updates since the latest request began, which its response may lack. */
-  #missed: Update<T>[] | undefined;
+  /** For each request in flight: the updates since it began, which its response may lack. */
+  readonly #missed = new Set<Update<T>[]>();
+  /** The numbers of full loads that have started and ended. */
+  #started = 0;
+  #ended = 0;
 
   constructor(key: string, refresher: Refresher, read: Read<T>) {
     this.#key = key;
@@ -36,6 +39,10 @@ export class ServerList<T> {
 
   get items(): readonly T[] {
     return this.store.getState().list?.items ?? EMPTY;
+  }
+
+  get isLoading(): boolean {
+    return this.#missed.size > 0;
   }
 
   loadSoon(): void {
@@ -50,7 +57,9 @@ export class ServerList<T> {
 
   /** Applies a known change. It must be idempotent: it is also applied to a response in flight. */
   change(update: Update<T>): void {
-    this.#missed?.push(update);
+    for (const missed of this.#missed) {
+      missed.push(update);
+    }
     const before = this.items;
     const items = update(before);
     if (items.length !== before.length || items.some((item, at) => item !== before[at])) {
@@ -58,9 +67,41 @@ export class ServerList<T> {
     }
   }
 
+  /**
+   * Updates the list from a request for some of its items. If `merge` returns undefined, or a full load
+   * overlaps the request, the whole list is reloaded instead.
+   */
+  async patch<R>(
+    request: () => Promise<R>,
+    merge: (list: ListState<T>, response: R) => readonly T[] | undefined,
+  ): Promise<R> {
+    const missed: Update<T>[] = [];
+    const ended = this.#ended;
+    this.#missed.add(missed);
+    try {
+      const response = await request();
+      const { list } = this.store.getState();
+      const items = list && this.#started === ended && merge(list, response);
+      if (items) {
+        this.#set({ ...list, items }, missed);
+      } else {
+        this.loadSoon();
+      }
+      return response;
+    } finally {
+      this.#missed.delete(missed);
+    }
+  }
+
+  #set(list: ListState<T>, missed: readonly Update<T>[]): void {
+    const items = missed.reduce((items, update) => update(items), list.items);
+    this.store.setState({ list: { ...list, items } });
+  }
+
   readonly #fetch = async (isLatest: () => boolean): Promise<void> => {
     const missed: Update<T>[] = [];
-    this.#missed = missed;
+    this.#missed.add(missed);
+    this.#started++;
     try {
       let items: readonly T[] = [];
       let cursor: string | undefined;
@@ -71,13 +112,11 @@ export class ServerList<T> {
         cursor = page.nextCursor;
       } while (cursor !== undefined && ++pages < this.#pages);
       if (isLatest()) {
-        items = missed.reduce((list, update) => update(list), items);
-        this.store.setState({ list: { items, cursor } });
+        this.#set({ items, cursor }, missed);
       }
     } finally {
-      if (isLatest()) {
-        this.#missed = undefined;
-      }
+      this.#missed.delete(missed);
+      this.#ended++;
     }
   };
 }

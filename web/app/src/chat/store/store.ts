@@ -1,6 +1,7 @@
 import type {
   ConnectionState,
   EphemeralMessage,
+  EventPage,
   Message,
   NotificationSettings,
   RoomCall,
@@ -62,10 +63,16 @@ export interface ChatState {
   readonly commandResponses: ReadonlyMap<string, readonly CommandResponse[]>;
 
   readonly members: ReadonlyMap<string, MemberList>;
+  /** By room, most recently pinned first. */
+  readonly pins: ReadonlyMap<string, readonly Message[]>;
+  /** The newest membership events by room, in ascending order. */
+  readonly roomEvents: ReadonlyMap<string, EventPage>;
   /** The room whose member list is on screen. */
   readonly listedRoomId: string | undefined;
   /** Known user profiles, by ID. */
   readonly users: ReadonlyMap<string, User>;
+  /** Counts the requests for profile changes. Each can leave stale profiles to be requested again. */
+  readonly profileSyncs: number;
   /** Requested users that the server did not return, such as those that a guest cannot see. */
   readonly hiddenUsers: ReadonlySet<string>;
   /** The users that this user has blocked. */
@@ -99,8 +106,11 @@ export function createChatStore(self: Self, snapshot: Snapshot | null = null) {
     quoted: new Map(),
     commandResponses: new Map(),
     members: new Map(),
+    pins: new Map(),
+    roomEvents: new Map(),
     listedRoomId: undefined,
     users: new Map([...(snapshot?.users ?? []), self].map((user) => [user.userId, user])),
+    profileSyncs: 0,
     hiddenUsers: new Set(),
     blocked: new Set(snapshot?.blocked),
     lastSentAt: new Map(),

@@ -1,34 +1,79 @@
-import type { FollowedThread, KodamaApi, LocalChanges, Message } from "@kodama/client";
+import type {
+  FollowedThread,
+  KodamaApi,
+  LocalChanges,
+  Message,
+  Room,
+  ThreadPage,
+} from "@kodama/client";
 import type { Refresher } from "./refresher";
-import { ServerList } from "./serverList";
+import { type ListState, ServerList } from "./serverList";
+import { fetchState } from "./stateBatch";
 
 const PAGE_SIZE = 50;
 
+type ThreadApi = Pick<KodamaApi, "threads" | "room" | "myState">;
+
 /**
  * The threads that the user follows, with their unread counts, ordered by latest reply. The server
- * sends a `state` frame after each reply in one of them, which causes a refetch.
+ * sends a `state` frame after each reply in one of them, and the threads of that room are then
+ * fetched together with the room's counts.
  */
 export class ThreadStore {
+  readonly #api: ThreadApi;
+  /** The rooms whose threads are outdated, each with a token of its latest change. */
+  readonly #staleRooms = new Map<string, object>();
   readonly #changes: Pick<LocalChanges, "follow" | "unfollow" | "pending">;
   readonly list: ServerList<FollowedThread>;
 
   constructor(
-    api: Pick<KodamaApi, "threads">,
+    api: ThreadApi,
     changes: Pick<LocalChanges, "follow" | "unfollow" | "pending">,
     refresher: Refresher,
   ) {
+    this.#api = api;
     this.#changes = changes;
     this.list = new ServerList("threads", refresher, async (cursor) => {
-      const { threads, nextCursor } = await api.threads.list({ limit: PAGE_SIZE, cursor });
+      const read = () => api.threads.list({ limit: PAGE_SIZE, cursor });
+      const { threads, nextCursor } = await (cursor ? read() : fetchState(api, "threads", read));
       return { items: this.#withPending(threads, cursor === undefined), nextCursor };
     });
   }
 
+  /** Makes `fetchRoom` include the room's threads. */
+  invalidate(roomId: string): void {
+    this.#staleRooms.set(roomId, {});
+  }
+
+  /** Fetches a room, and in the same request its threads if they are outdated. */
+  async fetchRoom(roomId: string): Promise<Room> {
+    const change = this.#staleRooms.get(roomId);
+    if (!change) {
+      return this.#api.room(roomId);
+    }
+    const { included: _, ...room } = await this.list.patch(
+      () => this.#api.room(roomId, { include: ["threads"] }),
+      (list, { included }) => {
+        if (this.#staleRooms.get(roomId) !== change) {
+          return list.items; // Another request supersedes this one.
+        }
+        this.#staleRooms.delete(roomId);
+        const merged = included?.threads && withRoomThreads(list, roomId, included.threads);
+        return merged && this.#withPending(merged, true);
+      },
+    );
+    return room;
+  }
+
+  /** Whether a thread is listed, or may be once the list is up to date. */
+  mayList(roomId: string, rootSeq: number): boolean {
+    const { items, isLoading, store } = this.list;
+    const isOutdated = !store.getState().list || isLoading || this.#staleRooms.has(roomId);
+    return isOutdated || !!findThread(items, roomId, rootSeq);
+  }
+
   /** Applies an edit or a deletion. */
   changed(message: Message): void {
-    if (message.threadSeq !== undefined && message.messageType === "deleted") {
-      this.list.loadSoon();
-    }
     this.#update(message.roomId, message.seq, (thread) =>
       (thread.message.rev ?? 0) < (message.rev ?? 0) ? { ...thread, message } : thread,
     );
@@ -80,6 +125,29 @@ export class ThreadStore {
       return known ? threads.map((thread) => (thread === known ? next(thread) : thread)) : threads;
     });
   }
+}
+
+/** The server's order: by latest reply, room ID and root, all descending. */
+function byLatestReply({ message: a }: FollowedThread, { message: b }: FollowedThread): number {
+  const timeOf = ({ replies, timestamp }: Message) => Date.parse(replies?.lastAt ?? timestamp);
+  return (
+    timeOf(b) - timeOf(a) ||
+    b.roomId.localeCompare(a.roomId, "en", { numeric: true }) ||
+    b.seq - a.seq
+  );
+}
+
+/** Replaces one room's threads. Returns undefined if the page ends before the loaded list does. */
+function withRoomThreads(
+  { items, cursor }: ListState<FollowedThread>,
+  roomId: string,
+  { threads, nextCursor }: ThreadPage,
+): readonly FollowedThread[] | undefined {
+  const last = cursor === undefined ? undefined : items.at(-1);
+  const inRange = threads.filter((thread) => !last || byLatestReply(thread, last) <= 0);
+  return nextCursor !== undefined && inRange.length === threads.length
+    ? undefined
+    : [...items.filter(({ message }) => message.roomId !== roomId), ...inRange].sort(byLatestReply);
 }
 
 /** Finds a followed thread by its root message. */

@@ -11,7 +11,7 @@ import { keyOf } from "./messageCache";
 export function useCachedMessage(roomId: string, seq: number): Message | null | undefined {
   const { messageCache } = useChat();
   const known = useStore(messageCache.entries);
-  // Runs after every cache change, because a reconnect requires all messages to be requested again.
+  // Runs after every cache change, because a stale message must be requested again.
   // biome-ignore lint/correctness/useExhaustiveDependencies: another map is a reason to ask
   useEffect(() => messageCache.request(roomId, seq), [messageCache, known, roomId, seq]);
   return known.get(keyOf(roomId, seq));

@@ -8,13 +8,13 @@ export function useUsers(
   userIds: readonly string[],
 ): readonly Pick<User, "userId" | "displayName">[] {
   const chat = useChat();
-  const connects = useChatState((state) => state.connects);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a reconnect invalidates the profiles
+  const profileSyncs = useChatState((state) => state.profileSyncs);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a sync can invalidate the profiles
   useEffect(() => {
     for (const userId of userIds) {
       chat.users.request(userId);
     }
-  }, [chat, userIds, connects]);
+  }, [chat, userIds, profileSyncs]);
   // One string, so that the selector's result is stable.
   const names = useChatState((state) =>
     userIds.map((userId) => nameOf(state, userId)).join("\n"),

@@ -4,6 +4,7 @@ import { watchOwnGroups } from "./ownGroups";
 import type { ChatParts, ReadTracker } from "./readTracker";
 import { type Rooms, withChangedMessage, withMessage, withRead, withUnread } from "./rooms";
 import type { SavedMessageStore } from "./saved";
+import { fetchState } from "./stateBatch";
 import type { UserCache } from "./users";
 
 interface UserStateParts extends ChatParts {
@@ -15,19 +16,19 @@ interface UserStateParts extends ChatParts {
 
 /**
  * Keeps the user's own state equal to the server's: unread counts, mentions, threads, saved messages,
- * settings and profile. A plain message is counted here. Every event whose result only the server knows
- * causes a refetch. Returns the functions that stop listening.
+ * settings, blocked users and profile. A plain message is counted here. Every event whose result only the
+ * server knows causes a refetch. Returns the functions that stop listening.
  */
 export function syncUserState(chat: UserStateParts): (() => void)[] {
   const { client, store, refresher, rooms, reads, threads, mentions, saved } = chat;
-  const selfId = client.userId;
+  const { api, userId: selfId } = client;
   const roomOf = (roomId: string) => store.getState().rooms.get(roomId);
   const update = (next: (rooms: Rooms) => Rooms) =>
     store.setState((state) => ({ rooms: next(state.rooms) }));
 
   function loadSelf(): void {
     void refresher.runNow("self", async (isLatest) => {
-      const self = await client.api.me();
+      const self = await fetchState(api, "self", () => api.me());
       if (isLatest()) {
         store.setState({ self });
         chat.users.update([self]);
@@ -37,11 +38,32 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
 
   function loadSettings(): void {
     void refresher.runNow("settings", async (isLatest) => {
-      const notificationSettings = await client.api.notificationSettings();
+      const notificationSettings = await fetchState(api, "notifications", () =>
+        api.notificationSettings(),
+      );
       if (isLatest()) {
         store.setState({ notificationSettings });
       }
     });
+  }
+
+  function loadBlocks(): void {
+    void refresher.runNow("blocks", async (isLatest) => {
+      const { users } = await fetchState(api, "blocks", async () => ({
+        users: await api.moderation.blockedUsers(),
+      }));
+      if (isLatest()) {
+        chat.users.update(users);
+        store.setState({ blocked: new Set(users.map(({ userId }) => userId)) });
+      }
+    });
+  }
+
+  /** Loads what the first screen needs, so it cannot wait for the connection. */
+  function loadAccount(): void {
+    loadSelf();
+    loadSettings();
+    loadBlocks();
   }
 
   function loadListsSoon(): void {
@@ -57,9 +79,11 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     } else {
       void rooms.load();
     }
-    loadSelf();
-    loadListsSoon();
-    loadSettings();
+    loadAccount();
+    ownGroups.load();
+    for (const { list } of [threads, mentions, saved]) {
+      void list.load();
+    }
   }
 
   function loadMentionsSoon(): void {
@@ -67,13 +91,13 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     mentions.list.loadSoon();
   }
 
-  const isForOtherGroups = watchOwnGroups(chat, loadMentionsSoon);
+  const ownGroups = watchOwnGroups(chat, loadMentionsSoon);
 
   /** Drops the mentions that do not count: those by a blocked user, and those of other groups. */
   function withRelevantMentions(message: Message): Message {
     return store.getState().blocked.has(message.userId)
       ? { ...message, mentions: [], groupMentions: [] }
-      : isForOtherGroups(message)
+      : ownGroups.isForOthers(message)
         ? { ...message, groupMentions: [] }
         : message;
   }
@@ -108,6 +132,9 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     saved.changed(message);
     threads.changed(message);
     mentions.changed(message, mayHaveNewText);
+    if (isDeleted && message.threadSeq && threads.mayList(roomId, message.threadSeq)) {
+      rooms.invalidateThreads(roomId);
+    }
     const wasCounted =
       (isInRoom(message) && seq > (room?.readSeq ?? 0)) ||
       (message.threadSeq !== undefined && room?.unreadThreads);
@@ -121,16 +148,18 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
   }
 
   function onState({ changed, roomId }: StateChange): void {
-    if (roomId !== undefined && /^(mentions|threads|room_settings)$/.test(changed)) {
+    if (roomId !== undefined && /^(mentions|room_settings)$/.test(changed)) {
       rooms.invalidate(roomId);
-    }
-    if (changed === "threads") {
+    } else if (roomId !== undefined && changed === "threads") {
+      rooms.invalidateThreads(roomId);
+    } else if (changed === "threads") {
       threads.list.loadSoon();
     } else if (changed === "saved") {
       saved.list.loadSoon();
     } else if (changed === "settings") {
       loadSettings();
     } else if (changed === "blocks") {
+      loadBlocks();
       loadMentionsSoon();
     } else if (changed === "all") {
       loadAll();
@@ -150,9 +179,9 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     }
   }
 
-  loadSelf();
-  loadSettings();
+  loadAccount();
   return [
+    threads.list.store.subscribe(() => reads.reportListedThreads()),
     client.changes.pending.subscribe(onPendingChanges),
     client.on("welcome", loadAll),
     client.on("state", onState),
@@ -170,6 +199,9 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     }),
     client.on("outbox", ({ roomId, threadSeq, state, seq }) => {
       if (threadSeq !== undefined) {
+        if (seq) {
+          reads.replied(roomId, threadSeq, seq);
+        }
         return;
       }
       if (state === "queued") {
@@ -179,6 +211,7 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
       const room = roomOf(roomId);
       if (state === "confirmed" && seq && (room?.unread === 0 || room?.readSeq === seq - 1)) {
         reads.room(roomId, seq);
+        rooms.verifyUnreadCount(roomId, false);
       }
     }),
     client.on("read", (mark) => {

@@ -46,7 +46,7 @@ it("leaves malformed IDs out of a request", async () => {
   await until(() => expect(fetchUsers).toHaveBeenCalledExactlyOnceWith([OTHER]));
 });
 
-it("refetches users when they are shown after a reconnect", async () => {
+it("refetches stale users when they are shown", async () => {
   const { store, fetchUsers, users } = setUp();
   users.request(OTHER);
   users.request(OTHER);
@@ -54,7 +54,7 @@ it("refetches users when they are shown after a reconnect", async () => {
   expect(fetchUsers).toHaveBeenCalledOnce();
 
   fetchUsers.mockResolvedValue([looking("Kenji")]);
-  users.catchUp();
+  users.invalidateAll();
   expect(fetchUsers).toHaveBeenCalledOnce();
   users.request(OTHER);
 

@@ -7,15 +7,14 @@ const USER_ID = /^[1-9]\d{0,18}$/;
 
 /**
  * Caches user profiles: names, avatars and statuses. Users who are not in a loaded member list are
- * fetched on demand, in one request for all that are requested in the same tick. The server pushes
- * changes while connected, and after a reconnect these users are refetched when they are next
- * requested. A user whose fetch fails has no name until then.
+ * fetched on demand, in one request for all that are requested in the same tick. A stale profile,
+ * or one whose fetch failed, is fetched when it is next requested.
  */
 export class UserCache {
   readonly #api: Pick<KodamaApi, "users" | "findUsers">;
   readonly #store: ChatStore;
   readonly #requested = new Set<string>();
-  /** The requested users whose profile may have changed during a disconnect. */
+  /** The users whose profile is missing after a failure, or may have changed during a disconnect. */
   #stale = new Set<string>();
   readonly #queue: string[] = [];
   readonly #requestedNames = new Set<string>();
@@ -75,9 +74,11 @@ export class UserCache {
     }
   }
 
-  /** Invalidates the users that were fetched on demand, after a reconnect. */
-  catchUp(): void {
-    this.#stale = new Set(this.#requested);
+  /** Marks the profiles of all other users as stale. */
+  invalidateAll(): void {
+    const { users, self } = this.#store.getState();
+    this.#stale = new Set([...this.#requested, ...users.keys()]);
+    this.#stale.delete(self.userId);
   }
 
   #fetchQueued(): void {
@@ -92,7 +93,7 @@ export class UserCache {
             this.#store.setState({ hiddenUsers: new Set([...hiddenUsers, ...absent]) });
           }
         },
-        () => undefined,
+        () => ids.forEach((userId) => void this.#stale.add(userId)),
       );
     }
   }

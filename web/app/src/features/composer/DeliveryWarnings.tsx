@@ -1,6 +1,7 @@
 import type { Room } from "@kodama/client";
 import { TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
+import { useState } from "react";
 import { useStore } from "zustand";
 import { useRoute } from "../../browser/router";
 import { useChat, useChatState, useIsGuest } from "../../chat/context";
@@ -114,7 +115,12 @@ function MissedMention({
   const isGuest = useIsGuest();
   const name = isolateName(useName(userId));
   const user = useChatState((state) => state.users.get(userId));
-  const isMember = useChatState((state) => state.members.get(room.roomId)?.byId.has(userId));
+  // The loaded part of a large room may not include a new member.
+  const [wasAdded, setWasAdded] = useState(false);
+  const isMember = useChatState((state) => {
+    const list = state.members.get(room.roomId);
+    return list?.byId.has(userId) || (wasAdded && !list?.complete);
+  });
   if (!user || user.former) {
     return null;
   }
@@ -129,7 +135,9 @@ function MissedMention({
         <Button
           size="small"
           busy={adding.busy}
-          onClick={() => void adding.run(() => chat.members.invite(room.roomId, [user]))}
+          onClick={() =>
+            void adding.run(() => chat.members.invite(room.roomId, [user])).then(setWasAdded)
+          }
         >
           {t("warning.add")}
         </Button>

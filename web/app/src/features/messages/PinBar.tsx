@@ -2,11 +2,11 @@ import { isInRoom, type Message, type Room } from "@kodama/client";
 import { Pin } from "lucide-react";
 import { useState } from "react";
 import { navigate } from "../../browser/router";
+import { useChatState } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { usePreview } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 import { routeOf } from "./navigation";
-import { usePins } from "./usePins";
 
 /**
  * Shows a room's pinned messages one at a time. A click jumps to the current pin and advances to
@@ -19,7 +19,7 @@ export default function PinBar({
   readonly room: Room;
   readonly onGo: (seq: number) => void;
 }) {
-  const pins = usePins(room.roomId);
+  const pins = useChatState((state) => state.pins.get(room.roomId)) ?? [];
   const [step, setStep] = useState(0);
   const at = pins.length === 0 ? 0 : step % pins.length;
   const pin = pins[at];

@@ -6,13 +6,14 @@ import { useAction } from "../../requests/useAction";
 import { ErrorNotice } from "../../ui/Notice";
 import { RestoredList } from "./RestoredList";
 
-/** Renders a paginated server list and reloads it on mount. */
+/** Renders a paginated server list. Reloads it on mount, unless it is live and already loaded. */
 export function ServerListView<T>({
   list,
   name,
   label,
   keyOf,
   emptySlot,
+  isLive = false,
   children,
 }: {
   readonly list: ServerList<T>;
@@ -21,13 +22,17 @@ export function ServerListView<T>({
   readonly label: string;
   readonly keyOf: (item: T) => string;
   readonly emptySlot: ReactNode;
+  /** Whether frames report every change of the list. */
+  readonly isLive?: boolean;
   readonly children: (item: T) => ReactNode;
 }) {
   const listed = useStore(list.store, (state) => state.list);
   const { run, busy, error } = useAction();
   useEffect(() => {
-    void run(() => list.load());
-  }, [list, run]);
+    if (!isLive || list.store.getState().list === null) {
+      void run(() => list.load());
+    }
+  }, [list, isLive, run]);
   const { items = [], cursor } = listed ?? {};
   const pages = {
     loading: busy && items.length === 0,

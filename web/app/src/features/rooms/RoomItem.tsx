@@ -3,6 +3,7 @@ import { Archive, BellOff, Hash, Lock, Pencil, Phone } from "lucide-react";
 import { memo, useEffect, useRef } from "react";
 import type { Route } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
+import { INCLUDED_MEMBERS } from "../../chat/store/members";
 import { isMuted } from "../../chat/store/muted";
 import { nameOf, useName, useOnline, useRoomName } from "../../chat/store/names";
 import { usePreview } from "../../content/useSummary";
@@ -17,7 +18,7 @@ import { draftsOf } from "../drafts/plugin";
 import { StatusBadge } from "../users/UserBadges";
 
 /** In larger rooms, previews do not load their author: every member's app would ask at once. */
-const MAX_MEMBERS_FOR_AUTHOR_LOOKUP = 500;
+const MAX_MEMBERS_FOR_AUTHOR_LOOKUP = INCLUDED_MEMBERS;
 
 /** The row style of the list: compact on desktops, with a larger touch target on phones. */
 export const ROW_CLASSES =

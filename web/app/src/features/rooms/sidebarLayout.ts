@@ -4,6 +4,7 @@ import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
 import type { Chat, ChatPlugin } from "../../chat/chat";
 import { useChat } from "../../chat/context";
 import { perChat } from "../../chat/perChat";
+import { fetchState } from "../../chat/store/stateBatch";
 
 const PREFIX = "kodama.sidebar.";
 export const EMPTY_LAYOUT: SidebarLayout = { rev: 0, sections: [], favorites: [] };
@@ -28,16 +29,17 @@ export function useSidebarLayout(): SidebarLayout {
 export const sidebarPlugin: ChatPlugin = {
   start(chat) {
     const layout = layoutOf(chat);
+    const { api } = chat.client;
     const load = () =>
       void chat.refresher.runNow("sidebar", async (isLatest) => {
-        const current = await chat.client.api.sidebar();
+        const current = await fetchState(api, "sidebar", () => api.sidebar());
         if (isLatest()) {
           layout.setState(current);
         }
       });
     return [
       chat.client.on("welcome", load),
-      chat.client.on("sidebar", load),
+      chat.client.on("sidebar", ({ rev }) => rev !== layout.getState().rev && load()),
       layout.subscribe((current) => writeStorage(storageKey(chat), JSON.stringify(current))),
     ];
   },

@@ -1,18 +1,27 @@
+import type { ChatPlugin } from "../../chat/chat";
 import { perChat } from "../../chat/perChat";
 import { ServerList } from "../../chat/store/serverList";
+import { fetchState } from "../../chat/store/stateBatch";
 
-/** The user's waiting and failed messages. Loaded on first use, and kept current until the client closes. */
-export const scheduledOf = perChat(({ client, refresher }) => {
-  const list = new ServerList("scheduled", refresher, async (cursor) => {
-    const { scheduled, nextCursor } = await client.api.scheduled.list({ cursor, limit: 200 });
-    return { items: scheduled, nextCursor };
-  });
-  client.on(
-    "state",
-    ({ changed }) => (changed === "scheduled" || changed === "all") && list.loadSoon(),
-  );
-  // Most users have none, and cause no request when a server restarts.
-  client.on("welcome", () => list.items.length > 0 && list.loadSoon());
-  void list.load();
-  return list;
-});
+/** The user's waiting and failed messages. */
+export const scheduledOf = perChat(
+  ({ client: { api }, refresher }) =>
+    new ServerList("scheduled", refresher, async (cursor) => {
+      const read = () => api.scheduled.list({ cursor, limit: 200 });
+      const page = await (cursor ? read() : fetchState(api, "scheduled", read));
+      return { items: page.scheduled, nextCursor: page.nextCursor };
+    }),
+);
+
+export const scheduledPlugin: ChatPlugin = {
+  start(chat) {
+    const list = scheduledOf(chat);
+    return [
+      chat.client.on("welcome", () => void list.load()),
+      chat.client.on(
+        "state",
+        ({ changed }) => (changed === "scheduled" || changed === "all") && list.loadSoon(),
+      ),
+    ];
+  },
+};

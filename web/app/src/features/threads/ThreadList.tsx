@@ -15,6 +15,7 @@ export default function ThreadList() {
       name="threads"
       list={threads.list}
       label={t("foryou.threads")}
+      isLive
       keyOf={({ message }) => message.messageId}
       emptySlot={
         <Empty

@@ -24,7 +24,7 @@ export function useThread(
   /** Where to open it; later values are ignored. */
   aroundSeq: number | undefined,
 ): { readonly thread: Thread | null; readonly view: ThreadView; readonly retry: () => void } {
-  const { client, threads } = useChat();
+  const { timelines, threads } = useChat();
   const online = useChatState((state) => state.connection.status === "online");
   const [markers, setMarkers] = useState<ThreadView["status"]>(() =>
     threads.list.store.getState().list === null ? "loading" : "ready",
@@ -51,13 +51,13 @@ export function useThread(
       return;
     }
     const from = aroundSeq === undefined ? undefined : Math.max(aroundSeq, rootSeq);
-    const opened = new Thread(client, roomId, rootSeq, from);
+    const opened = new Thread(timelines.cache, roomId, rootSeq, from);
     setThread(opened);
     return () => {
       setThread(null);
       opened.close();
     };
-  }, [client, roomId, rootSeq, hasMarkers]);
+  }, [timelines, roomId, rootSeq, hasMarkers]);
   const source = thread ?? noop;
   const view = useSyncExternalStore(source.subscribe, source.get);
   return {

@@ -21,7 +21,11 @@ function show(
   const client = { retry: vi.fn(), discard: vi.fn() };
   const users = { request: vi.fn() };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
-  const mentions = new MentionStore({ mentions: vi.fn() }, SELF, new Refresher(() => false));
+  const mentions = new MentionStore(
+    { mentions: vi.fn(), myState: vi.fn() },
+    SELF,
+    new Refresher(() => false),
+  );
   const chat = { client, store, users, mentions } as unknown as Chat;
   const rows = new RowBuilder().build(messages, pending, {
     selfId: SELF,

@@ -1,6 +1,6 @@
 import type { Member, Room, TimelineView } from "@kodama/client";
 import { type RefObject, Suspense, useEffect, useMemo, useRef, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
+import { useChatState } from "../../chat/context";
 import { NO_MEMBERS, ReadCounter, SMALL_ROOM } from "../../chat/store/members";
 import { lazyComponent } from "../../ui/lazy";
 import { findAwaitingReply } from "./awaitingReply";
@@ -130,13 +130,6 @@ function useReaders(
   const members = useMemo(() => withoutNewcomers(all, events), [all, events]);
   const before = useRef<ReadersAt>(undefined);
   const readers = useMemo(() => new ReadCounter(members, selfId), [members, selfId]);
-  const chat = useChat();
-  const ownSeq = messages.findLast(({ userId }) => userId === selfId)?.seq;
-  useEffect(() => {
-    if (ownSeq !== undefined && readers.of(ownSeq) === 0) {
-      chat.members.verifyUnread(room.roomId, ownSeq);
-    }
-  }, [chat, room.roomId, ownSeq, readers]);
   const visibleMembers = room.membersCount <= SMALL_ROOM ? members : NO_MEMBERS;
   const at = useMemo(
     () => readersAt(visibleMembers, selfId, messages, !hasAfter, before.current),

@@ -1,8 +1,11 @@
 import { useMemo } from "react";
 import { useChatState } from "../../../chat/context";
 
-/** Whether a bot is among the loaded members of a room. */
+/** Whether a room may have a bot. If only some of its members are loaded, every known bot counts. */
 export function useHasBot(roomId: string): boolean {
-  const members = useChatState((state) => state.members.get(roomId)?.byId);
-  return useMemo(() => [...(members?.values() ?? [])].some(({ bot }) => bot), [members]);
+  const candidates = useChatState(({ members, users }) => {
+    const list = members.get(roomId);
+    return list && (list.complete ? list.byId : users);
+  });
+  return useMemo(() => [...(candidates?.values() ?? [])].some(({ bot }) => bot), [candidates]);
 }

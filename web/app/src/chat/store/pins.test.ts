@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { message } from "../../../test/values";
-import { withPin } from "./pinned";
+import { withPin } from "./pins";
 
 const pin = (seq: number, minute: number, rev = minute) =>
   message(seq, { rev, pinnedAt: `2026-01-15T03:${minute}:00.000Z` });
