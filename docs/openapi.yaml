@@ -8810,6 +8810,9 @@ components:
           description: The number of the room's threads that the caller follows and that have unread replies.
         notification_settings: {$ref: "#/components/schemas/RoomNotificationSettings"}
         slow_mode_s: {type: integer, minimum: 1, maximum: 21600, description: The minimum seconds between a member's messages. Absent if slow mode is off.}
+        retention_days:
+          type: integer
+          description: The room's own retention period; 0 keeps messages permanently. Absent if the server's default applies, and for non-members.
         topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
         posts_from: {const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
     ReadMentions:

@@ -129,6 +129,9 @@ class HttpWireExamplesIT {
         // Only an AccountAccess has the end date.
         meaning = WireExamples.without(Set.of("expires_at"), meaning);
       }
+      if (meaning.findValue("room_type") != null) {
+        meaning = WireExamples.without(Set.of("retention_days"), meaning);
+      }
       if (read instanceof ReportPage || read instanceof MessageReport) {
         // These are in a ReportedMessagePage.
         meaning = WireExamples.without(Set.of("message", "responses"), meaning);

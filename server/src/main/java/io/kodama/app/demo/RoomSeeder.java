@@ -4,12 +4,13 @@ import io.kodama.app.demo.DemoScript.Conversation;
 import io.kodama.app.demo.DemoScript.DemoUser;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.room.RoomListReader;
+import io.kodama.core.room.RoomSummary;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.NewRoom;
-import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.rooms.RoomAdminStore;
@@ -45,13 +46,14 @@ record RoomSeeder(CoreServices core, BotService bots, DemoUser bot, Map<String, 
           rooms.getOrCreateDirect(newRoomId(), owner, peer, core.clock().instant()));
     }
     Optional<Room> existing =
-        rooms.listRooms(owner, null, MAX_ROOMS).items().stream()
-            .map(RoomSummary::room)
-            .filter(
-                room ->
-                    room.type() == conversation.type()
-                        && Objects.equals(room.name(), conversation.name()))
-            .findFirst();
+        new RoomListReader(core.stores().database())
+            .list(owner, "", null, MAX_ROOMS).items().stream()
+                .map(RoomSummary::room)
+                .filter(
+                    room ->
+                        room.type() == conversation.type()
+                            && Objects.equals(room.name(), conversation.name()))
+                .findFirst();
     return existing.isPresent() ? existing.get() : create(conversation, owner);
   }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The permissions to publish and receive live events in rooms. */
 record LiveEventAccessStore(ChatDatabase database) {
@@ -28,6 +29,10 @@ record LiveEventAccessStore(ChatDatabase database) {
         .query(FIND_PUBLISHERS)
         .setLongs("room_ids", rooms, RoomId::value)
         .toMap(row -> new RoomId(row.getLong(1)), row -> parsePublishers(row.getString(2)));
+  }
+
+  static EventPublishers publishersOrDefault(@Nullable String stored, RoomType type) {
+    return stored == null ? EventPublishers.defaultFor(type) : parsePublishers(stored);
   }
 
   private static EventPublishers parsePublishers(String word) {
@@ -54,7 +59,7 @@ record LiveEventAccessStore(ChatDatabase database) {
         new LiveEventAccess(
             type,
             row.getBoolean(2),
-            from == null ? EventPublishers.defaultFor(type) : parsePublishers(from),
+            publishersOrDefault(from, type),
             role == null ? null : Rows.role(role),
             row.getBoolean(5)));
   }

@@ -5,17 +5,12 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's unread mentions, unread threads and notification settings in each room.
+ * Marks a member's mentions as read or unread. {@link RoomListReader} reads the member's state.
  *
  * <p>A mention is unread from when it is sent, or added by an edit, until it is marked as read
  * here. The read markers of rooms and threads do not affect it. A user's own messages never count.
@@ -25,55 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record MemberStateStore(ChatDatabase database) {
 
-  /** The maximum number of unread mentions that are returned for one room. */
-  public static final int MAX_MENTIONS = 100;
-
-  private static final Sql FIND_MEMBER_STATES = Sql.of("find_member_states");
   private static final Sql LOCK = Sql.of("lock_member");
   private static final Sql UPDATE = Sql.of("update_mentions");
 
   private static final long NO_MESSAGE = Long.MAX_VALUE;
-
-  private record Row(
-      RoomId room,
-      RoomNotificationSettings notifications,
-      long threads,
-      @Nullable UnreadMention mention) {}
-
-  /** Returns the user's state in each of these rooms of which the user is a member. */
-  public Map<RoomId, MemberState> findStates(UserId user, Collection<RoomId> rooms) {
-    List<Row> rows =
-        database
-            .read(FIND_MEMBER_STATES)
-            .set("user_id", user)
-            .setLongs("room_ids", rooms, RoomId::value)
-            .set("limit", MAX_MENTIONS)
-            .all(MemberStateStore::readRow);
-    Map<RoomId, MemberState> states = new HashMap<>();
-    for (Row row : rows) {
-      MemberState state =
-          states.computeIfAbsent(
-              row.room(),
-              _ -> new MemberState(new ArrayList<>(), row.threads(), row.notifications()));
-      if (row.mention() != null) {
-        state.mentions().add(row.mention());
-      }
-    }
-    return states;
-  }
-
-  private static Row readRow(ResultSet row) throws SQLException {
-    Long seq = row.getObject(5, Long.class);
-    Long author = row.getObject(6, Long.class);
-    return new Row(
-        new RoomId(row.getLong(1)),
-        RoomNotificationSettings.read(row, 2),
-        row.getLong(4),
-        seq == null
-            ? null
-            : new UnreadMention(
-                seq, author == null ? null : new UserId(author), row.getObject(7, Long.class)));
-  }
 
   /** Marks the mentions in these messages as read. Ignores messages without an unread mention. */
   public void markMentionsRead(RoomId room, UserId user, Collection<Long> seqs) {

@@ -16,7 +16,6 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.PooledQuery;
-import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -57,13 +56,11 @@ public final class PostgresRoomStore implements RoomStore {
   private static final Sql GET_TOTALS = Sql.of("get_totals");
 
   private final ChatDatabase database;
-  private final RoomListReader roomList;
   private final RoomPositionStore positions;
   private final LiveEventAccessStore liveEvents;
 
   public PostgresRoomStore(ChatDatabase database) {
     this.database = database;
-    this.roomList = new RoomListReader(database);
     this.positions = new RoomPositionStore(database);
     this.liveEvents = new LiveEventAccessStore(database);
   }
@@ -136,12 +133,6 @@ public final class PostgresRoomStore implements RoomStore {
         .set("user_id", membership.userId())
         .one(row -> new UnreadCount(readMembership(row, membership.userId()), row.getLong(11)))
         .orElse(none);
-  }
-
-  @Override
-  public Slice<RoomSummary> listRooms(
-      UserId user, String text, @Nullable String cursor, int limit) {
-    return ReadBudget.fit(limit, size -> roomList.listRooms(user, text, cursor, size));
   }
 
   @Override

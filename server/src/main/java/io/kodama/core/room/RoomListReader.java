@@ -1,33 +1,46 @@
 package io.kodama.core.room;
 
+import io.kodama.core.room.MemberStateStore.MemberState;
+import io.kodama.core.room.MemberStateStore.UnreadMention;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
-import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
+import io.kodama.core.user.ProfileStore;
 import io.kodama.model.Message;
+import io.kodama.model.Room;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.db.UnknownCursorException;
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a user's room list, most recently active room first. */
-record RoomListReader(ChatDatabase database) {
+/** Reads one room of a user, or a page of them, in one statement. */
+public record RoomListReader(ChatDatabase database) {
 
   private static final Sql LIST_USER_ROOMS = Sql.of("list_user_rooms");
+  private static final Sql FIND_USER_ROOM = Sql.of("find_user_room");
 
-  /**
-   * The column of the direct peer in {@link #LIST_USER_ROOMS}, after the room, the membership and
-   * the newest message.
-   */
-  private static final int PEER_COLUMN = 10 + Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 1;
+  /** The maximum number of unread mentions that are returned for one room. */
+  private static final int MAX_MENTIONS = 100;
+
+  // The column groups of {room_summary}.
+  private static final int MESSAGE_OFFSET = 10;
+  private static final int STATE_OFFSET =
+      MESSAGE_OFFSET + Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS;
+  private static final int PEER_OFFSET = STATE_OFFSET + 7;
 
   /**
    * A row of the room list.
@@ -67,7 +80,30 @@ record RoomListReader(ChatDatabase database) {
     return rooms.stream().map(room -> room.withLastMessage(messages)).toList();
   }
 
-  Slice<RoomSummary> listRooms(UserId user, String text, @Nullable String cursor, int limit) {
+  /** Reads a room from the primary. Returns empty unless the user is a member. */
+  public Optional<RoomSummary> find(RoomId room, UserId user) {
+    return database
+        .query(FIND_USER_ROOM)
+        .set("room_id", room)
+        .set("user_id", user)
+        .set("max_mentions", MAX_MENTIONS)
+        .one(RoomListReader::readActiveRoom)
+        .map(row -> withRemote(List.of(row)).getFirst().summary());
+  }
+
+  /**
+   * Lists a user's rooms, most recently active first.
+   *
+   * @param text a part of the room's name, or of the other user's name in a direct room; empty for
+   *     all rooms
+   * @throws UnknownCursorException if the cursor did not come from an earlier page
+   */
+  public Slice<RoomSummary> list(UserId user, String text, @Nullable String cursor, int limit) {
+    return ReadBudget.fit(limit, size -> readPage(user, text, cursor, size));
+  }
+
+  private Slice<RoomSummary> readPage(
+      UserId user, String text, @Nullable String cursor, int limit) {
     String searchKey = NameSearchKey.normalizeQuery(text);
     RoomListCursor from = cursor == null ? RoomListCursor.START : RoomListCursor.parse(cursor);
     List<ActiveRoom> rows =
@@ -78,6 +114,7 @@ record RoomListReader(ChatDatabase database) {
             .set("before_activity", from.activity())
             .set("before_room", from.roomId())
             .set("limit", limit + 1)
+            .set("max_mentions", MAX_MENTIONS)
             .all(RoomListReader::readActiveRoom);
     boolean hasMore = rows.size() > limit;
     List<ActiveRoom> page = withRemote(hasMore ? rows.subList(0, limit) : rows);
@@ -91,27 +128,34 @@ record RoomListReader(ChatDatabase database) {
   }
 
   private static ActiveRoom readActiveRoom(ResultSet row) throws SQLException {
-    row.getLong(12);
-    boolean empty = row.wasNull();
-    long peer = row.getLong(PEER_COLUMN);
-    UserId directPeer = row.wasNull() ? null : new UserId(peer);
-    return new ActiveRoom(
+    Room room = Rows.room(row);
+    long readSeq = row.getLong(10);
+    long skipped = row.getLong(STATE_OFFSET + 1);
+    boolean hasMessage = SqlValues.longOrNull(row, MESSAGE_OFFSET + 3) != null;
+    boolean hasPeer = SqlValues.longOrNull(row, PEER_OFFSET + 1) != null;
+    RoomSummary summary =
         new RoomSummary(
-            Rows.room(row),
+            room,
+            LiveEventAccessStore.publishersOrDefault(row.getString(STATE_OFFSET + 2), room.type()),
+            row.getObject(STATE_OFFSET + 7, Integer.class),
             Rows.role(row.getString(9)),
-            row.getLong(10),
-            readUnreadCount(row, 10, PEER_COLUMN + 1),
-            empty ? null : Rows.messageWithDetails(row, 10),
-            directPeer),
-        SqlValues.instant(row, 11),
-        row.getLong(PEER_COLUMN + 2));
+            readSeq,
+            Math.max(0, room.lastSeq() - readSeq - skipped),
+            hasMessage ? Rows.messageWithDetails(row, MESSAGE_OFFSET) : null,
+            hasPeer ? ProfileStore.readUserProfile(row, PEER_OFFSET) : null,
+            new MemberState(
+                readMentions(row.getArray(STATE_OFFSET + 6)),
+                row.getLong(STATE_OFFSET + 5),
+                RoomNotificationSettings.read(row, STATE_OFFSET + 3)));
+    return new ActiveRoom(summary, SqlValues.instant(row, 11), row.getLong(MESSAGE_OFFSET + 2));
   }
 
-  /**
-   * Returns the number of messages after the read marker, excluding those that do not count as
-   * unread. The room's columns must come first.
-   */
-  private static long readUnreadCount(ResultSet row, int readSeq, int skipped) throws SQLException {
-    return Math.max(0, row.getLong(5) - row.getLong(readSeq) - row.getLong(skipped));
+  private static List<UnreadMention> readMentions(@Nullable Array mentions) throws SQLException {
+    if (mentions == null) {
+      return List.of();
+    }
+    return Arrays.stream((Long[][]) mentions.getArray())
+        .map(row -> new UnreadMention(row[0], row[1] == null ? null : new UserId(row[1]), row[2]))
+        .toList();
   }
 }

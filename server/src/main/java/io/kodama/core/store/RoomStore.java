@@ -1,7 +1,6 @@
 package io.kodama.core.store;
 
 import io.kodama.model.EventPublishers;
-import io.kodama.model.Message;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -53,20 +52,6 @@ public interface RoomStore {
 
   /** Counts a member's unread messages. Use the returned membership, which may be newer. */
   UnreadCount countUnread(Membership membership);
-
-  /**
-   * Lists a user's rooms for the room list, most recently active first. Matches rooms whose
-   * normalized name contains the text; a direct room matches by the other user's name. An empty
-   * text matches all rooms.
-   *
-   * @throws UnknownCursorException if the cursor did not come from an earlier page
-   */
-  Slice<RoomSummary> listRooms(UserId user, String text, @Nullable String cursor, int limit);
-
-  /** Lists all rooms of a user, most recently active first. */
-  default Slice<RoomSummary> listRooms(UserId user, @Nullable String cursor, int limit) {
-    return listRooms(user, "", cursor, limit);
-  }
 
   /**
    * Returns each user's positions in all rooms, most recently active first. A new connection starts
@@ -323,19 +308,6 @@ public interface RoomStore {
   record MemberPage(Slice<Member> members, boolean hasGuests, boolean usesGroups) {}
 
   record RoomPosition(RoomId roomId, RoomHead head, long readSeq, boolean archived) {}
-
-  record RoomSummary(
-      Room room,
-      Role role,
-      long readSeq,
-      long unread,
-      @Nullable Message lastMessage,
-      @Nullable UserId directPeer) {
-
-    public RoomSummary withLastMessage(@Nullable Message newLastMessage) {
-      return new RoomSummary(room, role, readSeq, unread, newLastMessage, directPeer);
-    }
-  }
 
   /** A room and a user who may or may not be a member. */
   record RoomUser(RoomId roomId, UserId userId) {}

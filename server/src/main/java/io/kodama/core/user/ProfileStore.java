@@ -54,33 +54,43 @@ public record ProfileStore(ChatDatabase database) {
 
   /** Reads a profile from the first 13 columns, which the SQL fragment {@code profile} lists. */
   public static Profile readProfile(ResultSet row) throws SQLException {
-    return new Profile(
-        row.getString(2),
-        readStatus(row),
-        readWorkingHours(row),
-        row.getString(7),
-        row.getBoolean(11),
-        row.getBoolean(12),
-        row.getBoolean(13));
+    return readProfile(row, 0);
   }
 
-  private static @Nullable Status readStatus(ResultSet row) throws SQLException {
-    String emoji = row.getString(8);
-    String text = row.getString(9);
+  private static Profile readProfile(ResultSet row, int offset) throws SQLException {
+    return new Profile(
+        row.getString(offset + 2),
+        readStatus(row, offset),
+        readWorkingHours(row, offset),
+        row.getString(offset + 7),
+        row.getBoolean(offset + 11),
+        row.getBoolean(offset + 12),
+        row.getBoolean(offset + 13));
+  }
+
+  private static @Nullable Status readStatus(ResultSet row, int offset) throws SQLException {
+    String emoji = row.getString(offset + 8);
+    String text = row.getString(offset + 9);
     return emoji == null && text == null
         ? null
-        : new Status(emoji, text, SqlValues.instantOrNull(row, 10));
+        : new Status(emoji, text, SqlValues.instantOrNull(row, offset + 10));
   }
 
-  private static @Nullable WorkingHours readWorkingHours(ResultSet row) throws SQLException {
-    String days = row.getString(3);
+  private static @Nullable WorkingHours readWorkingHours(ResultSet row, int offset)
+      throws SQLException {
+    String days = row.getString(offset + 3);
     return days == null
         ? null
         : new WorkingHours(
             Rows.decodeDays(days),
-            row.getObject(4, LocalTime.class),
-            row.getObject(5, LocalTime.class),
-            ZoneId.of(row.getString(6)));
+            row.getObject(offset + 4, LocalTime.class),
+            row.getObject(offset + 5, LocalTime.class),
+            ZoneId.of(row.getString(offset + 6)));
+  }
+
+  /** Reads the columns of a profile and then those of its user, after an offset. */
+  public static UserProfile readUserProfile(ResultSet row, int offset) throws SQLException {
+    return new UserProfile(UserStore.readUser(row, offset + 13), readProfile(row, offset));
   }
 
   /** Returns users with their public profiles. Omits users that do not exist. */
@@ -88,7 +98,7 @@ public record ProfileStore(ChatDatabase database) {
     return database
         .query(FIND_USER_PROFILES)
         .setLongs("user_ids", users, UserId::value)
-        .all(row -> new UserProfile(UserStore.readUser(row, 13), readProfile(row)));
+        .all(row -> readUserProfile(row, 0));
   }
 
   /** Updates the non-null fields. Returns empty if the user does not exist. */

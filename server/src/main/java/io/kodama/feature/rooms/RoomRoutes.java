@@ -17,24 +17,19 @@ import io.kodama.core.rest.Part;
 import io.kodama.core.rest.PartRegistry;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
-import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and lists the caller's rooms. */
 public record RoomRoutes(
-    RoomStore rooms,
     RoomAccess access,
     RoomViews views,
     PartRegistry registry,
@@ -82,7 +77,7 @@ public record RoomRoutes(
 
   private RoomView open(ApiRequest request, Room room) {
     RoomView view =
-        views.of(request.viewer(), access.requireMember(room.roomId(), request.userId()), null);
+        views.find(request.viewer(), room.roomId(), null).orElseThrow(RoomAccess::notFound);
     if (view.peer() != null && view.peer().profile().bot()) {
       botConversationOpened.accept(request.userId(), room.roomId());
     }
@@ -97,24 +92,22 @@ public record RoomRoutes(
 
   private ApiResponse list(ApiRequest request) {
     String text = request.queryText("query");
-    Slice<RoomSummary> slice =
-        rooms.listRooms(
-            request.userId(),
+    Slice<RoomView> slice =
+        views.list(
+            request.viewer(),
             text == null ? "" : text,
             request.queryText("cursor"),
             request.limit(500, 100));
-    return ApiResponse.ok(
-        new Page(views.page(request.viewer(), slice.items()), slice.nextCursor()));
+    return ApiResponse.ok(new Page(slice.items(), slice.nextCursor()));
   }
 
   private ApiResponse get(ApiRequest request) {
     RoomId id = request.roomInPath();
     IncludedParts parts = registry.select(Part.OF_ROOM, request);
-    Optional<Membership> membership = rooms.findMembership(id, request.userId());
     RoomView room =
-        membership.isPresent()
-            ? views.of(request.viewer(), membership.get(), null)
-            : views.ofChannel(access.requireChannel(id, request.userId()));
+        views
+            .find(request.viewer(), id, null)
+            .orElseGet(() -> views.ofChannel(access.requireChannel(id, request.userId())));
     return parts.isEmpty() ? ApiResponse.ok(room) : parts.addTo(room);
   }
 }

@@ -84,7 +84,7 @@ public record RoomSettingsRoutes(
       roomAdmin.setEventPublishers(id, publishers);
     }
     return ApiResponse.ok(
-        views.of(request.viewer(), access.requireMember(id, request.userId()), topic));
+        views.find(request.viewer(), id, topic).orElseThrow(RoomAccess::notFound));
   }
 
   /** Checks all changes before any is made. Repeating a request that archived the room succeeds. */

@@ -61,12 +61,7 @@ public final class RoomsFeature implements Feature {
     RoomAdminService administration = administration(api);
     api.add(
         new RoomRoutes(
-            rooms,
-            api.access(),
-            api.views(),
-            api.api().parts(),
-            creator(api),
-            botConversationOpened));
+            api.access(), api.views(), api.api().parts(), creator(api), botConversationOpened));
     api.add(new RoomSettingsRoutes(rooms, api.access(), api.views(), administration));
     api.add(
         new RoomManagementRoutes(

@@ -19,13 +19,11 @@ DELETE FROM saved_messages WHERE room_id = :room_id AND seq = :seq AND user_id =
 -- name: list_saved_messages
 -- Most recently saved first. :before is the last number of the previous page, or the maximum value.
 SELECT m.room_id, s.number, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
-       {client_details}, s.remind_at, s.reminded_at
-FROM saved_messages s
-JOIN room_members p ON p.room_id = s.room_id AND p.user_id = s.user_id AND p.left_at IS NULL
+       {client_details}, s.remind_at, s.reminded_at, {is_large}
+FROM (SELECT * FROM saved_messages WHERE user_id = :user_id AND number < :before AND {in_own_room} ORDER BY number DESC) s
 CROSS JOIN LATERAL (
   SELECT * FROM messages WHERE room_id = s.room_id AND seq = s.seq AND message_type <> 'deleted' LIMIT 1) m
 LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = s.room_id AND seq = s.seq LIMIT 1) c ON true
-WHERE s.user_id = :user_id AND s.number < :before
 ORDER BY s.number DESC LIMIT :limit
 
 -- name: erase_user

@@ -1,22 +1,24 @@
 -- name: list_followed_threads
 -- The threads that a user follows, most recent reply first, with their unread counts. :before_at, :before_room and
 -- :before_seq come from the last row of the previous page, or are the maximum values.
-SELECT f.room_id, f.last_at, f.read_seq,
-       (SELECT count(*) FROM message_changes
-        WHERE room_id = f.room_id AND thread_seq = f.thread_seq AND seq > f.read_seq AND NOT deleted AND quiet IS NOT TRUE),
-       f.thread_seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}
+-- Only one branch runs: each has its own index. :room_id is null for all rooms.
+SELECT f.room_id, f.last_reply_ms, f.read_seq, f.unread_replies,
+       f.thread_seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {client_details}, {is_large}
 FROM (
-  SELECT f.room_id, f.thread_seq, f.read_seq, c.replies[3] AS last_at
-  FROM thread_followers f
-  JOIN room_members p ON p.room_id = f.room_id AND p.user_id = f.user_id AND p.left_at IS NULL
-  CROSS JOIN LATERAL (SELECT replies FROM message_changes WHERE room_id = f.room_id AND seq = f.thread_seq LIMIT 1) c
-  WHERE f.user_id = :user_id AND f.follows AND (c.replies[3], f.room_id, f.thread_seq) < (:before_at, :before_room, :before_seq)
-    AND (:room_id::bigint IS NULL OR f.room_id = :room_id)
-  ORDER BY last_at DESC, f.room_id DESC, f.thread_seq DESC LIMIT :limit
+  (SELECT room_id, thread_seq, read_seq, last_reply_ms, unread_replies FROM thread_followers
+   WHERE :room_id::bigint IS NULL AND user_id = :user_id AND last_reply_ms IS NOT NULL AND {in_own_room}
+     AND (last_reply_ms, room_id, thread_seq) < (:before_at, :before_room, :before_seq)
+   ORDER BY last_reply_ms DESC, room_id DESC, thread_seq DESC LIMIT :limit)
+  UNION ALL
+  (SELECT room_id, thread_seq, read_seq, last_reply_ms, unread_replies FROM thread_followers
+   WHERE room_id = :room_id AND user_id = :user_id AND follows AND (last_reply_ms, thread_seq) < (:before_at, :before_seq)
+     AND EXISTS (SELECT FROM room_members WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL)
+   ORDER BY last_reply_ms DESC, thread_seq DESC LIMIT :limit)
+  ORDER BY last_reply_ms DESC, room_id DESC, thread_seq DESC
 ) f
 LEFT JOIN LATERAL (SELECT * FROM messages WHERE room_id = f.room_id AND seq = f.thread_seq LIMIT 1) m ON true
 CROSS JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = f.room_id AND seq = f.thread_seq LIMIT 1) c
-ORDER BY f.last_at DESC, f.room_id DESC, f.thread_seq DESC
+ORDER BY f.last_reply_ms DESC, f.room_id DESC, f.thread_seq DESC
 
 -- name: follow_thread
 -- Given a reply, applies to its thread. A new follower has read all existing replies. Returns no row if the room has no

@@ -1,5 +1,41 @@
 -- Column lists and expressions that statements include as {name}. A fragment can include those below it.
 
+-- name: member_rooms
+-- Selects the rooms "r" of :user_id with the memberships "m". OFFSET keeps each room an index lookup.
+SELECT r.*, m.user_id, m.role, m.read_seq, m.mention_floor, m.notify, m.muted_until
+FROM room_members m CROSS JOIN LATERAL (
+  SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL AS archived, slow_mode_s, topic,
+    admins_only, events_from, has_details, expired_seq, coalesce(last_message_at, created_at) AS activity,
+    direct_low + direct_high - m.user_id AS peer_id, coalesce(search_key, name_key) AS search_key
+  FROM rooms WHERE room_id = m.room_id OFFSET 0) r
+WHERE m.user_id = :user_id AND m.left_at IS NULL
+
+-- name: room_summary
+-- The columns that RoomListReader reads, for a row "r" of {member_rooms}.
+r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived, r.role, r.read_seq, r.activity,
+coalesce(tail.shown_seq, r.last_seq), l.*, {client_details}, {skipped}, r.events_from, r.notify, r.muted_until,
+(SELECT count(*) FROM thread_followers WHERE user_id = r.user_id AND room_id = r.room_id AND unread_replies > 0),
+CASE WHEN r.has_details AND EXISTS (
+  SELECT FROM mentions WHERE room_id = r.room_id AND user_id IN (0, r.user_id) AND is_on
+    AND coalesce(position, seq) > coalesce(r.mention_floor, r.read_seq))
+THEN unread_mentions(r.room_id, r.user_id, :max_mentions) END,
+(SELECT days FROM room_retention WHERE room_id = r.room_id), peer.*, r.slow_mode_s, r.topic, r.admins_only
+
+-- name: room_summary_joins
+-- The joins that those columns need: the peer of a direct room, and the newest message "l" of the main timeline.
+LEFT JOIN LATERAL (SELECT seq, shown_seq FROM message_changes WHERE r.has_details AND room_id = r.room_id AND seq = r.last_seq OFFSET 0) tail ON true
+LEFT JOIN LATERAL (
+  SELECT message_id, user_id, client_id, message_type, content, accepted_at FROM messages
+  WHERE room_id = r.room_id AND seq = coalesce(tail.shown_seq, r.last_seq) OFFSET 0) l ON true
+LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = r.room_id AND seq = coalesce(tail.shown_seq, tail.seq) OFFSET 0) c ON true
+LEFT JOIN LATERAL (
+  SELECT {profile}, u.user_id, u.username, u.display_name, u.is_admin, u.created_at
+  FROM users u LEFT JOIN profiles p ON p.user_id = u.user_id WHERE r.peer_id IS NOT NULL AND u.user_id = r.peer_id OFFSET 0) peer ON true
+
+-- name: in_own_room
+-- Whether room_id is one of the rooms of :user_id. IS TRUE makes it a hashed filter instead of a join, which keeps the order of the scan.
+(room_id IN (SELECT room_id FROM room_members WHERE user_id = :user_id AND left_at IS NULL)) IS TRUE
+
 -- name: snapshot
 -- The columns of a held message or report "s" that MessageRecordReader reads. Rows of 0.3.0 and earlier have no snapshot.
 coalesce(s.snapshot ->> 'client_id', repeat('0', 32))::uuid, s.message_type, coalesce(s.content, '—'), s.accepted_at, {details},
@@ -52,15 +88,17 @@ SELECT * FROM (
 f.file_id, f.name, f.content_type, f.size, f.width, f.height, f.duration_ms, f.previews
 
 -- name: skipped
--- How many messages of the room "r" after the read marker of the member "m" do not count as unread: expired, deleted and
+-- How many messages of the room "r" after a member's read_seq do not count as unread: expired, deleted and
 -- silent ones, and thread replies. The function skipped_messages computes the same, but starts an executor for each call.
-CASE WHEN r.has_details AND m.read_seq < r.last_seq THEN
-  greatest(0, r.expired_seq - m.read_seq)
-  + coalesce((SELECT skipped FROM message_changes WHERE room_id = r.room_id AND skipped IS NOT NULL ORDER BY seq DESC LIMIT 1), 0)
-  - coalesce((SELECT skipped FROM message_changes
-              WHERE room_id = r.room_id AND skipped IS NOT NULL AND seq <= greatest(m.read_seq, r.expired_seq) ORDER BY seq DESC LIMIT 1), 0)
+CASE WHEN r.has_details AND read_seq < r.last_seq THEN
+  greatest(0, r.expired_seq - read_seq)
+  + coalesce((
+    SELECT skipped - coalesce((
+      SELECT skipped FROM message_changes
+      WHERE room_id = r.room_id AND skipped IS NOT NULL AND seq <= greatest(read_seq, r.expired_seq) ORDER BY seq DESC LIMIT 1), 0)
+    FROM message_changes WHERE room_id = r.room_id AND skipped IS NOT NULL AND seq > greatest(read_seq, r.expired_seq) ORDER BY seq DESC LIMIT 1), 0)
   + (SELECT count(*) FROM message_changes
-     WHERE room_id = r.room_id AND deleted AND seq > greatest(m.read_seq, r.expired_seq) AND skipped IS NULL)
+     WHERE room_id = r.room_id AND deleted AND seq > greatest(read_seq, r.expired_seq) AND skipped IS NULL)
 ELSE 0 END
 
 -- name: message_author

@@ -13,6 +13,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.room.MemberStateStore.MemberState;
 import io.kodama.core.room.MemberStateStore.UnreadMention;
+import io.kodama.core.room.RoomListReader;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.PageRange;
@@ -42,7 +43,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -136,9 +136,9 @@ class ImportCommandIT {
       UserId user = stores.users().findCredentials(username).orElseThrow().user().userId();
       RoomId room = stores.rooms().listPositions(user).getFirst().roomId();
       MemberState state =
-          new MemberStateStore(stores.database()).findStates(user, List.of(room)).get(room);
+          new RoomListReader(stores.database()).find(room, user).orElseThrow().state();
       new MemberStateStore(stores.database()).markAllMentionsRead(room, user);
-      return Objects.requireNonNull(state).mentions();
+      return state.mentions();
     }
   }
 

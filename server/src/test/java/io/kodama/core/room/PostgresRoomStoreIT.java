@@ -20,7 +20,6 @@ import io.kodama.core.store.RoomStore.PutMemberResult;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.core.store.RoomStore.RemoveMemberResult;
 import io.kodama.core.store.RoomStore.RoomPosition;
-import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.store.RoomStore.RoomUser;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.model.DraftBuilder;
@@ -178,7 +177,7 @@ class PostgresRoomStoreIT {
     List<RoomSummary> all = new ArrayList<>();
     String cursor = null;
     do {
-      Slice<RoomSummary> slice = store.rooms.listRooms(ann, cursor, 3);
+      Slice<RoomSummary> slice = store.roomList.list(ann, "", cursor, 3);
       all.addAll(slice.items());
       cursor = slice.nextCursor();
     } while (cursor != null);
@@ -193,9 +192,9 @@ class PostgresRoomStoreIT {
             rooms.get(1),
             rooms.get(0));
     assertThat(all.getFirst().lastMessage()).isEqualTo(last);
-    assertThat(all.get(1).directPeer()).isEqualTo(bob);
+    assertThat(all.get(1).peer().user().userId()).isEqualTo(bob);
     assertThat(all.get(2).lastMessage()).isNull();
-    assertThat(all.get(2).directPeer()).isNull();
+    assertThat(all.get(2).peer()).isNull();
     assertThat(store.rooms.listPositions(ann).stream().map(RoomPosition::roomId))
         .containsExactlyElementsOf(all.stream().map(line -> line.room().roomId()).toList());
     assertThat(store.rooms.listPositions(ann, List.of(rooms.get(2), rooms.get(4))))
@@ -253,7 +252,7 @@ class PostgresRoomStoreIT {
   }
 
   private List<RoomId> ownRooms(String text) {
-    return store.rooms.listRooms(ann, text, null, 10).items().stream()
+    return store.roomList.list(ann, text, null, 10).items().stream()
         .map(summary -> summary.room().roomId())
         .toList();
   }
@@ -360,7 +359,7 @@ class PostgresRoomStoreIT {
     RoomId room = store.group(List.of(ann, bob));
 
     for (String cursor : List.of("", "x", "0", "MjAyNg", "MjAyNi0wNS0wMVQxMjowMDowMFogeA")) {
-      assertThatThrownBy(() -> store.rooms.listRooms(ann, cursor, 10))
+      assertThatThrownBy(() -> store.roomList.list(ann, "", cursor, 10))
           .isInstanceOf(UnknownCursorException.class);
       assertThatThrownBy(() -> store.rooms.listMembers(room, cursor, 10))
           .isInstanceOf(UnknownCursorException.class);

@@ -3,6 +3,7 @@ package io.kodama.core.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.core.room.RoomListReader;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
@@ -36,6 +37,8 @@ public abstract class MessageStoreContractTest {
     UserStore users();
 
     RoomStore rooms();
+
+    RoomListReader roomList();
 
     MessageStore messages();
 

@@ -2,12 +2,12 @@ package io.kodama.core.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.room.RoomSummary;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
 import io.kodama.core.store.RoomStore.NewRoom;
-import io.kodama.core.store.RoomStore.RoomSummary;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.model.Draft;
 import io.kodama.model.DraftBuilder;
@@ -126,7 +126,7 @@ public abstract class RepliesContractTest {
   }
 
   private RoomSummary summary(UserId user) {
-    return stores().rooms().listRooms(user, null, 10).items().getFirst();
+    return stores().roomList().list(user, "", null, 10).items().getFirst();
   }
 
   @Test

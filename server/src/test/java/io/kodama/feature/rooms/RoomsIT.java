@@ -34,6 +34,18 @@ class RoomsIT {
   }
 
   @Test
+  void shouldReturnTheRoomsOwnRetentionPeriod() {
+    ApiUser ann = api.createUser();
+    String room = "/rooms/" + api.createGroup(ann);
+    assertThat(ann.get(room).json().has("retention_days")).isFalse();
+
+    api.admin().put(room + "/retention", Map.of("retention_days", 0));
+
+    assertThat(ann.get(room).json().findValuesAsText("retention_days")).containsExactly("0");
+    assertThat(ann.get("/rooms").json().findValuesAsText("retention_days")).containsExactly("0");
+  }
+
+  @Test
   void shouldReuseDirectRoomForSamePair() {
     ApiUser ann = api.createUser();
     ApiUser bob = api.createUser();

@@ -116,13 +116,13 @@ class StandbyIT {
 
   @Test
   void shouldListRecentChangesDespiteStandbyLag() {
-    assertThat(store.rooms.listRooms(ann, null, 10).items()).hasSize(1);
+    assertThat(store.roomList.list(ann, "", null, 10).items()).hasSize(1);
 
     TestStandbys.replay("pause");
     RoomId another = store.group(List.of(ann));
     store.rooms.removeMember(room, ann, StoreFixture.NOW);
 
-    assertThat(store.rooms.listRooms(ann, null, 10).items())
+    assertThat(store.roomList.list(ann, "", null, 10).items())
         .extracting(summary -> summary.room().roomId())
         .containsExactly(another);
     await().until(() -> number("kodama_standby_lag_seconds ") > 0.5);
@@ -136,7 +136,7 @@ class StandbyIT {
     STANDBYS.forEach(ClusterComponent::kill);
 
     assertThat(page(0, 20).messages()).isEqualTo(sent);
-    assertThat(store.rooms.listRooms(ann, null, 10).items()).hasSize(1);
+    assertThat(store.roomList.list(ann, "", null, 10).items()).hasSize(1);
     assertThat(count("away")).isGreaterThan(0);
 
     STANDBYS.forEach(ClusterComponent::start);

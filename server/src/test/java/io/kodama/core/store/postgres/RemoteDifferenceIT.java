@@ -390,7 +390,7 @@ public class RemoteDifferenceIT {
     UserId user = pick(users);
     Room whole = postgresOnly.rooms.find(room).orElseThrow();
     int limit = 1 + random.nextInt(20);
-    assertSameResult("rooms", store -> store.rooms.listRooms(user, "", null, limit));
+    assertSameResult("rooms", store -> store.roomList.list(user, "", null, limit));
     assertSameResult("unread", store -> store.notices.countUnread(users, now(), NOW));
     assertSameResult(
         "pins",

@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.room.DeviceCursorStore;
 import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.room.RoomListReader;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.ChangeStoreContractTest;
@@ -42,6 +43,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   public final AtomicLong ids = new AtomicLong(1_000);
   public final UserStore users;
   public final PostgresRoomStore rooms;
+  public final RoomListReader roomList;
   public final PostgresMessageStore messages;
   public final PostgresMessageChangeStore changes;
   public final TokenStore tokens;
@@ -61,6 +63,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
     this.database = database;
     users = new UserStore(database);
     rooms = new PostgresRoomStore(database);
+    roomList = new RoomListReader(database);
     messages = new PostgresMessageStore(database, ids::incrementAndGet);
     changes = new PostgresMessageChangeStore(database);
     tokens = new TokenStore(database);
@@ -89,6 +92,12 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
   public PostgresRoomStore rooms() {
     moveDueMessages();
     return rooms;
+  }
+
+  @Override
+  public RoomListReader roomList() {
+    moveDueMessages();
+    return roomList;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.kodama.feature.integrations.bots;
 
+import io.kodama.core.room.RoomListReader;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.StoreFixture;
@@ -49,6 +50,11 @@ class PostgresBotStoreIT extends BotStoreContractTest {
       @Override
       public RoomStore rooms() {
         return store.rooms;
+      }
+
+      @Override
+      public RoomListReader roomList() {
+        return store.roomList;
       }
 
       @Override
