@@ -8667,6 +8667,7 @@ components:
       required: [user_id, username, display_name, admin, created_at]
       properties:
         offline_storage: {type: boolean, description: "The team setting. If false, a client must delete the messages that it has stored on the device."}
+        server_retention_days: {type: integer, minimum: 1, description: The retention period of rooms that have none of their own. Absent if it is unlimited.}
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}

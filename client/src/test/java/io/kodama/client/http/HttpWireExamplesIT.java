@@ -50,6 +50,7 @@ class HttpWireExamplesIT {
           "blocked_words",
           "link_previews",
           "offline_storage",
+          "server_retention_days",
           "included",
           "audit_retention_days",
           "meeting_url_template",

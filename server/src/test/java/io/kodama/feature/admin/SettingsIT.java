@@ -56,6 +56,16 @@ class SettingsIT {
   }
 
   @Test
+  void shouldReturnALimitedRetentionPeriodWithTheOwnAccount() {
+    ApiUser user = api.createUser();
+    assertThat(user.get("/users/me").json().has("server_retention_days")).isFalse();
+
+    api.admin().patch("/admin/settings", Map.of("retention_days", 36_500));
+
+    assertThat(user.get("/users/me").json().get("server_retention_days")).hasToString("36500");
+  }
+
+  @Test
   void shouldUpdateOnlyGivenSettings() {
     JsonNode before = api.admin().get("/admin/settings").json();
     assertThat(before.get("registration").textValue()).isEqualTo("open");
