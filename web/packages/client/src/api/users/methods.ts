@@ -17,7 +17,8 @@ export abstract class UserMethods extends ApiBase {
     options?: CallOptions,
   ): Promise<Required<Pick<UserState, Part>>> {
     const path = withQuery("/users/me/state", { include: include.join() });
-    return (await this.http.get<{ included: Required<UserState> }>(path, options)).included;
+    return (await this.http.get<{ included: Required<Pick<UserState, Part>> }>(path, options))
+      .included;
   }
 
   /**

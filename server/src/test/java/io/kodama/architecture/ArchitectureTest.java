@@ -97,7 +97,11 @@ class ArchitectureTest {
           entry(
               "com.github.benmanes..",
               Set.of(
-                  "platform.outbound", "core.api.history", "feature.mcp", "feature.notifications")),
+                  "platform.outbound",
+                  "core.api.history",
+                  "feature.mcp",
+                  "core.auth",
+                  "feature.notifications")),
           entry("net.minidev..", Set.of("feature.mcp", "feature.signin.oidc")),
           entry("com.webauthn4j..", Set.of("feature.signin.passkey")),
           entry("org.jsoup..", Set.of("feature.linkpreviews")),

@@ -99,7 +99,8 @@ class ProfilesIT {
             "/users/me", Map.of("reading", "", "status", Map.of(), "working_hours", Map.of()));
     assertThat(none.json().fieldNames())
         .toIterable()
-        .containsExactlyInAnyOrder("user_id", "username", "display_name", "admin", "created_at");
+        .containsExactlyInAnyOrder(
+            "user_id", "username", "display_name", "admin", "created_at", "offline_storage");
   }
 
   @Test
