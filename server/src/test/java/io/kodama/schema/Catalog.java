@@ -51,7 +51,7 @@ record Catalog(Database database) {
         """
         SELECT tgrelid::regclass, tgname, lower(substring(pg_get_triggerdef(oid) FROM ' ((BEFORE|AFTER|INSTEAD) .*) ON ')),
           obj_description(oid, 'pg_trigger')
-        FROM pg_trigger WHERE NOT tgisinternal ORDER BY 2""");
+        FROM pg_trigger WHERE NOT tgisinternal AND tgname <> 'version_audit' ORDER BY 2""");
   }
 
   /** Returns the tables whose deletions cascade to a table. */

@@ -98,7 +98,7 @@ class ExpiryIT {
   void shouldLimitRemovedReactions() {
     ApiFixture.sendMessages(ann, room, 1);
     catalog.execute(
-        "INSERT INTO reactions SELECT %s, 1, %s, 'word' || i, 0, false FROM generate_series(1, 100) i"
+        "/* unversioned */ INSERT INTO reactions SELECT %s, 1, %s, 'word' || i, 0, false FROM generate_series(1, 100) i"
             .formatted(room, bob.id()));
     api.client.call(bob.token(), "PUT", messages + "/1/reactions/kept");
     api.client.call(bob.token(), "PUT", messages + "/1/reactions/newest");

@@ -98,8 +98,8 @@ class PostgresStorageUsageStoreIT {
     usage.aggregate();
     assertThat(usage.totalUsage()).isEqualTo(new Usage(1, 4));
 
-    run("DELETE FROM messages WHERE room_id = " + room);
-    run("DELETE FROM message_changes WHERE room_id = " + room);
+    run("/* unversioned */ DELETE FROM messages WHERE room_id = " + room);
+    run("/* unversioned */ DELETE FROM message_changes WHERE room_id = " + room);
 
     assertThat(usage.totalUsage()).isEqualTo(new Usage(0, 0));
     usage.aggregate();
@@ -112,7 +112,9 @@ class PostgresStorageUsageStoreIT {
     message(List.of(upload(id(), 7)));
     long hold = holds.create(room, "a lawsuit", Actor.OPERATOR, NOW).orElseThrow().holdId();
 
-    run("UPDATE message_changes SET files = NULL, deleted = true WHERE room_id = " + room);
+    run(
+        "/* unversioned */ UPDATE message_changes SET files = NULL, deleted = true WHERE room_id = "
+            + room);
     assertThat(usage.totalUsage()).isEqualTo(new Usage(1, 7));
 
     holds.release(hold, Actor.OPERATOR, NOW);

@@ -123,7 +123,7 @@ class AnonymousVotesIT {
     api.database
         .write(
             Sql.parse(
-                "UPDATE message_responses SET credential = DEFAULT, vote_scope = DEFAULT WHERE room_id = "
+                "/* unversioned */ UPDATE message_responses SET credential = DEFAULT, vote_scope = DEFAULT WHERE room_id = "
                     + room))
         .update();
 

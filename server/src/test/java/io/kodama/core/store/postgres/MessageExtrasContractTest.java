@@ -265,7 +265,7 @@ public abstract class MessageExtrasContractTest {
       RemoteStoreCleanup cleanup = new RemoteStoreCleanup(stores().database, remote);
       while (cleanup.step()) {}
     } else {
-      execute("DELETE FROM messages WHERE room_id = " + room);
+      execute("/* unversioned */ DELETE FROM messages WHERE room_id = " + room);
     }
 
     assertThat(rows("message_responses")).isZero();
@@ -288,7 +288,7 @@ public abstract class MessageExtrasContractTest {
     append(draft("Call ended", extras));
     apply(1, bob, new Change.React("ok", true));
     // An earlier release drops the extras when it changes a message.
-    execute("UPDATE message_changes SET extras = NULL WHERE room_id = " + room);
+    execute("/* unversioned */ UPDATE message_changes SET extras = NULL WHERE room_id = " + room);
     assertThat(read(1).extras()).isEqualTo(extras);
 
     apply(1, ann, new Change.Delete());
@@ -298,7 +298,7 @@ public abstract class MessageExtrasContractTest {
   @Test
   void shouldKeepPollWhenEarlierReleaseRewritesExtras() {
     sendPoll(false);
-    execute("UPDATE message_changes SET extras = NULL WHERE room_id = " + room);
+    execute("/* unversioned */ UPDATE message_changes SET extras = NULL WHERE room_id = " + room);
 
     assertThat(read(1).extras().poll()).isNotNull();
   }

@@ -85,6 +85,26 @@ public final class TestPostgres {
     }
   }
 
+  /** The migrated template with the triggers of {@code version-audit.sql}. */
+  private static final class AuditedTemplate {
+    /** Also valid in the cassandra module, which compiles this class. */
+    private static final Path SCRIPT = Path.of("../server/src/test/resources/db/version-audit.sql");
+
+    static final String NAME = install("with_version_audit");
+
+    private static String install(String name) {
+      DbConfig config = create(name, Template.NAME);
+      try {
+        execute(
+            new RunningPostgres(config.url(), config.user(), config.password()),
+            Files.readString(SCRIPT));
+        return name;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
   /** Creates a database without a schema. */
   public static DbConfig emptyDatabase() {
     return create(nextName(), "template1");
@@ -159,7 +179,7 @@ public final class TestPostgres {
   private static ChatDatabase open(Function<DbConfig, ChatDatabase> constructor) {
     dropClosed();
     String name = nextName();
-    ChatDatabase database = constructor.apply(create(name, Template.NAME));
+    ChatDatabase database = constructor.apply(create(name, AuditedTemplate.NAME));
     OPENED.put(name, database);
 
     return database;

@@ -267,7 +267,7 @@ class TierMigrationIT {
         .database
         .write(
             Sql.parse(
-                "UPDATE messages SET accepted_at = accepted_at + interval '456 microseconds'"))
+                "/* unversioned */ UPDATE messages SET accepted_at = accepted_at + interval '456 microseconds'"))
         .update();
     store.database.useRemoteStore(remote, true, Duration.ofMinutes(1));
 
