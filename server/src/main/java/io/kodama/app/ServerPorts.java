@@ -53,7 +53,7 @@ interface ServerPorts extends Adapters, AutoCloseable {
         stores().profiles(),
         stores().visibility(),
         stores().sendingRules(),
-        stores().database().commits(),
+        stores().database().roomChanges(),
         calls(),
         callDirectory);
   }

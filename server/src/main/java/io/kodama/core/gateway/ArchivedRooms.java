@@ -1,61 +1,60 @@
 package io.kodama.core.gateway;
 
-import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.changes.ChangedRooms;
+import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.platform.jobs.Job;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks the archived rooms. Every room change carries the archived flag. Because a change hint can
- * be lost, the store is also polled every few seconds. Thread-safe.
+ * Tracks the archived rooms. A hint takes effect at once. Because hints can be lost or reordered,
+ * it applies only until the change feed has caught up with it. Thread-safe.
  */
 final class ArchivedRooms {
 
   static final Job JOB = Job.of("archived-rooms", Duration.ofSeconds(5)).formerly("archive");
 
-  private final RoomStore store;
-  private volatile Set<RoomId> rooms = Set.of();
-  private long updateCount;
+  private record Hint(boolean archived, long cursor) {}
 
-  ArchivedRooms(RoomStore store) {
-    this.store = store;
+  private final RoomChangeFeed roomChanges;
+  private final Set<RoomId> stored = ConcurrentHashMap.newKeySet();
+  private final Map<RoomId, Hint> hints = new ConcurrentHashMap<>();
+  private long cursor = RoomChangeFeed.START;
+
+  ArchivedRooms(RoomChangeFeed roomChanges) {
+    this.roomChanges = roomChanges;
   }
 
   boolean contains(RoomId room) {
-    return rooms.contains(room);
+    Hint hint = hints.get(room);
+    return hint == null ? stored.contains(room) : hint.archived();
   }
 
-  /** Applies a room's current state. */
-  synchronized void update(Room room) {
-    updateCount++;
-    if (rooms.contains(room.roomId()) != room.archived()) {
-      Set<RoomId> changed = new HashSet<>(rooms);
-      if (room.archived()) {
-        changed.add(room.roomId());
-      } else {
-        changed.remove(room.roomId());
-      }
-      rooms = Set.copyOf(changed);
-    }
+  /** Applies a hint. */
+  void update(Room room) {
+    hints.put(room.roomId(), new Hint(room.archived(), roomChanges.now()));
   }
 
-  /** Returns whether another poll is needed. */
-  boolean poll() {
-    long before = updateCount();
-    Set<RoomId> found = store.listArchived();
-    synchronized (this) {
-      // An update during the query may be newer than its result. The next poll includes it.
-      if (updateCount == before) {
-        rooms = found;
-      }
-      return updateCount != before;
-    }
-  }
-
-  private synchronized long updateCount() {
-    return updateCount;
+  /** Returns whether another run is needed. Must not be called concurrently. */
+  boolean reconcile() {
+    ChangedRooms changed = roomChanges.read(cursor);
+    changed.deleted(() -> stored).forEach(stored::remove);
+    changed
+        .rooms()
+        .forEach(
+            (room, state) -> {
+              if (state.archived()) {
+                stored.add(room);
+              } else {
+                stored.remove(room);
+              }
+            });
+    cursor = changed.cursor();
+    hints.values().removeIf(hint -> hint.cursor() < cursor);
+    return changed.stale() || !hints.isEmpty();
   }
 }

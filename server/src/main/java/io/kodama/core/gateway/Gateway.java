@@ -42,7 +42,7 @@ public final class Gateway implements AutoCloseable {
   private final ArchivedRooms archivedRooms;
   private final LiveEventService live;
   private final CallRouter calls;
-  private final MemberRemovalPoller removalPoller;
+  private final RemovalReconciler removals;
   private final ProfileChangePoller profilePoller;
   private final DeliveryDispatcher deliveryDispatcher;
   private final ExecutorService virtualThreads =
@@ -99,7 +99,7 @@ public final class Gateway implements AutoCloseable {
         new RoomFeeds(ports.inbox(), ports.messages(), ports.changes(), virtualThreads, metrics);
     MessageChangeDispatcher revisions =
         new MessageChangeDispatcher(ports.changes(), feeds, connections, virtualThreads);
-    archivedRooms = new ArchivedRooms(ports.rooms());
+    archivedRooms = new ArchivedRooms(ports.roomChanges());
     live =
         new LiveEventService(
             ports.live(),
@@ -146,8 +146,10 @@ public final class Gateway implements AutoCloseable {
             calls);
     reconciler =
         new GatewayReconciler(
-            connections, feeds, revisions, changes, ports.rooms(), ports.messages());
-    removalPoller = new MemberRemovalPoller(connections, changes, ports.rooms(), clock);
+            connections, feeds, revisions, changes, ports.rooms(), ports.roomChanges());
+    removals =
+        new RemovalReconciler(
+            connections, feeds, changes, ports.rooms(), ports.roomChanges(), clock);
     profilePoller = new ProfileChangePoller(connections, ports.profiles(), guests);
     tokens.onBecameGuest(
         user -> connections.ofUser(user).forEach(GatewayConnection::recheckWatchedChannels));
@@ -169,11 +171,11 @@ public final class Gateway implements AutoCloseable {
     live.open(jobs, periods.watchers());
     calls.open();
     reconciler.start(jobs, periods.reconcile());
-    ChangeSignal commits = ports.commits();
+    ChangeSignal commits = ports.roomChanges().commits();
     jobs.poll(CallRouter.JOB.withInterval(periods.calls()), commits, calls::reconcile);
-    jobs.poll(ArchivedRooms.JOB.withInterval(periods.archive()), commits, archivedRooms::poll);
-    jobs.onChange(
-        MemberRemovalPoller.JOB.withInterval(periods.departures()), commits, removalPoller::poll);
+    jobs.poll(ArchivedRooms.JOB.withInterval(periods.archive()), commits, archivedRooms::reconcile);
+    jobs.poll(
+        RemovalReconciler.JOB.withInterval(periods.departures()), commits, removals::reconcile);
     jobs.onChange(
         ProfileChangePoller.JOB.withInterval(periods.appearances()), commits, profilePoller::poll);
     return ports.inbox().open(deliveryDispatcher);

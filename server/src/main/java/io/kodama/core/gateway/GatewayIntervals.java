@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param tick how often each connection checks its deadlines, token and heartbeat
  * @param reconcile see {@link GatewayReconciler}
  * @param archive see {@link ArchivedRooms}
- * @param departures see {@link MemberRemovalPoller}
+ * @param departures see {@link RemovalReconciler}
  * @param appearances see {@link ProfileChangePoller}
  * @param watchers how often a changed number of live event subscribers is published
  * @param calls how often calls are reconciled with the database
@@ -29,7 +29,7 @@ record GatewayIntervals(
           Duration.ofSeconds(1),
           GatewayReconciler.JOB.interval(),
           ArchivedRooms.JOB.interval(),
-          MemberRemovalPoller.JOB.interval(),
+          RemovalReconciler.JOB.interval(),
           ProfileChangePoller.JOB.interval(),
           LiveEventService.COUNTS.interval(),
           CallRouter.JOB.interval());

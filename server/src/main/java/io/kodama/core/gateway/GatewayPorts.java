@@ -12,9 +12,9 @@ import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.UserVisibility;
-import io.kodama.platform.runtime.ChangeSignal;
 
 /** The gateway's dependencies. */
 public record GatewayPorts(
@@ -30,6 +30,6 @@ public record GatewayPorts(
     ProfileStore profiles,
     UserVisibility visibility,
     SendingRules rules,
-    ChangeSignal commits,
+    RoomChangeFeed roomChanges,
     CallBus calls,
     CallDirectory callDirectory) {}

@@ -3,16 +3,18 @@ package io.kodama.core.gateway;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.protocol.ProtocolFeature;
 import io.kodama.core.protocol.ServerFrames;
-import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.RoomPosition;
+import io.kodama.core.store.changes.ChangedRooms;
+import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,15 +29,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles the gateway's state with the store. Every few seconds it compares each room's newest
- * message and change, which detects silently lost hints. When the delivery bus reports a possible
- * loss, it also compares every user's room memberships.
+ * Reconciles the gateway's state with the store. Every few seconds it compares the newest message
+ * and change of each room that the change feed reports, which detects silently lost hints. When the
+ * delivery bus reports a possible loss, it also compares every user's room memberships.
  */
 public final class GatewayReconciler {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatewayReconciler.class);
   private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(5);
-  private static final int ROOM_BATCH_SIZE = 1_000;
 
   static final Job JOB =
       Job.delayed("delivery-reconciliation", Duration.ofSeconds(3)).formerly("reconciler");
@@ -45,9 +46,13 @@ public final class GatewayReconciler {
   private final MessageChangeDispatcher revisions;
   private final RoomChangeApplier changes;
   private final RoomStore rooms;
-  private final MessageStore messages;
+  private final RoomChangeFeed roomChanges;
   private final AtomicInteger losses = new AtomicInteger();
   private volatile Runnable wake = () -> {};
+  private long cursor = RoomChangeFeed.START;
+
+  /** The stored heads that this gateway has not delivered yet. */
+  private final Map<RoomId, RoomHead> undelivered = new HashMap<>();
 
   GatewayReconciler(
       ConnectionRegistry connections,
@@ -55,17 +60,17 @@ public final class GatewayReconciler {
       MessageChangeDispatcher revisions,
       RoomChangeApplier changes,
       RoomStore rooms,
-      MessageStore messages) {
+      RoomChangeFeed roomChanges) {
     this.connections = connections;
     this.feeds = feeds;
     this.revisions = revisions;
     this.changes = changes;
     this.rooms = rooms;
-    this.messages = messages;
+    this.roomChanges = roomChanges;
   }
 
   void start(JobRunner jobs, Duration interval) {
-    wake = jobs.schedule(JOB.withInterval(interval), this::run)::wake;
+    wake = jobs.poll(JOB.withInterval(interval), roomChanges.commits(), this::run)::wake;
   }
 
   /** Signals that hints may have been lost up to now. Callable from any thread. */
@@ -74,25 +79,33 @@ public final class GatewayReconciler {
     wake.run();
   }
 
-  private void run() throws InterruptedException {
+  /** Returns whether another run is needed. */
+  private boolean run() throws InterruptedException {
     int pending = losses.get();
-    compareRooms(pending > 0);
+    ChangedRooms changed = pending > 0 ? roomChanges.readLatest(cursor) : roomChanges.read(cursor);
+    compareRooms(changed, pending > 0);
     if (pending > 0) {
       LOG.info(
           "Delivery hints may have been lost; reconciling the rooms of all users with the database");
       compareMembers();
       losses.addAndGet(-pending);
     }
+    return changed.stale() || !undelivered.isEmpty();
   }
 
-  private void compareRooms(boolean certain) {
-    List<RoomId> all = feeds.rooms();
-    for (int from = 0; from < all.size(); from += ROOM_BATCH_SIZE) {
-      List<RoomId> batch = all.subList(from, Math.min(all.size(), from + ROOM_BATCH_SIZE));
-      Map<RoomId, RoomHead> heads = messages.findHeads(batch);
-      feeds.compare(heads, certain);
-      revisions.compare(heads);
-    }
+  private void compareRooms(ChangedRooms changed, boolean certain) {
+    changed.deleted(undelivered::keySet).forEach(undelivered::remove);
+    changed.rooms().forEach((room, state) -> undelivered.put(room, state.head()));
+    cursor = changed.cursor();
+    undelivered.entrySet().removeIf(room -> isDelivered(room.getKey(), room.getValue()));
+    feeds.compare(undelivered, certain);
+    revisions.compare(undelivered);
+  }
+
+  /** A room without a feed needs nothing, because a new feed starts at the stored head. */
+  private boolean isDelivered(RoomId room, RoomHead head) {
+    RoomFeed feed = feeds.find(room);
+    return feed == null || (feed.position() >= head.seq() && feed.revs().delivered() >= head.rev());
   }
 
   private void compareMembers() throws InterruptedException {

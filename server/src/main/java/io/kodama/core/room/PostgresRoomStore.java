@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +51,6 @@ public final class PostgresRoomStore implements RoomStore {
   private static final Sql DELETE = Sql.of("delete_room");
   private static final Sql DELETE_MEMBERS = Sql.of("delete_members");
   private static final Sql DELETE_CURSORS = Sql.of("delete_cursors");
-  private static final Sql LIST_ARCHIVED_ROOMS = Sql.of("list_archived_rooms");
   private static final Sql GET_TOTALS = Sql.of("get_totals");
 
   private final ChatDatabase database;
@@ -290,11 +288,6 @@ public final class PostgresRoomStore implements RoomStore {
     return database.read(
         "list events of room " + room,
         connection -> new RoomEventLog(connection, room).list(fromSeq, toSeq, limit));
-  }
-
-  @Override
-  public Set<RoomId> listArchived() {
-    return Set.copyOf(database.query(LIST_ARCHIVED_ROOMS).all(row -> new RoomId(row.getLong(1))));
   }
 
   @Override

@@ -63,9 +63,6 @@ UNION
 SELECT room_id, user_id, banned_at FROM room_bans WHERE banned_at >= :time AND (until IS NULL OR until > now())
 ORDER BY left_at DESC LIMIT :limit
 
--- name: list_archived_rooms
-SELECT room_id FROM rooms WHERE archived_at IS NOT NULL
-
 -- name: rename_room
 -- Changes nothing if the room already has that name.
 UPDATE rooms SET name = :name, name_key = :name_key, search_key = :search_key WHERE room_id = :room_id AND name IS DISTINCT FROM :name

@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Rooms and their members. Each write is one transaction. */
@@ -109,9 +108,6 @@ public interface RoomStore {
    * @param by the actor for the audit log
    */
   List<UserId> delete(RoomId room, Actor by, Instant now);
-
-  /** Returns the archived, read-only rooms. */
-  Set<RoomId> listArchived();
 
   /** Returns who may publish live events in each of these rooms that has an explicit setting. */
   Map<RoomId, EventPublishers> findPublishers(Collection<RoomId> rooms);

@@ -8,6 +8,7 @@ import io.kodama.core.feature.Feature;
 import io.kodama.feature.notifications.NotificationsFeature;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.jobs.Job;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 
@@ -29,8 +30,9 @@ public record CallsFeature(CoreServices core) implements Feature {
   public void start() throws StartupException {
     if (core.hasRole(ServerRole.API)) {
       CallExpiry expiry = new CallExpiry(store(), service(), core.clock());
-      core.jobs().poll(EXPIRY, core.database().commits(), expiry::runOnce);
-      core.jobs().drain(MESSAGES, core.database(), _ -> store().backlog(), outbox()::runOnce);
+      ChangeSignal changes = core.database().commitsWhileNotEmpty("calls");
+      core.jobs().poll(EXPIRY, changes, expiry::runOnce);
+      core.jobs().drain(MESSAGES, changes, _ -> store().backlog(), outbox()::runOnce);
     }
   }
 

@@ -5,10 +5,10 @@ import io.kodama.feature.notifications.store.PendingNotificationStore.Member;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -25,7 +25,8 @@ record DeliveredSeqs(Map<RoomId, Map<UserId, Long>> shown) {
    * Reads the delivery receipts. If they are unavailable, nothing counts as delivered: a redundant
    * notification is better than a missing one.
    */
-  static DeliveredSeqs read(DeliveryReceipts receipts, Map<RoomId, Set<UserId>> members)
+  static DeliveredSeqs read(
+      DeliveryReceipts receipts, Map<RoomId, ? extends Collection<UserId>> members)
       throws InterruptedException {
     if (members.isEmpty()) {
       return new DeliveredSeqs(Map.of());
@@ -60,6 +61,11 @@ record DeliveredSeqs(Map<RoomId, Map<UserId, Long>> shown) {
    * shown.
    */
   long upTo(RoomId room, UserId user, Member member) {
-    return Math.max(member.readSeq(), shown.getOrDefault(room, Map.of()).getOrDefault(user, 0L));
+    return Math.max(member.readSeq(), shownTo(room, user));
+  }
+
+  /** Returns the newest sequence number that one of the user's devices has shown, or 0. */
+  long shownTo(RoomId room, UserId user) {
+    return shown.getOrDefault(room, Map.of()).getOrDefault(user, 0L);
   }
 }

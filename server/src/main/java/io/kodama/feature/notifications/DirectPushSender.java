@@ -7,9 +7,11 @@ import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.feature.notifications.store.DirectPushStore;
 import io.kodama.feature.notifications.store.DirectPushStore.DirectPush;
 import io.kodama.feature.notifications.store.PushResult;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.outbound.PushOutcome;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -76,6 +78,11 @@ final class DirectPushSender implements WorkQueue<DirectPushSender.Leased> {
   @Override
   public Limits limits() {
     return new Limits(MAX_IN_FLIGHT, LEASE);
+  }
+
+  @Override
+  public ChangeSignal changes(Database database) {
+    return database.commitsWhileNotEmpty("direct_pushes");
   }
 
   @Override

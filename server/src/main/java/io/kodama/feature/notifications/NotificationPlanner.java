@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides which devices to notify of new messages. Rooms are processed in batches, and large rooms
- * a few thousand devices at a time. Not thread-safe; blocks.
+ * a few thousand members at a time. Not thread-safe; blocks.
  *
  * <p>A room's checkpoint is written last. If the process dies before that, another one repeats the
  * decisions, which is idempotent.
@@ -45,8 +44,6 @@ final class NotificationPlanner {
 
   /** Rooms per batch. */
   private static final int ROOM_BATCH_SIZE = 500;
-
-  private static final int DEVICE_BATCH_SIZE = 2_000;
 
   /** If a room receives more messages than this within seconds, only the newest are considered. */
   private static final int MAX_MESSAGES_PER_ROOM = 200;
@@ -107,7 +104,7 @@ final class NotificationPlanner {
 
   /**
    * Processes new messages: immediately for users without a connected device, and after the grace
-   * period for the others. Returns whether there were any.
+   * period for the others. Returns whether another run is needed.
    */
   boolean plan() throws InterruptedException {
     List<Backlog> behind = consumer.listBacklogs();
@@ -116,7 +113,7 @@ final class NotificationPlanner {
     for (int from = 0; from < pendingRooms.size(); from += ROOM_BATCH_SIZE) {
       plan(pendingRooms.subList(from, Math.min(from + ROOM_BATCH_SIZE, pendingRooms.size())));
     }
-    return !behind.isEmpty();
+    return !consumer.isIdle();
   }
 
   private void plan(List<PendingRoom> pendingRooms) throws InterruptedException {
@@ -131,24 +128,21 @@ final class NotificationPlanner {
         pendingRooms.stream().filter(pendingRoom -> leased.contains(pendingRoom.roomId())).toList();
     Map<RoomId, Long> decided = new HashMap<>();
     leasedRooms.forEach(pendingRoom -> decided.put(pendingRoom.roomId(), pendingRoom.lastSeq()));
-    List<Candidate> page = store.listCandidates(leased, null, now, DEVICE_BATCH_SIZE);
-    // Most rooms have no device to notify, so their messages need not be read.
-    if (!page.isEmpty()) {
-      for (var batch : ReadBudget.batches(leasedRooms, this::loadNewMessages)) {
-        Set<RoomId> rooms = batch.result().keySet();
-        if (!rooms.equals(leased)) {
-          page = store.listCandidates(rooms, null, now, DEVICE_BATCH_SIZE);
-        }
-        while (page.size() == DEVICE_BATCH_SIZE) {
-          store.upsert(createNotifications(page, batch.result(), decided, now.minus(expiry)));
-          page = store.listCandidates(rooms, page.getLast(), now, DEVICE_BATCH_SIZE);
-        }
-        store.upsert(createNotifications(page, batch.result(), decided, now.minus(expiry)));
+    for (var batch : ReadBudget.batches(leasedRooms, this::loadNewMessages)) {
+      var members = new UndeliveredMembers(store, receipts, newestSeqs(batch.result()));
+      while (members.hasNext()) {
+        store.upsert(createNotifications(members.next(), batch.result(), decided, now));
       }
     }
     store.upsertForEditedMentions(edits(leasedRooms), now);
     consumer.advance(checkpoints(leasedRooms, decided));
-    store.database().commits().signal(); // wakes the dispatcher without delay
+  }
+
+  /** Omits rooms without new messages, such as those that only have a new reaction. */
+  private static Map<RoomId, Long> newestSeqs(Map<RoomId, NewMessages> rooms) {
+    return rooms.values().stream()
+        .flatMap(room -> room.all().stream())
+        .collect(Collectors.toMap(Message::roomId, Message::seq, Math::max));
   }
 
   private static List<Edits> edits(List<PendingRoom> pendingRooms) {
@@ -214,17 +208,18 @@ final class NotificationPlanner {
    *     period
    */
   private List<PendingNotification> createNotifications(
-      List<Candidate> devices,
+      UndeliveredMembers.Page page,
       Map<RoomId, NewMessages> rooms,
       Map<RoomId, Long> decided,
-      Instant notBefore)
+      Instant now)
       throws InterruptedException {
-    DeliveredSeqs delivered = DeliveredSeqs.read(receipts, members(devices));
+    Instant notBefore = now.minus(expiry);
+    List<Candidate> devices = store.listCandidates(page.members(), now);
     ConnectedUsers connected = ConnectedUsers.among(usersInGracePeriod(devices, rooms), presence);
     List<PendingNotification> notifications = new ArrayList<>();
     for (Candidate device : devices) {
       NewMessages newMessages = Objects.requireNonNull(rooms.get(device.roomId()));
-      long deliveredSeq = delivered.upTo(device.roomId(), device.userId(), device.member());
+      long deliveredSeq = page.delivered().upTo(device.roomId(), device.userId(), device.member());
       Function<List<Message>, Optional<NotificationDigest>> digest =
           messages ->
               NotificationDigest.of(
@@ -262,13 +257,5 @@ final class NotificationPlanner {
         .filter(device -> !Objects.requireNonNull(rooms.get(device.roomId())).fresh().isEmpty())
         .map(Candidate::userId)
         .collect(Collectors.toSet());
-  }
-
-  private static Map<RoomId, Set<UserId>> members(List<Candidate> devices) {
-    Map<RoomId, Set<UserId>> members = new HashMap<>();
-    devices.forEach(
-        device ->
-            members.computeIfAbsent(device.roomId(), _ -> new HashSet<>()).add(device.userId()));
-    return members;
   }
 }

@@ -116,7 +116,7 @@ final class PushNotifier implements AutoCloseable {
     Database database = store.database();
     return List.of(
         jobs.poll(PLANNING, database.commits(), planner::plan),
-        jobs.drain(DISPATCH, database, _ -> store.backlog(), dispatcher::dispatch),
+        jobs.drain(DISPATCH, store.changes(), _ -> store.backlog(), dispatcher::dispatch),
         jobs.process(DIRECT, database, directSender));
   }
 

@@ -3,17 +3,15 @@ package io.kodama.feature.search;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Range;
-import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.changes.ChangedRooms;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +27,6 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
   private static final Sql INCREMENT_INDEX_GENERATION = Sql.of("increment_index_generation");
   private static final Sql CONFIRM_REBUILD = Sql.of("confirm_rebuild");
   private static final Sql FIND_CONFIRMATION = Sql.of("find_rebuild_confirmation");
-  private static final Sql LIST_ACTIVE_ROOMS = Sql.of("list_active_rooms");
   private static final Sql LIST_SEARCHABLE_ROOMS = Sql.of("list_searchable_rooms");
   private static final Sql FIND_USERS_BY_NAME = Sql.of("find_users_by_name");
   private static final Sql FILTER_MEMBER_ROOMS = Sql.of("filter_member_rooms");
@@ -73,29 +70,9 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
         .one(row -> new Confirmation(row.getString(1)));
   }
 
-  private record Row(@Nullable RoomId room, RoomHead head, String watermark) {}
-
   @Override
-  public ActiveRooms findActiveRooms(@Nullable String watermark) {
-    List<Row> rows =
-        database
-            .query(LIST_ACTIVE_ROOMS)
-            .set("mark", watermark)
-            .all(
-                row -> {
-                  Long room = SqlValues.longOrNull(row, 1);
-                  return new Row(
-                      room == null ? null : new RoomId(room),
-                      new RoomHead(row.getLong(2), row.getLong(3)),
-                      row.getString(4));
-                });
-    Map<RoomId, RoomHead> rooms = new HashMap<>();
-    for (Row row : rows) {
-      if (row.room() != null) {
-        rooms.put(row.room(), row.head());
-      }
-    }
-    return new ActiveRooms(rooms, rows.getFirst().watermark());
+  public ChangedRooms findChangedRooms(long cursor) {
+    return database.roomChanges().read(cursor);
   }
 
   @Override

@@ -20,14 +20,6 @@ SELECT substring(value FROM ' (.+)') FROM installation
 WHERE CASE WHEN key IN ('search.rebuild-failed', 'search.rebuild-started') THEN split_part(value, ' ', 1)::bigint >= :generation END
 ORDER BY key LIMIT 1
 
--- name: list_active_rooms
--- Rooms whose row was written by a transaction that the previous query could not see. This compares transaction IDs, so
--- no column that changes with every message needs an index. The mark is the oldest transaction ID that this query
--- cannot see either.
-SELECT r.room_id, r.last_seq, r.last_rev, s.mark
-FROM (SELECT pg_snapshot_xmin(pg_current_snapshot())::text AS mark) s
-LEFT JOIN rooms r ON :mark::text IS NULL OR age(r.xmin) <= age(:mark::xid8::xid)
-
 -- name: list_searchable_rooms
 SELECT r.room_id, coalesce(r.name, u.display_name, others.names, '')
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id

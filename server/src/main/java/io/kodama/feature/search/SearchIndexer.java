@@ -1,9 +1,10 @@
 package io.kodama.feature.search;
 
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.changes.ChangedRooms;
+import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.feature.search.IndexBatchReader.Batch;
 import io.kodama.feature.search.IndexBatchReader.PendingRange;
-import io.kodama.feature.search.SearchStore.ActiveRooms;
 import io.kodama.feature.search.index.IndexCheckpoints;
 import io.kodama.feature.search.index.IndexCheckpoints.Checkpoint;
 import io.kodama.feature.search.index.SearchIndex;
@@ -36,13 +37,6 @@ final class SearchIndexer implements AutoCloseable {
   /** A longer pass continues in the next run, so that its job does not appear to hang. */
   private static final Duration MAX_RUN_TIME = Duration.ofSeconds(30);
 
-  /**
-   * Polling takes at most one part in this many of the time, but the delay between polls is capped.
-   */
-  private static final int POLL_DELAY_FACTOR = 50;
-
-  private static final Duration MAX_POLL_DELAY = Duration.ofSeconds(1);
-
   /** A pass of up to this many messages is short enough to ignore those that arrive during it. */
   private static final int SHORT_PASS_SIZE = 2_500;
 
@@ -60,12 +54,6 @@ final class SearchIndexer implements AutoCloseable {
 
   private static final Duration COMMIT_INTERVAL = Duration.ofMinutes(1);
 
-  /**
-   * A scan of all rooms finds the deleted ones, and repairs any inconsistency. Its interval is a
-   * minute for this many rooms, up to an hour.
-   */
-  private static final int SCANNED_ROOMS_PER_MINUTE = 5_000;
-
   /** A purge can rewrite the whole index, so its interval grows with the index, up to a day. */
   private static final long PURGED_BYTES_PER_MINUTE = 2 << 20;
 
@@ -76,9 +64,8 @@ final class SearchIndexer implements AutoCloseable {
   private final IndexThrottle throttle;
   private final Duration searchTimeout;
   private final Map<RoomId, RoomHead> pendingRooms = new LinkedHashMap<>();
-  private @Nullable String pollCursor;
-  private long nextPollNanos = System.nanoTime();
-  private Instant nextFullScan = Instant.MIN;
+  private long cursor = RoomChangeFeed.START;
+  private boolean headsAreStale;
   private Instant nextPurge = Instant.MIN;
   private Instant lastCommit;
   private @Nullable IndexBatchReader unfinishedPass;
@@ -166,7 +153,7 @@ final class SearchIndexer implements AutoCloseable {
    * needed even if the store does not change.
    */
   synchronized boolean runOnce() {
-    if (closing || System.nanoTime() - nextPollNanos < 0) {
+    if (closing) {
       return true;
     }
     boolean isResumed = unfinishedPass != null;
@@ -193,7 +180,7 @@ final class SearchIndexer implements AutoCloseable {
       ended = passesStarted;
       commitIfDue();
       // A resumed pass has missed the changes that were signaled between its runs.
-      return isResumed || !caughtUp || backlog > 0;
+      return isResumed || headsAreStale || !caughtUp || backlog > 0;
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to write the search index", e);
     }
@@ -220,25 +207,15 @@ final class SearchIndexer implements AutoCloseable {
   }
 
   private void pollHeads() throws IOException {
-    long startNanos = System.nanoTime();
-    boolean isFullScan = !clock.instant().isBefore(nextFullScan);
-    ActiveRooms moved = store.findActiveRooms(isFullScan ? null : pollCursor);
-    long ended = System.nanoTime();
-    nextPollNanos =
-        ended + Math.min(POLL_DELAY_FACTOR * (ended - startNanos), MAX_POLL_DELAY.toNanos());
-    if (isFullScan) {
-      nextFullScan =
-          inMinutes(1 + moved.rooms().size() / SCANNED_ROOMS_PER_MINUTE, Duration.ofHours(1));
-      for (RoomId room : positions.rooms()) {
-        if (!moved.rooms().containsKey(room)) {
-          removeRoom(room);
-        }
-      }
+    ChangedRooms changed = store.findChangedRooms(cursor);
+    for (RoomId room : changed.deleted(positions::rooms)) {
+      removeRoom(room);
     }
-    for (Map.Entry<RoomId, RoomHead> entry : moved.rooms().entrySet()) {
-      onRoomHead(entry.getKey(), entry.getValue());
+    for (var room : changed.rooms().entrySet()) {
+      onRoomHead(room.getKey(), room.getValue().head());
     }
-    pollCursor = moved.watermark();
+    cursor = changed.cursor();
+    headsAreStale = changed.stale();
     backlog = countBacklog();
     if (backlog > BACKLOG_LOG_THRESHOLD) {
       LOG.info("Indexing a backlog of {} messages for search", backlog);

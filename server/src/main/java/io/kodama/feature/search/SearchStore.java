@@ -2,14 +2,13 @@ package io.kodama.feature.search;
 
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Range;
-import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.changes.ChangedRooms;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,19 +27,8 @@ public interface SearchStore {
   /** Records that a server has started to build a generation, or why it cannot. */
   void confirmRebuild(long generation, @Nullable String failure);
 
-  /**
-   * Rooms with new activity.
-   *
-   * @param watermark the watermark for the next call; valid only for this database
-   */
-  record ActiveRooms(Map<RoomId, RoomHead> rooms, String watermark) {}
-
-  /**
-   * Returns the rooms with activity since a watermark, possibly with others.
-   *
-   * @param watermark null for all rooms
-   */
-  ActiveRooms findActiveRooms(@Nullable String watermark);
+  /** Returns the rooms that have changed after a cursor of the room change feed. */
+  ChangedRooms findChangedRooms(long cursor);
 
   /** Returns the current state of the messages in ranges of {@code seq}. */
   List<Message> readMessages(Collection<Range> ranges);

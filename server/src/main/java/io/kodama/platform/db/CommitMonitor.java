@@ -3,18 +3,25 @@ package io.kodama.platform.db;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Detects the commits of all processes with one query, so that idle jobs need not poll their own
  * tables. PostgreSQL's snapshot changes whenever a writing transaction ends. Unlike {@code NOTIFY},
  * this costs writers nothing, and no writer can omit it.
+ *
+ * <p>The same query reports which queue tables are empty, so that their jobs also sleep while the
+ * server is busy.
  *
  * <p>While the query fails or hangs, every interval counts as a change. The jobs then poll, and
  * report the outage themselves.
@@ -29,7 +36,11 @@ final class CommitMonitor implements AutoCloseable {
   /** The database is idle after this many polls without a commit. */
   private static final int IDLE_POLLS = 20;
 
-  private final Supplier<String> snapshots;
+  /** The result of one query. */
+  record Observation(String snapshot, Set<String> emptyTables) {}
+
+  private final Function<List<String>, Observation> query;
+  private final Map<String, ChangeSignal> tables = new ConcurrentHashMap<>();
   private final ChangeSignal commits = new ChangeSignal();
   private final Duration interval;
   private final Semaphore localUse = new Semaphore(0);
@@ -37,16 +48,21 @@ final class CommitMonitor implements AutoCloseable {
   private final AtomicBoolean responded = new AtomicBoolean();
   private final AtomicBoolean started = new AtomicBoolean();
   private @Nullable String snapshot;
+  private volatile Set<String> emptyTables = Set.of();
   private long unchangedPolls;
   private volatile boolean closed;
 
-  CommitMonitor(Supplier<String> snapshots, Duration interval) {
-    this.snapshots = snapshots;
+  CommitMonitor(Function<List<String>, Observation> query, Duration interval) {
+    this.query = query;
     this.interval = interval;
   }
 
   ChangeSignal commits() {
     return commits;
+  }
+
+  ChangeSignal commitsWhileNotEmpty(String table) {
+    return tables.computeIfAbsent(table, _ -> commits.filter(() -> !emptyTables.contains(table)));
   }
 
   /** Idempotent and thread-safe. */
@@ -91,11 +107,14 @@ final class CommitMonitor implements AutoCloseable {
     long millis = interval.toMillis();
     Future<?> whileHanging =
         ForkJoinPool.commonPool()
-            .scheduleWithFixedDelay(commits::signal, millis, millis, TimeUnit.MILLISECONDS);
+            .scheduleWithFixedDelay(this::signalAll, millis, millis, TimeUnit.MILLISECONDS);
     try {
-      snapshot = snapshots.get();
+      Observation observed = query.apply(List.copyOf(tables.keySet()));
+      snapshot = observed.snapshot();
+      setEmptyTables(observed.emptyTables());
       responded.set(true);
     } catch (RuntimeException e) {
+      emptyTables = Set.of();
       if (!closed) {
         throw e;
       }
@@ -107,6 +126,22 @@ final class CommitMonitor implements AutoCloseable {
         commits.signal();
       }
     }
+  }
+
+  /** A job runs once more after its table has become empty, which resets its backlog metrics. */
+  private void setEmptyTables(Set<String> empty) {
+    tables.forEach(
+        (table, signal) -> {
+          if (empty.contains(table) && !emptyTables.contains(table)) {
+            signal.signal();
+          }
+        });
+    emptyTables = empty;
+  }
+
+  private void signalAll() {
+    commits.signal();
+    tables.values().forEach(ChangeSignal::signal);
   }
 
   @Override

@@ -9,10 +9,14 @@ import io.kodama.platform.telemetry.Metrics;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
@@ -33,6 +37,7 @@ public class Database implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
   private static final Sql GET_WAL_POSITION = Sql.of("get_wal_position");
   private static final Sql GET_SNAPSHOT = Sql.of("get_snapshot");
+
   private static final int MAX_ATTEMPTS = 5;
   private static final int PROBE_TIMEOUT_MILLIS = 2_000;
 
@@ -64,7 +69,7 @@ public class Database implements AutoCloseable {
     this.config = config;
     dataSource = new RetryingDataSource(config, "db.url");
     pool = new HikariDataSource(poolConfig(config, dataSource, "kodama"));
-    commitMonitor = new CommitMonitor(this::currentSnapshot, CommitMonitor.INTERVAL);
+    commitMonitor = new CommitMonitor(this::observe, CommitMonitor.INTERVAL);
     probe = new ReadinessProbe(this::isHealthy);
   }
 
@@ -146,12 +151,33 @@ public class Database implements AutoCloseable {
     return commitMonitor.commits();
   }
 
-  String currentSnapshot() {
+  /**
+   * Like {@link #commits}, but silent while a table is empty. Use it for a job that runs several
+   * times per second.
+   *
+   * @param table a constant
+   */
+  public ChangeSignal commitsWhileNotEmpty(String table) {
+    commitMonitor.start();
+    return commitMonitor.commitsWhileNotEmpty(table);
+  }
+
+  CommitMonitor.Observation observe(List<String> tables) {
+    String checks =
+        tables.stream().map(", EXISTS (SELECT FROM %s)"::formatted).collect(Collectors.joining());
+    Sql sql = new Sql(GET_SNAPSHOT.name(), GET_SNAPSHOT.text() + checks, Map.of());
+    Query.RowMapper<CommitMonitor.Observation> mapper =
+        row -> {
+          Set<String> empty = new HashSet<>();
+          for (int i = 0; i < tables.size(); i++) {
+            if (!row.getBoolean(i + 2)) {
+              empty.add(tables.get(i));
+            }
+          }
+          return new CommitMonitor.Observation(row.getString(1), empty);
+        };
     return retryOnRace(
-        GET_SNAPSHOT.name(),
-        () ->
-            inAutocommit(
-                connection -> GET_SNAPSHOT.on(connection).single(row -> row.getString(1))));
+        sql.name(), () -> inAutocommit(connection -> sql.on(connection).single(mapper)));
   }
 
   public boolean isClosed() {

@@ -133,7 +133,7 @@ public final class JobRunner implements AutoCloseable {
     measureBacklog(job);
     return start(
         job,
-        database.commits(),
+        queue.changes(database),
         new QueueWorker<>(queue, new AttemptCounter(database, job), clock));
   }
 
@@ -143,10 +143,16 @@ public final class JobRunner implements AutoCloseable {
    */
   public ScheduledJob drain(
       Job job, Database database, Function<Instant, Backlog> backlog, Task task) {
+    return drain(job, database.commits(), backlog, task);
+  }
+
+  /** Drains a queue that has its own signal. */
+  public ScheduledJob drain(
+      Job job, ChangeSignal changes, Function<Instant, Backlog> backlog, Task task) {
     measureBacklog(job);
     return start(
         job,
-        database.commits(),
+        changes,
         scheduled -> {
           if (!scheduled.hasWorkSoon(backlog)) {
             return Next.CHANGE;

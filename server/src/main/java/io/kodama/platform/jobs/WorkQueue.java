@@ -1,5 +1,7 @@
 package io.kodama.platform.jobs;
 
+import io.kodama.platform.db.Database;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,4 +40,9 @@ public interface WorkQueue<T> {
   default void release(T item) {}
 
   Backlog backlog(Instant now);
+
+  /** Returns the signal after which an idle queue may have work. */
+  default ChangeSignal changes(Database database) {
+    return database.commits();
+  }
 }

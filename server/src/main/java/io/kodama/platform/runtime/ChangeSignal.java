@@ -1,11 +1,14 @@
 package io.kodama.platform.runtime;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Wakes idle background jobs when the data that they poll may have changed. Thread-safe. */
 public final class ChangeSignal {
@@ -15,6 +18,7 @@ public final class ChangeSignal {
 
   private static final Duration MAX_IDLE_TIME = LOOKAHEAD.dividedBy(2);
 
+  private final List<Runnable> listeners = new ArrayList<>();
   private Change next = new Change();
 
   /** One occurrence of the signal. */
@@ -50,9 +54,24 @@ public final class ChangeSignal {
     return next;
   }
 
+  /**
+   * Returns a signal that follows this one while a condition holds. The condition must not block.
+   */
+  public synchronized ChangeSignal filter(BooleanSupplier condition) {
+    ChangeSignal filtered = new ChangeSignal();
+    listeners.add(
+        () -> {
+          if (condition.getAsBoolean()) {
+            filtered.signal();
+          }
+        });
+    return filtered;
+  }
+
   public synchronized void signal() {
     next.occurred = true;
     next.waiters.forEach(Semaphore::release);
     next = new Change();
+    listeners.forEach(Runnable::run);
   }
 }

@@ -203,7 +203,7 @@ final class GatewayFixture implements AutoCloseable {
                 new ProfileStore(database),
                 new UserVisibility(database),
                 rules,
-                database.commits(),
+                database.roomChanges(),
                 calls.bus,
                 calls),
             tokens,

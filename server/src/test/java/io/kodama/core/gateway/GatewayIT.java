@@ -13,6 +13,7 @@ import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.client.raw.RawFrame;
 import io.kodama.core.gateway.GatewayFixture.AnnouncedGroup;
+import io.kodama.core.store.Actor;
 import io.kodama.model.DeviceId;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
@@ -292,6 +293,19 @@ class GatewayIT {
       assertThat(bob.await(ServerFrame.RoomChange.class, TIMEOUT).change()).isEqualTo("removed");
       assertRejected(bob, ErrorCode.NOT_MEMBER);
       assertThat(bob.texts()).noneMatch(text -> text.contains("\"sync\""));
+    }
+  }
+
+  @Test
+  void shouldDetectDeletedRoomWhenHintIsLost() throws IOException {
+    UserId user = fixture.user();
+    RoomId room = fixture.group(List.of(user));
+    try (GatewayFixture polling = fixture.polling(GatewayFixture.defaults());
+        RawConnection connection = polling.connect(user)) {
+      fixture.rooms.delete(room, Actor.OPERATOR, Instant.now());
+
+      assertThat(connection.await(ServerFrame.RoomChange.class, TIMEOUT).change())
+          .isEqualTo("deleted");
     }
   }
 

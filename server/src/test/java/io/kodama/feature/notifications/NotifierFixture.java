@@ -63,12 +63,12 @@ final class NotifierFixture implements AutoCloseable {
   /** How far the manual clock advances between two runs of the notifier. */
   private static final Duration STEP = Duration.ofMillis(250);
 
-  final ChatDatabase database = TestPostgres.migrated();
+  final ChatDatabase database;
   final AtomicLong ids = new AtomicLong(1_000);
-  final UserStore users = new UserStore(database);
-  final PostgresRoomStore rooms = new PostgresRoomStore(database);
-  final PostgresMessageStore messages = new PostgresMessageStore(database, ids::incrementAndGet);
-  final DeviceStore devices = new DeviceStore(database);
+  final UserStore users;
+  final PostgresRoomStore rooms;
+  final PostgresMessageStore messages;
+  final DeviceStore devices;
   final MemoryDeliveryReceipts receipts = new MemoryDeliveryReceipts(System::nanoTime);
   final MemoryPresence presence =
       new MemoryPresence(
@@ -87,7 +87,12 @@ final class NotifierFixture implements AutoCloseable {
   private PushNotifier notifier;
   private JobRunner jobs;
 
-  private NotifierFixture(Duration wait, Duration pause, boolean manual) {
+  private NotifierFixture(ChatDatabase database, Duration wait, Duration pause, boolean manual) {
+    this.database = database;
+    this.users = new UserStore(database);
+    this.rooms = new PostgresRoomStore(database);
+    this.messages = new PostgresMessageStore(database, ids::incrementAndGet);
+    this.devices = new DeviceStore(database);
     this.wait = wait;
     this.pause = pause;
     this.manual = manual;
@@ -96,12 +101,17 @@ final class NotifierFixture implements AutoCloseable {
 
   /** Returns a fixture whose clock and notifier run only in {@link #run} and {@link #runUntil}. */
   static NotifierFixture manual(Duration wait, Duration pause) {
-    return new NotifierFixture(wait, pause, true);
+    return new NotifierFixture(TestPostgres.migrated(), wait, pause, true);
+  }
+
+  /** Returns a manual fixture without delays, which closes the database. */
+  static NotifierFixture manual(ChatDatabase database) {
+    return new NotifierFixture(database, Duration.ZERO, Duration.ZERO, true);
   }
 
   /** Returns a fixture whose notifier runs on its own threads with the system clock. */
   static NotifierFixture started(Duration wait, Duration pause) {
-    return new NotifierFixture(wait, pause, false);
+    return new NotifierFixture(TestPostgres.migrated(), wait, pause, false);
   }
 
   Instant now() {

@@ -2,7 +2,8 @@ package io.kodama.feature.search;
 
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Range;
-import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.changes.ChangedRooms;
+import io.kodama.core.store.changes.RoomState;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.Revision;
@@ -84,12 +85,14 @@ final class MemorySearchStore implements SearchStore {
   public void confirmRebuild(long generation, @Nullable String failure) {}
 
   @Override
-  public synchronized ActiveRooms findActiveRooms(@Nullable String mark) {
-    Map<RoomId, RoomHead> heads = new HashMap<>();
+  public synchronized ChangedRooms findChangedRooms(long cursor) {
+    Map<RoomId, RoomState> heads = new HashMap<>();
     rooms.forEach(
         (room, roomMessages) ->
-            heads.put(room, new RoomHead(roomMessages.lastKey(), revs.getOrDefault(room, 0L))));
-    return new ActiveRooms(heads, "1");
+            heads.put(
+                room,
+                new RoomState(roomMessages.lastKey(), revs.getOrDefault(room, 0L), 0, false)));
+    return new ChangedRooms(heads, Set.of(), true, false, false, cursor + 1);
   }
 
   @Override

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.runtime.ChangeSignal.Change;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class CommitMonitorIT {
@@ -16,7 +19,9 @@ class CommitMonitorIT {
   private static final Duration NEVER = Duration.ofDays(1);
 
   private Optional<String> snapshot = Optional.of("7:7:");
-  private final CommitMonitor monitor = new CommitMonitor(() -> snapshot.orElseThrow(), NEVER);
+  private final CommitMonitor monitor =
+      new CommitMonitor(
+          _ -> new CommitMonitor.Observation(snapshot.orElseThrow(), Set.of()), NEVER);
 
   private static boolean signals(CommitMonitor polled) {
     Change change = polled.commits().next();
@@ -53,7 +58,9 @@ class CommitMonitorIT {
   @Test
   void shouldKeepSignalingWhileQueryHangs() {
     CompletableFuture<String> response = new CompletableFuture<>();
-    try (CommitMonitor hanging = new CommitMonitor(response::join, Duration.ofMillis(1))) {
+    try (CommitMonitor hanging =
+        new CommitMonitor(
+            _ -> new CommitMonitor.Observation(response.join(), Set.of()), Duration.ofMillis(1))) {
       hanging.start();
 
       await().until(hanging.commits().next()::hasOccurred);
@@ -64,9 +71,31 @@ class CommitMonitorIT {
   }
 
   @Test
+  void shouldNotWakeQueueWhileItsTableIsEmpty() {
+    try (Database database = new Database(TestPostgres.emptyDatabase())) {
+      CommitMonitor real = new CommitMonitor(database::observe, NEVER);
+      ChangeSignal queue = real.commitsWhileNotEmpty("queue");
+      Predicate<String> wakes =
+          sql -> {
+            Change change = queue.next();
+            database.write(Sql.parse(sql)).update();
+            real.poll();
+            return change.hasOccurred();
+          };
+
+      assertThat(wakes.test("CREATE TABLE queue ()")).isTrue();
+      assertThat(wakes.test("CREATE TABLE other ()")).isFalse();
+      assertThat(wakes.test("INSERT INTO queue DEFAULT VALUES")).isTrue();
+      assertThat(wakes.test("INSERT INTO other DEFAULT VALUES")).isTrue();
+      assertThat(wakes.test("DELETE FROM queue")).isTrue();
+      assertThat(wakes.test("DELETE FROM other")).isFalse();
+    }
+  }
+
+  @Test
   void shouldSignalTransactionThatCommitsAfterNewerOne() {
     try (Database database = new Database(TestPostgres.emptyDatabase())) {
-      CommitMonitor real = new CommitMonitor(database::currentSnapshot, NEVER);
+      CommitMonitor real = new CommitMonitor(database::observe, NEVER);
 
       database.transact(
           "commit last",

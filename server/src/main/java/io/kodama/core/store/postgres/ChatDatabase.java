@@ -2,6 +2,7 @@ package io.kodama.core.store.postgres;
 
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.RemoteMessageStore;
+import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.Database;
@@ -27,12 +28,15 @@ public class ChatDatabase extends Database {
       SessionSettings.IDLE_IN_TRANSACTION_TIMEOUT.minusSeconds(1);
 
   private final Map<String, Work<Boolean>> cleanupTasks = new ConcurrentHashMap<>();
+  private final RoomChangeFeed roomChanges;
   private volatile @Nullable RemoteTier remote;
   private volatile OnlineFilter presence = OnlineFilter.NONE;
 
   /** Opens the pool. The database does not have to be reachable yet. */
+  @SuppressWarnings("this-escape") // the feed only stores the reference
   public ChatDatabase(DbConfig config) {
     super(config);
+    roomChanges = new RoomChangeFeed(this);
   }
 
   /**
@@ -72,6 +76,11 @@ public class ChatDatabase extends Database {
 
   OnlineFilter presence() {
     return presence;
+  }
+
+  /** Returns the feed that all jobs of this process share. */
+  public RoomChangeFeed roomChanges() {
+    return roomChanges;
   }
 
   /** Returns the messages of both stores. */

@@ -1,25 +1,30 @@
 package io.kodama.feature.notifications.store;
 
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.changes.ChangedRooms;
+import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A consumer of committed messages, with a checkpoint and a lease per room. Its work is derived
  * only from committed messages and their changes, so producers need not notify it and no
  * notification can be missed.
  *
- * <p>Several servers may call concurrently. If a server crashes, its leases expire and another
- * server repeats the work after the last checkpoint.
+ * <p>An instance is not thread-safe, but several servers may call concurrently. If a server
+ * crashes, its leases expire and another server repeats the work after the last checkpoint.
  *
  * <p>Only relevant rooms have a checkpoint row, and each purpose determines when the row is
  * created. For {@link Purpose#PUSH}, a room gets one as soon as it has a member to notify.
@@ -30,18 +35,50 @@ public final class MessageConsumer {
   private static final Sql LEASE_ROOMS = Sql.of("lease_rooms");
   private static final Sql ADVANCE_CHECKPOINTS = Sql.of("advance_checkpoints");
 
+  private static final int BATCH_SIZE = 10_000;
+
   private final ChatDatabase database;
   private final String name;
+
+  /** The rooms that have changed since they were last found without a backlog. */
+  private final Set<RoomId> unsettled = new LinkedHashSet<>();
+
+  private long cursor = RoomChangeFeed.START;
+  private boolean stale;
 
   public MessageConsumer(ChatDatabase database, Purpose purpose) {
     this.database = database;
     this.name = SqlValues.toColumnValue(purpose);
   }
 
-  /** Returns up to 10,000 rooms with unprocessed messages or changes. */
+  /** Returns rooms with unprocessed messages or changes. Stops searching once it has 10,000. */
   public List<Backlog> listBacklogs() {
+    ChangedRooms changed = database.roomChanges().read(cursor);
+    unsettled.addAll(changed.rooms().keySet());
+    cursor = changed.cursor();
+    stale = changed.stale();
+
+    List<RoomId> rooms = List.copyOf(unsettled);
+    List<Backlog> backlogs = new ArrayList<>();
+    for (int from = 0; from < rooms.size() && backlogs.size() < BATCH_SIZE; from += BATCH_SIZE) {
+      List<RoomId> batch = rooms.subList(from, Math.min(from + BATCH_SIZE, rooms.size()));
+      List<Backlog> found = findBacklogs(batch);
+      Set<RoomId> behind = found.stream().map(Backlog::roomId).collect(Collectors.toSet());
+      batch.stream().filter(room -> !behind.contains(room)).forEach(unsettled::remove);
+      backlogs.addAll(found);
+    }
+    return backlogs;
+  }
+
+  /** Returns whether the last listing showed that there is no work until the next commit. */
+  public boolean isIdle() {
+    return unsettled.isEmpty() && !stale;
+  }
+
+  private List<Backlog> findBacklogs(List<RoomId> rooms) {
     return database
         .query(LIST_BACKLOGS)
+        .setLongs("room_ids", rooms, RoomId::value)
         .set("name", name)
         .all(
             row ->

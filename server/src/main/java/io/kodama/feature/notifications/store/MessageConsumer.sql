@@ -1,8 +1,10 @@
 -- name: list_backlogs
--- Rooms with messages or changes that a consumer has not processed.
-SELECT f.room_id, f.seq, coalesce(f.rev, r.last_rev), r.last_seq, r.last_rev
-FROM followers f JOIN rooms r ON r.room_id = f.room_id
-WHERE f.name = :name AND (r.last_seq > f.seq OR r.last_rev > f.rev) LIMIT 10000
+-- Those of the given rooms that have messages or changes which a consumer has not processed.
+SELECT d.room_id, f.seq, coalesce(f.rev, r.last_rev), r.last_seq, r.last_rev
+FROM unnest(:room_ids::bigint[]) AS d (room_id)
+CROSS JOIN LATERAL (SELECT room_id, seq, rev FROM followers WHERE room_id = d.room_id AND name = :name LIMIT 1) f
+CROSS JOIN LATERAL (SELECT last_seq, last_rev FROM rooms WHERE room_id = f.room_id LIMIT 1) r
+WHERE r.last_seq > f.seq OR r.last_rev > f.rev
 
 -- name: lease_rooms
 -- Leases the given rooms that no other server has leased and whose checkpoint has not moved since they were listed.

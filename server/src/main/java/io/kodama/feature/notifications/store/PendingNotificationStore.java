@@ -17,6 +17,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -28,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public record PendingNotificationStore(ChatDatabase database) {
 
   private static final Sql GET_BACKLOG = Sql.of("get_backlog");
+  private static final Sql LIST_UNREAD_MEMBERS = Sql.of("list_unread_members");
   private static final Sql LIST_PUSH_CANDIDATES = Sql.of("list_push_candidates");
   private static final Sql LIST_THREAD_FOLLOWERS = Sql.of("list_thread_followers");
   private static final Sql FIND_GROUP_RECIPIENTS = Sql.of("find_group_recipients");
@@ -59,25 +62,37 @@ public record PendingNotificationStore(ChatDatabase database) {
           .thenComparing(PendingNotification::userId)
           .thenComparing(notification -> notification.deviceId().value());
 
-  /**
-   * Lists the devices of members who have notifications enabled for these rooms, using keyset
-   * pagination.
-   *
-   * @param after the last entry of the previous page; null for the first page
-   */
-  public List<Candidate> listCandidates(
-      Collection<RoomId> rooms, @Nullable Candidate after, Instant now, int limit) {
+  /** Returns a signal that follows commits while there are notifications. */
+  public ChangeSignal changes() {
+    return database.commitsWhileNotEmpty("push_notices");
+  }
 
-    long room = after == null ? 0 : after.roomId().value();
-    long user = after == null ? 0 : after.userId().value();
+  /** Returns the next members of each room, by user ID. Omits rooms without any. */
+  public Map<RoomId, List<UserId>> listUnreadMembers(
+      Collection<MemberCursor> rooms, int limitEach) {
+    return database
+        .query(LIST_UNREAD_MEMBERS)
+        .setLongs("room_ids", rooms, room -> room.roomId().value())
+        .setLongs("seqs", rooms, MemberCursor::seq)
+        .setLongs("after_users", rooms, MemberCursor::afterUser)
+        .set("limit", limitEach)
+        .toMap(
+            row -> new RoomId(row.getLong(1)),
+            row -> Stream.of((Long[]) row.getArray(2).getArray()).map(UserId::new).toList());
+  }
+
+  /** Lists the devices of those given members who have notifications enabled for their room. */
+  public List<Candidate> listCandidates(Map<RoomId, List<UserId>> members, Instant now) {
+    List<Map.Entry<RoomId, UserId>> pairs = new ArrayList<>();
+    members.forEach((room, users) -> users.forEach(user -> pairs.add(Map.entry(room, user))));
+    if (pairs.isEmpty()) {
+      return List.of();
+    }
     return database
         .query(LIST_PUSH_CANDIDATES)
         .set("now", now)
-        .setLongs("room_ids", rooms, RoomId::value)
-        .set("after_room", room)
-        .set("after_user", user)
-        .set("after_device", after == null ? "" : after.deviceId().value())
-        .set("limit", limit)
+        .setLongs("room_ids", pairs, pair -> pair.getKey().value())
+        .setLongs("user_ids", pairs, pair -> pair.getValue().value())
         .all(
             row ->
                 new Candidate(
@@ -174,6 +189,7 @@ public record PendingNotificationStore(ChatDatabase database) {
         .setLongs("newest_seqs", ordered, PendingNotification::newestSeq)
         .setTimes("since", ordered, PendingNotification::since)
         .update();
+    changes().signal(); // wakes the dispatcher without delay
   }
 
   /**
@@ -333,6 +349,13 @@ public record PendingNotificationStore(ChatDatabase database) {
    * @param processedSeq the last message whose recipients have been determined
    */
   public record Edits(RoomId roomId, long processedSeq, long afterRev, long toRev) {}
+
+  /**
+   * A position among the members of a room who have not read the message {@code seq}.
+   *
+   * @param afterUser the last user ID of the previous page, or 0
+   */
+  public record MemberCursor(RoomId roomId, long seq, long afterUser) {}
 
   /** A member's device. */
   public record Candidate(

@@ -1,21 +1,30 @@
+-- name: list_unread_members
+-- For each room, the next members whose read marker is before a message. Omits rooms without any.
+SELECT d.room_id, m.user_ids
+FROM unnest(:room_ids::bigint[], :seqs::bigint[], :after_users::bigint[]) AS d (room_id, seq, after_user)
+CROSS JOIN LATERAL (
+  SELECT array_agg(user_id) AS user_ids FROM (
+    SELECT user_id FROM room_members WHERE room_id = d.room_id AND user_id > d.after_user AND left_at IS NULL AND read_seq < d.seq
+    ORDER BY user_id LIMIT :limit) page) m
+WHERE m.user_ids IS NOT NULL
+
 -- name: list_push_candidates
--- The devices of members who have notifications enabled for a room, with the settings that determine which messages
--- count. :after_room, :after_user and :after_device come from the last row of the previous page.
+-- The devices of those given members who have notifications enabled for their room, with the settings that determine which
+-- messages count. LIMIT and OFFSET keep each subquery an index lookup.
 SELECT * FROM (
   SELECT m.room_id, m.user_id, d.device_id, d.kind, u.username_key,
          CASE WHEN m.muted_until > :now THEN 'none'
               WHEN coalesce(m.notify, s.notify, 'all') = 'mentions' AND r.room_type = 'direct' THEN 'all'
               ELSE coalesce(m.notify, s.notify, 'all') END AS notify,
          greatest(m.read_seq, m.furthest_seq), m.joined_at
-  FROM room_members m
-  JOIN rooms r ON r.room_id = m.room_id
-  JOIN push_devices d ON d.user_id = m.user_id
-  JOIN users u ON u.user_id = m.user_id
-  LEFT JOIN notification_settings s ON s.user_id = m.user_id
-  WHERE m.room_id = ANY (:room_ids) AND (m.room_id, m.user_id) >= (:after_room, :after_user) AND m.left_at IS NULL
+  FROM unnest(:room_ids::bigint[], :user_ids::bigint[]) AS t (room_id, user_id)
+  CROSS JOIN LATERAL (SELECT user_id, device_id, kind FROM push_devices WHERE user_id = t.user_id OFFSET 0) d
+  CROSS JOIN LATERAL (SELECT * FROM room_members WHERE room_id = t.room_id AND user_id = d.user_id AND left_at IS NULL LIMIT 1) m
+  CROSS JOIN LATERAL (SELECT room_type FROM rooms WHERE room_id = m.room_id LIMIT 1) r
+  CROSS JOIN LATERAL (SELECT username_key FROM users WHERE user_id = m.user_id LIMIT 1) u
+  LEFT JOIN LATERAL (SELECT notify FROM notification_settings WHERE user_id = m.user_id LIMIT 1) s ON true
 ) c
-WHERE notify <> 'none' AND (room_id, user_id, device_id) > (:after_room, :after_user, :after_device)
-ORDER BY room_id, user_id, device_id LIMIT :limit
+WHERE notify <> 'none'
 
 -- name: list_thread_followers
 SELECT f.room_id, f.thread_seq, f.user_id, f.read_seq

@@ -9,11 +9,13 @@ import io.kodama.feature.slack.socket.BotSockets;
 import io.kodama.model.Message;
 import io.kodama.model.Room;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.DatabasePermit;
 import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.outbound.FairShareLimiter;
 import io.kodama.platform.outbound.WebhookClient;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,6 +65,11 @@ final class BotEventDeliveries implements WorkQueue<Lease> {
   @Override
   public Limits limits() {
     return new Limits(MAX_RUNS, LEASE_DURATION);
+  }
+
+  @Override
+  public ChangeSignal changes(Database database) {
+    return database.commitsWhileNotEmpty("bot_subscriptions");
   }
 
   @Override

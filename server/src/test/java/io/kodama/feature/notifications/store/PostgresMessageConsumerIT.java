@@ -26,6 +26,8 @@ class PostgresMessageConsumerIT extends MessageConsumerContractTest {
 
   private static StoreFixture store;
 
+  private final MessageConsumer consumer = new MessageConsumer(store.database, Purpose.PUSH);
+
   @BeforeAll
   static void open() {
     store = new StoreFixture();
@@ -38,7 +40,7 @@ class PostgresMessageConsumerIT extends MessageConsumerContractTest {
 
   @Override
   protected MessageConsumer consumer() {
-    return new MessageConsumer(store.database, Purpose.PUSH);
+    return consumer;
   }
 
   @Override

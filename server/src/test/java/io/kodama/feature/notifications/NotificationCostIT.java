@@ -1,0 +1,125 @@
+package io.kodama.feature.notifications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Sql;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Counts the database work of the planner in a team whose users all have a push device. */
+class NotificationCostIT {
+
+  private static final int MEMBERS = 67;
+  private static final int ACTIVE_ROOMS = 25;
+  private static final int USERS = UndeliveredMembers.PAGE_SIZE + 100;
+  private static final RoomId EVERYONE = new RoomId(100);
+  private static final UserId AUTHOR = new UserId(1);
+
+  /** Has so few rooms that the change feed scans on every read. */
+  private static final String TEAM =
+      """
+      SET LOCAL statement_timeout = 0;
+      INSERT INTO users (user_id, username, username_key, display_name, display_key, created_at)
+      SELECT id, id, id, id, id, now() FROM generate_series(1, :users) id;
+      INSERT INTO push_devices (user_id, device_id, kind, address, language, created_at)
+      SELECT user_id, 'phone', 'fcm', user_id, 'en', now() FROM users;
+      INSERT INTO rooms (room_id, room_type, name, created_at) SELECT id, 'group', id, now() FROM generate_series(1, 4000) id;
+      INSERT INTO room_members (room_id, user_id, role, joined_at)
+      SELECT room_id, generate_series(1, CASE WHEN room_id = 100 THEN :users WHEN room_id < 30 THEN :members ELSE 2 END), 'member', 'epoch'
+      FROM rooms;
+      ANALYZE users, push_devices, rooms, room_members, followers""";
+
+  private static final CountingDatabase DATABASE = new CountingDatabase();
+  private static NotifierFixture fixture;
+  private static NotificationPlanner planner;
+
+  /** Records the rows that each statement reads from tables and indexes. */
+  private static final class CountingDatabase extends ChatDatabase {
+    private static final Sql COUNT =
+        Sql.parse(
+            "SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE relnamespace = 'public'::regnamespace");
+
+    final Map<String, Long> rows = new HashMap<>();
+    int statements;
+
+    CountingDatabase() {
+      super(TestPostgres.databaseWithSchema());
+    }
+
+    @Override
+    public <T> T autocommit(String operation, Work<T> statement) {
+      statements++;
+      return transact(
+          operation,
+          connection -> {
+            long before = COUNT.on(connection).single(row -> row.getLong(1));
+            T result = statement.run(connection);
+            rows.merge(
+                operation, COUNT.on(connection).single(row -> row.getLong(1)) - before, Long::sum);
+            return result;
+          });
+    }
+  }
+
+  @BeforeAll
+  static void createTeam() throws InterruptedException {
+    DATABASE.write(Sql.parse(TEAM)).set("users", USERS).set("members", MEMBERS).update();
+    fixture = NotifierFixture.manual(DATABASE);
+    planner = fixture.decider();
+    planner.plan();
+  }
+
+  @AfterAll
+  static void close() {
+    fixture.close();
+  }
+
+  /** Runs the planner, and returns the rows that it read apart from the feed's shared scan. */
+  private static long plan() throws InterruptedException {
+    DATABASE.rows.clear();
+    DATABASE.statements = 0;
+    planner.plan();
+    DATABASE.rows.remove("RoomScan.scan_rooms");
+    return DATABASE.rows.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private static void sendAndDeliver(RoomId room, int receivers) {
+    fixture.send(room, AUTHOR, "hello");
+    for (int user = 2; user <= receivers; user++) {
+      fixture.receipts.delivered(room, new UserId(user), 1);
+    }
+  }
+
+  @Test
+  void shouldLoadNoDevicesOfMembersWhoReceivedTheMessage() throws InterruptedException {
+    for (int room = 1; room <= ACTIVE_ROOMS; room++) {
+      sendAndDeliver(new RoomId(room), MEMBERS);
+    }
+
+    assertThat(plan()).isBetween(1L * ACTIVE_ROOMS * MEMBERS, 2L * ACTIVE_ROOMS * MEMBERS);
+    assertThat(DATABASE.statements).isLessThanOrEqualTo(8);
+    assertThat(planner.plan()).as("needs another run").isFalse();
+    assertThat(plan()).isZero();
+  }
+
+  @Test
+  void shouldReadLargeRoomOnceForMessageAndNotForReaction() throws InterruptedException {
+    sendAndDeliver(EVERYONE, USERS - 1);
+
+    assertThat(plan()).isLessThan(USERS + 300);
+    assertThat(
+            DATABASE.query(Sql.parse("SELECT user_id FROM push_notices")).all(row -> row.getInt(1)))
+        .containsExactly(USERS);
+
+    fixture.change(EVERYONE, 1, AUTHOR, new Change.React("ok", true));
+    assertThat(plan()).isLessThan(100);
+  }
+}
