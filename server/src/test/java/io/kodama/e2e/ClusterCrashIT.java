@@ -1,19 +1,23 @@
 package io.kodama.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.CurrentCluster;
+import io.kodama.client.frame.Message;
 import io.kodama.client.frame.NewPoll;
 import io.kodama.client.frame.NewPost;
 import io.kodama.client.frame.Post;
 import io.kodama.client.http.KodamaApi;
+import io.kodama.client.http.ProblemException;
 import io.kodama.local.ClusterComponent;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -128,10 +132,36 @@ class ClusterCrashIT {
     try (TestConversation conversation = conversation()) {
       node("redis").kill();
       conversation.awaitMessages(MESSAGES_PER_PHASE);
-      node("redis").start();
+      try {
+        assertHistoryIsCoherentBetweenApiNodes();
+      } finally {
+        node("redis").start();
+      }
       conversation.awaitMessages(MESSAGES_PER_PHASE);
       conversation.stopAndVerify();
     }
+  }
+
+  /** Each read fills the cache of one node before the next change through the other. */
+  private void assertHistoryIsCoherentBetweenApiNodes() {
+    TestUsers team = TestUsers.of(cluster, 2);
+    String room = team.group();
+    List<String> urls = cluster.parts().apiUrls();
+    KodamaApi writer = KodamaApi.at(URI.create(urls.getFirst())).as(team.user(0).token());
+    KodamaApi reader = KodamaApi.at(URI.create(urls.getLast())).as(team.user(1).token());
+    Supplier<List<String>> texts =
+        () ->
+            reader.messages(room, 0L, null, 10).messages().stream().map(Message::content).toList();
+    writer.send(NewPost.to(room, "first"));
+    await().until(() -> texts.get().contains("first"));
+
+    writer.posts().edit(room, 1, "second", null);
+    assertThat(texts.get()).containsExactly("second");
+    writer.posts().delete(room, 1);
+    assertThat(texts.get()).containsExactly("—");
+    writer.removeMember(room, team.user(1).userId());
+    assertThatThrownBy(texts::get)
+        .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.status()).isEqualTo(404));
   }
 
   @Test
