@@ -79,6 +79,7 @@
     <!-- Set by scripts/test where the kernel offers transparent huge pages. -->
     <huge.pages/>
     <password.cost/>
+    <shadow.reads/>
     <!-- scripts/test sets a directory in memory, if there is room. -->
     <tests.tmpdir>${java.io.tmpdir}</tests.tmpdir>
     <!-- Set by the profile coverage. -->
@@ -264,7 +265,7 @@
             <argLine>@{coverage.agent} -Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${short.jvm} ${password.cost} "-Djava.io.tmpdir=${tests.tmpdir}" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <!-- JVM options for the servers that tests start. -->
             <environmentVariables>
-              <KODAMA_JAVA_OPTS>${short.jvm} ${password.cost}</KODAMA_JAVA_OPTS>
+              <KODAMA_JAVA_OPTS>${short.jvm} ${password.cost} ${shadow.reads}</KODAMA_JAVA_OPTS>
             </environmentVariables>
             <!-- Otherwise the report of each class repeats the class path and the output file. -->
             <enablePropertiesElement>false</enablePropertiesElement>
@@ -319,6 +320,8 @@
         <tests.included>system</tests.included>
         <!-- Argon2 would take a third of the CPU time of a test server. The other tiers and the package check use the real cost. -->
         <password.cost>-Dkodama.test.password-memory-kib=64</password.cost>
+        <!-- Server processes compare each hit of the history cache with the store, as the test JVM does. -->
+        <shadow.reads>-ea:io.kodama.core.api.history...</shadow.reads>
         <tests.excluded>long</tests.excluded>
       </properties>
     </profile>

@@ -40,6 +40,8 @@ export const JVM_OPTIONS = [
   "-XX:-BytecodeVerificationRemote",
   "-Dkodama.test.preview-seconds=60",
   "-Dkodama.test.password-memory-kib=64",
+  // Compares each hit of the history cache with the store.
+  "-ea:io.kodama.core.api.history...",
 ];
 
 /** The arguments of `java` that come before a Kodama command. */

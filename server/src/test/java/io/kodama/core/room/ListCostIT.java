@@ -2,7 +2,11 @@ package io.kodama.core.room;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.PageRange;
+import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.feature.mentions.MentionStore;
 import io.kodama.feature.saved.SavedMessageStore;
@@ -165,6 +169,21 @@ class ListCostIT {
 
     rooms.removeMember(room, guest, Instant.EPOCH);
     assertThat(rooms.listMemberPage(room, null, 1).hasGuests()).isFalse();
+  }
+
+  @Test
+  void shouldReadAHistoryPageWithoutALookupPerMessage() {
+    MessageStore messages = new PostgresMessageStore(database, () -> 0);
+    RoomId room = roomOf(WITH_5000_THREADS);
+
+    for (PageRange range :
+        List.of(new PageRange.Newest(), new PageRange.Before(5_001), new PageRange.After(5_000))) {
+      assertThat(
+              countBuffers(
+                  100, () -> messages.readPage(room, range, 100, RoomHead.START).messages()))
+          .as("%s", range)
+          .isLessThan(130);
+    }
   }
 
   @Test
