@@ -80,6 +80,11 @@ final class ScenarioCommand implements Callable<Integer> {
   private boolean announcement;
 
   @Option(
+      names = "--no-client-cache",
+      description = "For workday: fetch a room on every open, like the web app of 0.3.0.")
+  private boolean noClientCache;
+
+  @Option(
       names = "--size",
       defaultValue = "100",
       description = "Message length in characters. Default: ${DEFAULT-VALUE}.")
@@ -161,7 +166,8 @@ final class ScenarioCommand implements Callable<Integer> {
         loops == null ? scenario.defaultThreads(Runtime.getRuntime().availableProcessors()) : loops,
         optionalAtLeast("--processes", processes, 1),
         oneRoom,
-        announcement);
+        announcement,
+        !noClientCache);
   }
 
   private OptionalInt optionalAtLeast(String flag, @Nullable Integer value, int min) {

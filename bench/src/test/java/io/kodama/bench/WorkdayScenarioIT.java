@@ -36,6 +36,6 @@ class WorkdayScenarioIT {
     assertThat(result.reconciliation().copiesDelivered())
         .isEqualTo(result.reconciliation().copiesDue())
         .isGreaterThan(200);
-    assertThat(result.notes()).contains("The server supports focus.");
+    assertThat(result.notes()).contains("Clients cache rooms.");
   }
 }

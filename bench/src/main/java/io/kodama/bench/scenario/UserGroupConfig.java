@@ -53,7 +53,8 @@ public record UserGroupConfig(
             threads,
             OptionalInt.empty(),
             false,
-            false);
+            false,
+            true);
     return new ScenarioContext(
         ServerUnderTest.at(api, gateways, apiKey), options, line -> {}, firstAddress);
   }

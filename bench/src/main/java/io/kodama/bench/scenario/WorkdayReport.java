@@ -29,8 +29,8 @@ record WorkdayReport(
   List<ResultMetric> metrics() {
     long actions =
         Stream.of(Action.values()).filter(Action::isWeighted).mapToLong(this::count).sum();
-    long requests =
-        Stream.of(Route.values()).mapToLong(r -> measured.latencies(r).getTotalCount()).sum();
+    long requests = Stream.of(Action.values()).mapToLong(measured::requests).sum();
+    double actionRequests = (double) (requests - measured.requests(Action.LOAD_PAGE));
     long framesIn = Stream.of(FrameType.values()).mapToLong(measured::framesIn).sum();
     long errors = measured.errors().values().stream().mapToLong(Long::longValue).sum();
     List<Action> bounded =
@@ -49,6 +49,11 @@ record WorkdayReport(
         ResultMetric.minimized("bounds_missed", "bounds missed", (double) missed, ""),
         ResultMetric.minimized("errors", "errors", (double) errors, ""),
         ResultMetric.minimized("requests_per_second", "requests", perSecond(requests), "/s"),
+        ResultMetric.minimized(
+            "requests_per_action",
+            "requests per action",
+            actionRequests / Math.max(1, actions),
+            ""),
         ResultMetric.minimized("frames_to_clients", "frames to clients", perSecond(framesIn), "/s"),
         ResultMetric.minimized(
             "frames_from_clients", "frames from clients", perSecond(measured.framesOut()), "/s"),

@@ -38,7 +38,8 @@ public final class WorkdayScenario implements Scenario {
     Duration duration = Duration.ofSeconds(seconds);
     Duration warmUp = Duration.ofSeconds(run.warmUpSeconds(seconds));
     Team team = prepare(run);
-    Workday workday = new Workday(team, target, run.sockets(), run.ledger().ids());
+    Workday workday =
+        new Workday(team, target, run.sockets(), run.ledger().ids(), run.options().clientCache());
     Measurements warming;
     Measurements measured;
     ResourceUsage before;
@@ -72,7 +73,7 @@ public final class WorkdayScenario implements Scenario {
     List<String> notes = new ArrayList<>();
     warming.errors().forEach((error, n) -> notes.add(n + " times in the warm-up: " + error));
     notes.add("Warm-up: %d s, after a restart of the server.".formatted(warmUp.toSeconds()));
-    notes.add("The server %s focus.".formatted(workday.isFocusAccepted() ? "supports" : "lacks"));
+    notes.add(workday.clientsCache() ? "Clients cache rooms." : "Clients cache no messages.");
     notes.add("JVM options of the server: " + String.join(" ", target.jvmOptions()));
     run.reportProgress("verifying the delivery of all posts");
     return new ScenarioResult(
@@ -91,7 +92,7 @@ public final class WorkdayScenario implements Scenario {
                 .formatted(Workday.ACTION_INTERVAL.toSeconds())
             + " Latency is measured from an action's scheduled start to its last response.",
         "The action rate and the CPU time per action count the action \"nothing\". They do not"
-            + " count background requests or opening the announcement as actions.",
+            + " count background requests, page loads or opening the announcement as actions.",
         "Memory is the proportional set size (PSS) of the server and PostgreSQL: the higher of the"
             + " values at the start and at the end of the measurement.",
         "A missed latency bound is reported, but only errors and lost messages fail the run.");

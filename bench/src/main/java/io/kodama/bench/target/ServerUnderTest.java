@@ -194,6 +194,7 @@ public final class ServerUnderTest implements AutoCloseable {
   /** Returns the settings for a server that will be benchmarked. */
   public static Map<String, String> settings(String key, Map<String, String> overrides) {
     Map<String, String> settings = new java.util.TreeMap<>(LIMITS);
+    settings.put("push.log", "true"); // the push service of the workday's devices
     settings.putAll(overrides);
     settings.put("api-key", key);
     return settings;

@@ -18,6 +18,8 @@ public enum Action {
   SEARCH(0.033, 200),
   FIND_USER(0.032, 100),
   NOTHING(2.4, 0),
+  /** Reloading the tab, which is scheduled in addition to the weighted actions. */
+  LOAD_PAGE(0, 0),
   /** Opening the announcement, which is scheduled in addition to the weighted actions. */
   READ_ANNOUNCEMENT(0, 0),
   /** Requests that the web app makes by itself and that no user waits for. */
@@ -44,6 +46,11 @@ public enum Action {
       }
     }
     return NOTHING;
+  }
+
+  /** Returns this action's share of the weighted actions. */
+  double share() {
+    return weight / TOTAL_WEIGHT;
   }
 
   /** Returns whether users choose this action at random. */

@@ -10,6 +10,7 @@ public enum FrameType {
   MESSAGE,
   PRESENCE,
   CHANGES,
+  HEAD,
   TYPING,
   PONG,
   ACK,

@@ -28,6 +28,12 @@ final class LiveRoom {
     this.newestThread = TeamRoom.rootSeq(stored.threads() - 1);
   }
 
+  /** Returns the user number of a message's author. */
+  int author(long seq) {
+    Post post = received.get(seq);
+    return post == null ? stored.author(seq) : post.author;
+  }
+
   /** Returns the users who follow a thread, or would after its first reply. */
   Set<Integer> followers(long root) {
     return followers.computeIfAbsent(root, this::initialFollowers);

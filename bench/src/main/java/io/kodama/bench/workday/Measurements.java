@@ -10,6 +10,7 @@ public final class Measurements {
 
   private final Map<Action, Histogram> actions = new EnumMap<>(Action.class);
   private final Map<Action, Long> failedActions = new EnumMap<>(Action.class);
+  private final Map<Action, Long> requestsByAction = new EnumMap<>(Action.class);
   private final Map<Route, Histogram> requests = new EnumMap<>(Route.class);
   private final Map<FrameType, long[]> framesIn = new EnumMap<>(FrameType.class);
   private final Map<String, Long> errors = new TreeMap<>();
@@ -31,7 +32,8 @@ public final class Measurements {
     }
   }
 
-  void recordRequest(Route route, long sentNanos) {
+  void recordRequest(Action action, Route route, long sentNanos) {
+    requestsByAction.merge(action, 1L, Long::sum);
     record(latencies(route), sentNanos);
   }
 
@@ -68,6 +70,10 @@ public final class Measurements {
   /** Returns the times from the scheduled time of a post to its arrival at each other member. */
   public Histogram deliveries() {
     return deliveries;
+  }
+
+  public long requests(Action action) {
+    return requestsByAction.getOrDefault(action, 0L);
   }
 
   public long failures(Action action) {

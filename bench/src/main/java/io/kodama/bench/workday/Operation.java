@@ -24,6 +24,10 @@ final class Operation {
     running.add(this);
   }
 
+  Action action() {
+    return action;
+  }
+
   long dueNanos() {
     return dueNanos;
   }

@@ -1,5 +1,7 @@
 package io.kodama.bench.workday;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashSet;
@@ -8,6 +10,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The user profiles that one web app has cached. The member lists provide everyone who shares a
@@ -16,24 +19,54 @@ import java.util.stream.IntStream;
  */
 final class ProfileCache {
 
+  static final int RENDERED_ROWS = 25;
+
   private static final int CONCURRENT_REQUESTS = 4;
 
   private final Simulation simulation;
   private final UserApi api;
   private final List<RoomState> rooms;
   private final Set<Integer> fetched = new HashSet<>();
+  private final int loadedMembers;
+  private String cursor;
 
   ProfileCache(Simulation simulation, UserApi api, List<RoomState> rooms) {
     this.simulation = simulation;
     this.api = api;
     this.rooms = rooms;
+    this.loadedMembers =
+        simulation.clientsCache ? CachingReads.LOADED_MEMBERS : RefetchingReads.LOADED_MEMBERS;
+    this.cursor = simulation.firstProfileCursor;
+  }
+
+  boolean lacksMembersOf(RoomState state) {
+    return state.size() > loadedMembers;
+  }
+
+  /** Fetches the unknown authors of the rendered rows in a range of messages. */
+  void showAuthors(Operation operation, RoomState state, long afterSeq, long lastSeq) {
+    if (lacksMembersOf(state)) {
+      long first = Math.max(afterSeq, lastSeq - RENDERED_ROWS) + 1;
+      show(operation, LongStream.rangeClosed(first, lastSeq).mapToInt(state.room::author));
+    }
+  }
+
+  /** Fetches the profiles that have changed since the last call. */
+  void fetchChanges(Operation operation) {
+    api.send(
+        operation,
+        Route.PROFILE_CHANGES,
+        "/profile-changes?cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8),
+        "",
+        body -> !body.path("reset").asBoolean(),
+        reply -> cursor = reply.json().path("next_cursor").asText());
   }
 
   /** Fetches the profiles that are not cached. A view shows fewer than the limit of 100. */
   void show(Operation operation, IntStream users) {
     Queue<Integer> missing = new ArrayDeque<>();
     users.filter(user -> !sharesRoom(user) && fetched.add(user)).forEach(missing::add);
-    if (!simulation.focusAccepted) {
+    if (!simulation.accepts("focus")) {
       for (int i = 0; i < CONCURRENT_REQUESTS; i++) {
         fetchNext(operation, missing);
       }
@@ -58,7 +91,7 @@ final class ProfileCache {
   private boolean sharesRoom(int user) {
     List<RoomState> theirs = simulation.users.get(user).rooms();
     for (int slot = 1; slot < rooms.size(); slot++) {
-      if (theirs.get(slot).room == rooms.get(slot).room) {
+      if (theirs.get(slot).room == rooms.get(slot).room && !lacksMembersOf(rooms.get(slot))) {
         return true;
       }
     }
@@ -78,7 +111,7 @@ final class ProfileCache {
     }
   }
 
-  /** Marks the fetched profiles as stale, after a reconnect. */
+  /** Discards the fetched profiles. */
   void clear() {
     fetched.clear();
   }

@@ -5,6 +5,11 @@ import io.kodama.client.SeqCursor;
 /** What one user's web app knows about one room. */
 final class RoomState {
 
+  static final long NONE = -1;
+
+  /** Up to this size, the app shows each member's read marker and presence. */
+  private static final int SMALL_ROOM = 50;
+
   final LiveRoom room;
   final SeqCursor cursor;
 
@@ -17,10 +22,21 @@ final class RoomState {
   /** The highest read marker that the server has confirmed. */
   long confirmedReadSeq;
 
-  /** The thread whose replies no longer cause a refetch, or 0. Only used with an older server. */
-  long seenThread;
+  /** The newest revision that the server has reported. */
+  long rev;
 
-  /** Whether the members, pins and events are refetched on the next open, as after a reconnect. */
+  /** The revision after which the client missed a change, or {@link #NONE}. */
+  long missedChangesAfter = NONE;
+
+  boolean hasStalePins;
+
+  /** The first message of a caching client's copy, or {@link #NONE}. */
+  long firstLoadedSeq;
+
+  /** The message up to which the authors were loaded with the copy. */
+  long profilesSeq;
+
+  /** Whether a client without a cache refetches the members, pins and events on the next open. */
   boolean stale;
 
   boolean syncing;
@@ -32,7 +48,31 @@ final class RoomState {
     this.readSeq = room.stored.initialReadSeq(user);
     this.confirmedReadSeq = readSeq;
     this.stale = stale;
-    this.seenThread = stale ? 0 : room.newestThread;
+    this.rev = room.stored.threads();
+    this.firstLoadedSeq = Math.max(1, newestSeq - Page.SIZE + 1);
+    this.profilesSeq = newestSeq;
+  }
+
+  void unload() {
+    stale = true;
+    firstLoadedSeq = NONE;
+  }
+
+  boolean isLoaded() {
+    return firstLoadedSeq != NONE;
+  }
+
+  /** Records that the changes after one revision and up to another have arrived. */
+  void onChanges(long afterRev, long lastRev) {
+    if (afterRev > rev && missedChangesAfter == NONE) {
+      missedChangesAfter = rev;
+      hasStalePins = true;
+    }
+    rev = Math.max(rev, lastRev);
+  }
+
+  boolean isSmall() {
+    return size() <= SMALL_ROOM;
   }
 
   long id() {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 /** The API routes that the simulated web app calls. */
 public enum Route {
   MESSAGES("GET", "/rooms/{id}/messages", "messages"),
+  MESSAGES_WITH_PARTS("GET", "/rooms/{id}/messages?include", "included"),
+  CHANGES("GET", "/rooms/{id}/changes", "messages"),
   MESSAGE("GET", "/rooms/{id}/messages/{seq}", "content"),
   MEMBERS("GET", "/rooms/{id}/members", "members"),
   PINS("GET", "/rooms/{id}/pins", "messages"),
@@ -15,6 +17,8 @@ public enum Route {
   MENTIONS("GET", "/mentions", "messages"),
   SAVED("GET", "/saved", "messages"),
   SELF("GET", "/users/me", "user_id"),
+  STATE("GET", "/users/me/state", "included"),
+  PROFILE_CHANGES("GET", "/profile-changes", "next_cursor"),
   NOTIFICATION_SETTINGS("GET", "/users/me/notifications", ""),
   SIDEBAR("GET", "/users/me/sidebar", "sections"),
   USER("GET", "/users/{id}", "user_id"),

@@ -3,6 +3,7 @@ package io.kodama.bench.workday;
 import io.kodama.bench.target.ServerUnderTest;
 import io.kodama.bench.wire.ClientIdCodec;
 import io.kodama.bench.wire.HttpConnectionPool;
+import io.kodama.bench.wire.HttpReply;
 import io.kodama.bench.wire.WebSocketConnector;
 import io.netty.channel.EventLoop;
 import java.net.URI;
@@ -10,7 +11,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
 /** What all simulated users share. */
 final class Simulation {
@@ -24,21 +27,32 @@ final class Simulation {
   final List<WebApp> users = new ArrayList<>();
   final Set<Operation> running = new HashSet<>();
 
+  /** Whether the clients behave like the web app, or cache nothing. */
+  final boolean clientsCache;
+
+  /** The cursor of profile changes at the start. Empty if the server predates caching clients. */
+  final String firstProfileCursor;
+
+  /** Receives the access token, and the method and path, of each request. */
+  BiConsumer<String, String> requestListener = (token, request) -> {};
+
   /** The phase that is being recorded. */
   Measurements phase = new Measurements();
 
   /** The number of HTTP responses so far. */
   long responses;
 
-  /** Whether the server has accepted the {@code sidebar} feature. Older servers lack its route. */
-  boolean sidebarAccepted;
-
-  /** Whether the server has accepted the {@code focus} feature. */
-  boolean focusAccepted;
+  /** The protocol features that the server has accepted. */
+  final Set<String> features = new HashSet<>();
 
   boolean stopped;
 
-  Simulation(Team team, ServerUnderTest target, WebSocketConnector sockets, ClientIdCodec ids) {
+  Simulation(
+      Team team,
+      ServerUnderTest target,
+      WebSocketConnector sockets,
+      ClientIdCodec ids,
+      boolean mayCache) {
     this.team = team;
     this.sockets = sockets;
     this.loop = sockets.nextLoop();
@@ -47,6 +61,23 @@ final class Simulation {
     this.http =
         new HttpConnectionPool(sockets, loop, hasProxy ? List.of(target.apiUri()) : target.apis());
     this.ledger = new PostLedger(ids);
+    this.firstProfileCursor = fetchProfileCursor();
+    this.clientsCache = mayCache && !firstProfileCursor.isEmpty();
+  }
+
+  private String fetchProfileCursor() {
+    CompletableFuture<HttpReply> pending = new CompletableFuture<>();
+    String token = team.users().getFirst().accessToken();
+    loop.execute(() -> http.send("GET", "/api/v1/profile-changes", token, "", pending::complete));
+    HttpReply reply = pending.join();
+    if (reply.status() != 200 && reply.status() != 404) {
+      throw new IllegalStateException("GET /profile-changes returned " + reply.status());
+    }
+    return reply.json().path("next_cursor").asText();
+  }
+
+  boolean accepts(String feature) {
+    return features.contains(feature);
   }
 
   Operation begin(Action action, long dueNanos) {

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.postgresql.PGConnection;
 
 /**
- * Writes a team's rooms, members, messages and threads with {@code COPY}, in the form that the
- * server would have written. Single use.
+ * Writes a team's rooms, members, messages, threads and push devices with {@code COPY}, in the form
+ * that the server would have written. Single use.
  */
 final class TeamLoader {
 
@@ -64,6 +64,7 @@ final class TeamLoader {
       progress.accept("writing %,d rooms and their members".formatted(team.roomCount()));
       writeMembers(connection);
       writeRooms(connection);
+      writePushDevices(connection);
       progress.accept("vacuuming and analyzing");
       statement.execute("VACUUM (ANALYZE)");
       statement.execute("CHECKPOINT");
@@ -171,6 +172,19 @@ final class TeamLoader {
           start);
     }
     rows.copy(connection);
+  }
+
+  /** Subscribes each user's browser to push notifications, starting at the end of each room. */
+  private void writePushDevices(Connection connection) throws SQLException, IOException {
+    Rows devices =
+        new Rows("push_devices (user_id, device_id, kind, address, language, created_at)");
+    team.users()
+        .forEach(user -> devices.add(user.userId(), "workday", "log", user.userId(), "en", start));
+    devices.copy(connection);
+    Rows checkpoints = new Rows("followers (name, room_id, seq, rev)");
+    team.rooms()
+        .forEach(room -> checkpoints.add("push", room.id(), room.history(), room.threads()));
+    checkpoints.copy(connection);
   }
 
   /** Buffered rows in the text format of {@code COPY}. No value may need escaping. */

@@ -48,6 +48,10 @@ record TeamRoom(int number, int slot, List<Integer> members, int history) {
     return (long) thread * BLOCK_SIZE + ROOT;
   }
 
+  static long lastReplySeq(long root) {
+    return root - ROOT + LAST_REPLY;
+  }
+
   /** Returns the user number of a stored message's author. */
   int author(long seq) {
     return members.get((int) (hash(seq) % members.size()));

@@ -34,6 +34,7 @@ record UserApi(Simulation simulation, String token) {
       Predicate<JsonNode> isCorrect,
       Consumer<HttpReply> next) {
     operation.beginStep();
+    simulation.requestListener.accept(token, route.method() + " " + path);
     long sentNanos = System.nanoTime();
     simulation.http.send(
         route.method(),
@@ -44,7 +45,7 @@ record UserApi(Simulation simulation, String token) {
           if (simulation.stopped) {
             return;
           }
-          operation.phase().recordRequest(route, sentNanos);
+          operation.phase().recordRequest(operation.action(), route, sentNanos);
           if (reply.status() / 100 != 2) {
             operation.fail(
                 route.label()

@@ -13,6 +13,9 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,11 +38,18 @@ final class UserConnection implements FrameListener {
 
   private record PendingRead(RoomState state, long seq, Operation operation) {}
 
+  private record PendingHead(Operation operation, Runnable next) {}
+
   private static final long DELIVERY_REPORT_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final Pattern ROOM_REVISION =
+      Pattern.compile("room_id\":\"(\\d+)[^}]*last_rev\":(\\d+)");
   private static final byte[] ROOM_ID = "\"room_id\":\"".getBytes(StandardCharsets.UTF_8);
   private static final byte[] USER_ID = "\"user_id\":\"".getBytes(StandardCharsets.UTF_8);
   private static final byte[] SEQ = "\"seq\":".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] REV = "\"rev\":".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] AFTER_REV = "\"after_rev\":".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] LAST_REV = "\"last_rev\":".getBytes(StandardCharsets.UTF_8);
 
   private final Simulation simulation;
   private final int user;
@@ -49,12 +59,14 @@ final class UserConnection implements FrameListener {
   private final Listener listener;
   private final List<Post> unacked = new ArrayList<>();
   private final List<PendingRead> pendingReads = new ArrayList<>();
+  private final List<PendingHead> pendingHeads = new ArrayList<>();
   private final Set<RoomState> unreported = new LinkedHashSet<>();
 
   private @Nullable MinimalWebSocket socket;
   private boolean online;
   private boolean reconnecting;
-  private boolean hasFocus;
+  private @Nullable RoomState focused;
+  private boolean awaitsHead;
   private long heartbeatNanos;
   private long lastFrameNanos;
   private long nextReportNanos = System.nanoTime();
@@ -84,9 +96,29 @@ final class UserConnection implements FrameListener {
   }
 
   void focus(RoomState state) {
-    if (hasFocus) {
+    if (online && state != focused && simulation.accepts("focus")) {
+      releaseHeadWaiters(); // The user no longer waits for the previous room.
+      focused = state;
+      awaitsHead = simulation.clientsCache;
       send("{\"type\":\"focus\",\"room_ids\":[\"" + state.id() + "\"]}");
     }
+  }
+
+  /** Continues an operation when the focused room's {@code head} frame has arrived. */
+  void afterHead(Operation operation, Runnable next) {
+    if (awaitsHead) {
+      operation.beginStep();
+      pendingHeads.add(new PendingHead(operation, next));
+    }
+  }
+
+  private void releaseHeadWaiters() {
+    awaitsHead = false;
+    for (PendingHead pending : pendingHeads) {
+      pending.next.run();
+      pending.operation.endStep();
+    }
+    pendingHeads.clear();
   }
 
   /**
@@ -157,7 +189,8 @@ final class UserConnection implements FrameListener {
         "{\"type\":\"hello\",\"token\":\""
             + token
             + "\",\"device_id\":\"workday\",\"batch\":true,\"changes\":true,\"people\":true,"
-            + "\"features\":[\"state\",\"focus\",\"sidebar\"]}");
+            + "\"features\":[\"state\",\"focus\",\"sidebar\""
+            + (simulation.clientsCache ? ",\"head\"]}" : "]}"));
   }
 
   @Override
@@ -179,18 +212,38 @@ final class UserConnection implements FrameListener {
           listener.onThreadsChanged(stateOf(text, from, to));
         }
       }
+      case CHANGES ->
+          stateOf(text, from, to)
+              .onChanges(numberAfter(AFTER_REV, text, from, to), numberAfter(REV, text, from, to));
+      case HEAD -> {
+        RoomState state = stateOf(text, from, to);
+        long rev = numberAfter(LAST_REV, text, from, to);
+        state.onChanges(rev, rev);
+        if (state == focused) {
+          releaseHeadWaiters();
+        }
+      }
       case WELCOME -> {
-        hasFocus = contains(text, from, to, "\"focus\"");
-        simulation.focusAccepted = hasFocus;
-        simulation.sidebarAccepted = contains(text, from, to, "\"sidebar\"");
+        readWelcome(new String(text, from, to - from, StandardCharsets.UTF_8));
         return false;
       }
       case MESSAGE, ACK, OTHER -> {
         return false;
       }
-      case PRESENCE, CHANGES, TYPING, PONG -> {}
+      case PRESENCE, TYPING, PONG -> {}
     }
     return true;
+  }
+
+  /** Reads the fields that {@link ServerFrame.Welcome} lacks. */
+  private void readWelcome(String json) {
+    Stream.of("focus", "sidebar")
+        .filter(feature -> json.contains('"' + feature + '"'))
+        .forEach(simulation.features::add);
+    for (Matcher room = ROOM_REVISION.matcher(json); room.find(); ) {
+      long rev = Long.parseLong(room.group(2));
+      stateOf(Long.parseLong(room.group(1))).onChanges(rev, rev);
+    }
   }
 
   private static boolean contains(byte[] text, int from, int to, String part) {
@@ -341,9 +394,11 @@ final class UserConnection implements FrameListener {
 
   private void onWelcome(ServerFrame.Welcome welcome) {
     online = true;
+    focused = null;
     for (ServerFrame.RoomPosition position : welcome.rooms()) {
       RoomState state = stateOf(Long.parseLong(position.roomId()));
       state.cursor.heardOf(position.lastSeq());
+
       confirmRead(state, position.readSeq());
     }
     listener.onWelcome();

@@ -1,24 +1,18 @@
 package io.kodama.bench.workday;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.bench.history.TextGenerator;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /**
- * One user's browser tab: the requests that the web app makes for each action and in response to
- * frames. The tab has been open for hours, so the user has visited every room before.
- *
- * <p>Update this class when the web app's requests change.
+ * One user's browser tab: what the user does in each action. Its {@link ReadStrategy} decides which
+ * requests that takes.
  */
 final class WebApp implements UserConnection.Listener {
 
@@ -27,59 +21,43 @@ final class WebApp implements UserConnection.Listener {
 
   private static final double REPLY_SHARE = 0.18;
 
-  private static final int FIRST_PAGE_SIZE = 50;
-  private static final int PAGE_SIZE = 100;
-  private static final int CONTEXT_SIZE = 25;
-  private static final int RENDERED_ROWS = 25;
-  private static final int THREAD_PAGE_SIZE = 50;
-
-  /** Up to this size, every open reloads the members, and their presence is watched. */
-  private static final int SMALL_ROOM = 50;
-
-  /** Above this size, only the first 100 members are loaded. */
-  private static final int LARGE_ROOM = 500;
-
-  /** Above this size, every open reloads the membership events. */
-  private static final int HUGE_ROOM = 1000;
-
-  private static final String THREADS = "/threads?limit=" + THREAD_PAGE_SIZE;
   private static final List<String> REACTIONS = List.of("👍", "🎉", "👀", "🙏");
   private static final TextGenerator WORDS = new TextGenerator();
 
   private final Simulation simulation;
   private final int user;
   private final List<RoomState> rooms;
-  private final boolean hasMoreThreads;
+
   private final UserApi api;
   private final UserConnection connection;
-  private final RefreshQueue soon;
+  private final RoomRequests requests;
+  private final ReadStrategy reads;
   private final ProfileCache profiles;
   private final List<Operation> reconnects = new ArrayList<>();
-
-  /** The paths of the threads that this tab has reported as read. */
-  private final Set<String> readThreads = new HashSet<>();
 
   private RoomState shown;
   private long firstLoadedSeq;
   private boolean wasOnline;
   private Runnable onFirstWelcome = () -> {};
 
-  WebApp(
-      Simulation simulation,
-      int user,
-      List<RoomState> rooms,
-      int followedThreads,
-      SplittableRandom random) {
+  WebApp(Simulation simulation, int user, List<RoomState> rooms, SplittableRandom random) {
+
     this.simulation = simulation;
     this.user = user;
     this.rooms = List.copyOf(rooms);
-    this.hasMoreThreads = followedThreads > THREAD_PAGE_SIZE;
+
     this.api = new UserApi(simulation, simulation.team.users().get(user).accessToken());
     this.connection = new UserConnection(simulation, user, this.rooms, this);
-    this.soon = new RefreshQueue(simulation, api, random);
+    this.requests = new RoomRequests(api, simulation.team, user);
     this.profiles = new ProfileCache(simulation, api, this.rooms);
+    RefreshQueue soon = new RefreshQueue(simulation, api, random);
+    this.reads =
+        simulation.clientsCache
+            ? new CachingReads(requests, this.rooms, connection, profiles, soon)
+            : new RefetchingReads(requests, this.rooms, profiles, soon);
     this.shown = anyOf(rooms, random);
-    this.firstLoadedSeq = newestPageStart(shown);
+    this.firstLoadedSeq = reads.newestPage(shown).firstSeq();
+    shown.firstLoadedSeq = firstLoadedSeq;
   }
 
   /** Returns the rooms by slot. */
@@ -108,12 +86,13 @@ final class WebApp implements UserConnection.Listener {
       case OPEN_ROOM -> openRoom(operation, anyOf(rooms, random));
       case READ_ANNOUNCEMENT -> openRoom(operation, everyone());
       case SCROLL_BACK -> scrollBack(operation, random);
-      case LIST_ROOMS -> listRooms(operation);
+      case LIST_ROOMS -> requests.listRooms(operation);
       case POST -> typeAndPost(operation, random);
-      case LIST_THREADS -> api.send(operation, Route.THREADS, THREADS);
+      case LIST_THREADS -> reads.showThreadList(operation);
       case OPEN_THREAD -> openThread(operation, random);
       case FOLLOW_PERMALINK -> followPermalink(operation, random);
       case RECONNECT -> reconnect(operation);
+      case LOAD_PAGE -> loadPage(operation);
       case REACT -> react(operation, random);
       case SEARCH -> search(operation, random);
       case FIND_USER -> findUser(operation, random);
@@ -125,7 +104,7 @@ final class WebApp implements UserConnection.Listener {
   /** Posts to the channel with all users. */
   void announce(long dueNanos) {
     Operation operation = simulation.begin(Action.POST, dueNanos);
-    connection.post(simulation.ledger.register(everyone().room, user, 0, operation));
+    post(operation, everyone(), 0);
     operation.endStep();
   }
 
@@ -133,161 +112,56 @@ final class WebApp implements UserConnection.Listener {
     return items.get(random.nextInt(items.size()));
   }
 
-  private static long newestPageStart(RoomState state) {
-    return Math.max(1, state.cursor.position() - FIRST_PAGE_SIZE + 1);
-  }
-
   /** Opens a room at its first unread message, or else at its end. */
-  private void openRoom(Operation operation, RoomState state) {
-    boolean hasUnread = state.newestSeq > state.readSeq;
-    long afterSeq = Math.max(0, state.readSeq - CONTEXT_SIZE);
-    String query = hasUnread ? pageAfter(afterSeq) : "limit=" + FIRST_PAGE_SIZE;
-    // The authors of the newest messages stay cached until a reconnect.
-    boolean needsAuthors = state.stale;
-    firstLoadedSeq = hasUnread ? afterSeq + 1 : newestPageStart(state);
-    show(
-        operation,
-        state,
-        query,
-        state.newestSeq,
-        () -> {
-          connection.markRead(state, operation);
-          if (needsAuthors) {
-            showAuthors(operation, state, state.newestSeq);
-          }
-        });
-  }
-
-  private static String pageAfter(long seq) {
-    return "after_seq=" + seq + "&limit=" + PAGE_SIZE;
+  void openRoom(Operation operation, RoomState state) {
+    Page page =
+        state.newestSeq > state.readSeq
+            ? reads.pageAt(state, state.readSeq + 1, state.newestSeq)
+            : reads.newestPage(state);
+    show(operation, state, page, () -> connection.markRead(state, operation));
   }
 
   private void followPermalink(Operation operation, SplittableRandom random) {
     RoomState state = anyOf(rooms, random);
-    long seq = TeamRoom.rootSeq(random.nextInt(state.room.stored.threads())) + 1;
-    long afterSeq = Math.max(0, seq - 1 - CONTEXT_SIZE);
-    firstLoadedSeq = afterSeq + 1;
+    followPermalink(
+        operation, state, TeamRoom.rootSeq(random.nextInt(state.room.stored.threads())) + 1);
+  }
+
+  void followPermalink(Operation operation, RoomState state, long seq) {
     show(
         operation,
         state,
-        pageAfter(afterSeq),
-        seq,
+        reads.pageAt(state, seq, seq),
         () -> {
-          long lastRendered = seq + RENDERED_ROWS / 2;
-          showAuthors(operation, state, lastRendered);
-          if (lastRendered >= state.newestSeq) {
+          if (seq + ProfileCache.RENDERED_ROWS / 2 >= state.newestSeq) {
             connection.markRead(state, operation);
           }
         });
   }
 
-  /** Switches to a room and loads one page of its messages. */
-  private void show(
-      Operation operation, RoomState state, String query, long targetSeq, Runnable onLoaded) {
-    boolean stale = state.stale;
-    state.stale = false;
+  private void show(Operation operation, RoomState state, Page page, Runnable onShown) {
     shown = state;
+    firstLoadedSeq = page.firstSeq();
     connection.focus(state);
-    loadMessages(
-        operation,
-        state,
-        query,
-        // The first page of a room with many unread messages does not reach the newest one.
-        Math.min(targetSeq, firstLoadedSeq + PAGE_SIZE - 1),
-        () -> {
-          if (stale || state.size() > HUGE_ROOM) {
-            loadEvents(operation, state);
-          }
-          onLoaded.run();
-        });
-    if (stale || state.size() <= SMALL_ROOM) {
-      loadMembers(operation, state);
-    }
-    if (stale) {
-      loadPins(operation, state);
-    }
+    reads.showRoom(operation, state, page, onShown);
   }
 
   /** Scrolls back in the shown room. If that is fully loaded, uses a room with a longer history. */
   private void scrollBack(Operation operation, SplittableRandom random) {
-    RoomState state = shown;
-    long beforeSeq = firstLoadedSeq;
-    if (beforeSeq > 1) {
-      firstLoadedSeq = Math.max(1, beforeSeq - PAGE_SIZE);
+    RoomState state;
+    Page page;
+    if (firstLoadedSeq > 1) {
+      state = shown;
+      page = reads.pageBefore(firstLoadedSeq);
+      firstLoadedSeq = page.firstSeq();
     } else {
-      List<RoomState> longer = rooms.stream().filter(room -> newestPageStart(room) > 1).toList();
+      List<RoomState> longer =
+          rooms.stream().filter(room -> reads.newestPage(room).firstSeq() > 1).toList();
       state = longer.isEmpty() ? everyone() : anyOf(longer, random);
-      beforeSeq = Math.max(2, newestPageStart(state));
+      page = reads.pageBefore(Math.max(2, reads.newestPage(state).firstSeq()));
     }
-    RoomState scrolled = state;
-    long lastSeq = beforeSeq - 1;
-    loadMessages(
-        operation,
-        scrolled,
-        "before_seq=" + beforeSeq + "&limit=" + PAGE_SIZE,
-        lastSeq,
-        () -> showAuthors(operation, scrolled, lastSeq));
-  }
-
-  private void loadMessages(
-      Operation operation, RoomState state, String query, long expectedSeq, Runnable onLoaded) {
-    api.send(
-        operation,
-        Route.MESSAGES,
-        state.room.path + "/messages?" + query,
-        "",
-        body -> isCorrectPage(body.path("messages"), state.room.stored, expectedSeq),
-        reply -> onLoaded.run());
-  }
-
-  /** Checks that a page is in order, has the stored texts, and contains the expected message. */
-  private boolean isCorrectPage(JsonNode messages, TeamRoom room, long expectedSeq) {
-    long previous = 0;
-    boolean found = false;
-    for (JsonNode message : messages) {
-      long seq = message.path("seq").asLong();
-      String content = message.path("content").asText();
-      if (seq <= previous
-          || (seq <= room.history() && !content.equals(simulation.team.text(room.number(), seq)))) {
-        return false;
-      }
-      found |= seq == expectedSeq;
-      previous = seq;
-    }
-    return found;
-  }
-
-  /** Fetches the unknown authors of the rows up to a message. Only large rooms have any. */
-  private void showAuthors(Operation operation, RoomState state, long lastSeq) {
-    if (state.size() > LARGE_ROOM) {
-      TeamRoom room = state.room.stored;
-      long last = Math.min(lastSeq, room.history());
-      profiles.show(
-          operation,
-          LongStream.rangeClosed(Math.max(1, last - RENDERED_ROWS + 1), last)
-              .mapToInt(room::author));
-    }
-  }
-
-  private void loadMembers(Operation operation, RoomState state) {
-    int limit = state.size() > LARGE_ROOM ? 100 : LARGE_ROOM;
-    api.send(
-        operation,
-        Route.MEMBERS,
-        state.room.path + "/members?limit=" + limit,
-        body -> body.path("members").size() == Math.min(limit, state.size()));
-  }
-
-  private void loadPins(Operation operation, RoomState state) {
-    api.send(operation, Route.PINS, state.room.path + "/pins");
-  }
-
-  private void loadEvents(Operation operation, RoomState state) {
-    api.send(operation, Route.EVENTS, state.room.path + "/events?limit=100");
-  }
-
-  private void listRooms(Operation operation) {
-    api.send(operation, Route.ROOMS, "/rooms", body -> body.path("rooms").size() == rooms.size());
+    requests.loadMessages(
+        operation, state, page, () -> profiles.showAuthors(operation, state, 0, page.shownSeq()));
   }
 
   /** Posts to the shown room, or to another one if the channel with all users is shown. */
@@ -307,53 +181,24 @@ final class WebApp implements UserConnection.Listener {
             room.newestThread = startsThread ? state.newestSeq : room.newestThread;
             room.followers(room.newestThread).add(user);
           }
-          long thread = isReply ? room.newestThread : 0;
-          connection.post(simulation.ledger.register(room, user, thread, operation));
+          post(operation, state, isReply ? room.newestThread : 0);
           connection.typing(state, false);
           operation.endStep();
         });
   }
 
+  /**
+   * @param root the thread to reply to, or 0
+   */
+  void post(Operation operation, RoomState state, long root) {
+    connection.post(simulation.ledger.register(state.room, user, root, operation));
+  }
+
   /** Opens one of the threads on the shown room's newest page. */
   private void openThread(Operation operation, SplittableRandom random) {
-    RoomState state = shown;
-    TeamRoom room = state.room.stored;
-    int recent = Math.min(room.threads(), FIRST_PAGE_SIZE / TeamRoom.BLOCK_SIZE);
-    long root = TeamRoom.rootSeq(room.threads() - 1 - random.nextInt(recent));
-    long lastReply = root - TeamRoom.ROOT + TeamRoom.LAST_REPLY;
-    boolean follows = room.followers(root).contains(user);
-    String rootPath = state.room.path + "/messages/" + root;
-    loadMessages(
-        operation,
-        state,
-        (follows ? "around_seq=" + lastReply + "&" : "")
-            + ("thread_seq=" + root + "&limit=" + PAGE_SIZE),
-        lastReply,
-        () -> {
-          api.send(operation, Route.MESSAGE, rootPath, body -> body.has("replies"));
-          if (!follows && readThreads.add(rootPath)) {
-            markThreadRead(state, rootPath + "/thread/read", lastReply);
-          }
-        });
-  }
-
-  private void markThreadRead(RoomState state, String path, long seq) {
-    String json = "{\"seq\":" + seq + "}";
-    soon.add(
-        path,
-        operation ->
-            api.send(
-                operation,
-                Route.THREAD_READ,
-                path,
-                json,
-                body -> true,
-                reply -> refreshThreads(state)));
-  }
-
-  private void refreshThreads(RoomState state) {
-    soon.add(Route.THREADS, THREADS);
-    soon.add(Route.ROOM, state.room.path);
+    int threads = shown.room.stored.threads();
+    int recent = Math.min(threads, Page.FIRST_SIZE / TeamRoom.BLOCK_SIZE);
+    reads.showThread(operation, shown, TeamRoom.rootSeq(threads - 1 - random.nextInt(recent)));
   }
 
   private void react(Operation operation, SplittableRandom random) {
@@ -396,7 +241,16 @@ final class WebApp implements UserConnection.Listener {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  private void reconnect(Operation operation) {
+  /** Reloads the tab, which discards everything that it has loaded. */
+  void loadPage(Operation operation) {
+    reconnect(operation);
+    rooms.forEach(RoomState::unload);
+    profiles.clear();
+    reads.loadPage(operation);
+    openRoom(operation, shown);
+  }
+
+  void reconnect(Operation operation) {
     operation.beginStep();
     reconnects.add(operation);
     connection.reconnect();
@@ -407,7 +261,7 @@ final class WebApp implements UserConnection.Listener {
     connection.focus(shown);
     connection.watchPresence(
         rooms.stream()
-            .filter(state -> state.size() <= SMALL_ROOM)
+            .filter(RoomState::isSmall)
             .flatMap(state -> state.room.stored.members().stream())
             .filter(member -> member != user)
             .distinct()
@@ -422,46 +276,22 @@ final class WebApp implements UserConnection.Listener {
       reconnects.add(simulation.begin(Action.BACKGROUND, System.nanoTime()));
     }
     for (Operation operation : reconnects) {
-      catchUp(operation);
+      reads.catchUp(operation, shown);
       operation.endStep();
     }
     reconnects.clear();
   }
 
-  /** Refetches what may have changed while the connection was down. */
-  private void catchUp(Operation operation) {
-    for (RoomState state : rooms) {
-      state.stale = state != shown;
-      state.seenThread = 0;
-    }
-    profiles.clear();
-    listRooms(operation);
-    api.send(operation, Route.SELF, "/users/me");
-    api.send(operation, Route.NOTIFICATION_SETTINGS, "/users/me/notifications");
-    if (simulation.sidebarAccepted) {
-      api.send(operation, Route.SIDEBAR, "/users/me/sidebar");
-    }
-    loadMembers(operation, shown);
-    loadPins(operation, shown);
-    loadEvents(operation, shown);
-    showAuthors(operation, shown, shown.newestSeq);
-    soon.add(Route.THREADS, THREADS);
-    soon.add(Route.MENTIONS, "/mentions?limit=50");
-    soon.add(Route.SAVED, "/saved?limit=200");
-  }
-
   @Override
   public void onPost(RoomState state, Post post) {
     if (post.threadSeq != 0) {
-      if (!simulation.focusAccepted) {
-        onReplyFromOlderServer(state, post.threadSeq);
-      }
+      reads.onReply(state, post.threadSeq);
       return;
     }
     if (state == shown || post.author == user) {
       connection.markRead(state, null);
     }
-    if (state == everyone() && state == shown && post.author != user) {
+    if (state == shown && profiles.lacksMembersOf(state) && post.author != user) {
       // The timeline shows the author's name. The sidebar does not load it in a large room.
       Operation operation = simulation.begin(Action.BACKGROUND, System.nanoTime());
       profiles.show(operation, IntStream.of(post.author));
@@ -469,23 +299,8 @@ final class WebApp implements UserConnection.Listener {
     }
   }
 
-  /**
-   * A server without {@code focus} sends no {@code state} frame to a thread's followers. Its web
-   * app has no follower data for a new thread, so it refetches the list.
-   */
-  private void onReplyFromOlderServer(RoomState state, long thread) {
-    boolean isNew = state.seenThread != thread;
-    state.seenThread = thread;
-    if (state.room.followers(thread).contains(user) || (isNew && hasMoreThreads)) {
-      refreshThreads(state);
-    } else if (isNew) {
-      soon.add(Route.THREADS, THREADS);
-    }
-  }
-
   @Override
   public void onThreadsChanged(RoomState state) {
-    rooms.forEach(room -> room.seenThread = 0);
-    refreshThreads(state);
+    reads.onThreadsChanged(state);
   }
 }

@@ -22,37 +22,54 @@ public final class Workday implements AutoCloseable {
   /** The average time between two actions of one user. */
   public static final Duration ACTION_INTERVAL = Duration.ofSeconds(20);
 
-  /**
-   * The probability that a user has not opened a room since the last reconnect. It follows from the
-   * weights: 0.14 reconnects against (7.5 + 0.3) / 25 opens of that room.
-   */
-  private static final double STALE_SHARE = 0.31;
+  /** The probability that a user has not opened a room since the last page load. */
+  private static final double COLD_SHARE = 0.1;
+
+  /** The opens of one particular room per action. */
+  private static final double OPENS =
+      (Action.OPEN_ROOM.share() + Action.FOLLOW_PERMALINK.share()) / RoomLayout.ROOMS_PER_USER;
+
+  /** The page loads per action that keep {@link #COLD_SHARE} constant. */
+  private static final double PAGE_LOADS = OPENS * COLD_SHARE / (1 - COLD_SHARE);
+
+  /** The probability that a user has not opened a room since the last connect. */
+  private static final double STALE_SHARE =
+      1 - OPENS / (OPENS + PAGE_LOADS + Action.RECONNECT.share());
 
   private static final int CONCURRENT_CONNECTS = 128;
 
-  private final Simulation simulation;
+  final Simulation simulation;
   private final SplittableRandom random = new SplittableRandom(Team.SEED);
   private int connecting;
   private int connected;
 
-  public Workday(Team team, ServerUnderTest target, WebSocketConnector sockets, ClientIdCodec ids) {
-    simulation = new Simulation(team, target, sockets, ids);
+  /**
+   * @param mayCache whether the clients cache, if the server supports that
+   */
+  public Workday(
+      Team team,
+      ServerUnderTest target,
+      WebSocketConnector sockets,
+      ClientIdCodec ids,
+      boolean mayCache) {
+    simulation = new Simulation(team, target, sockets, ids, mayCache);
     int users = team.users().size();
     List<List<RoomState>> states =
         IntStream.range(0, users).<List<RoomState>>mapToObj(user -> new ArrayList<>()).toList();
-    int[] followedThreads = new int[users];
+
     for (TeamRoom stored : team.rooms()) {
       LiveRoom room = new LiveRoom(stored);
       for (int user : stored.members()) {
-        states.get(user).add(new RoomState(room, user, random.nextDouble() < STALE_SHARE));
-      }
-      for (int thread = 0; thread < stored.threads(); thread++) {
-        stored.followers(TeamRoom.rootSeq(thread)).forEach(user -> followedThreads[user]++);
+        double recency = random.nextDouble();
+        RoomState state = new RoomState(room, user, recency < STALE_SHARE);
+        if (recency < COLD_SHARE) {
+          state.unload();
+        }
+        states.get(user).add(state);
       }
     }
     for (int user = 0; user < users; user++) {
-      simulation.users.add(
-          new WebApp(simulation, user, states.get(user), followedThreads[user], random.split()));
+      simulation.users.add(new WebApp(simulation, user, states.get(user), random.split()));
     }
   }
 
@@ -60,7 +77,7 @@ public final class Workday implements AutoCloseable {
     return CompletableFuture.supplyAsync(task, simulation.loop).join();
   }
 
-  private void runOnLoop(Runnable task) {
+  void runOnLoop(Runnable task) {
     CompletableFuture.runAsync(task, simulation.loop).join();
   }
 
@@ -89,8 +106,8 @@ public final class Workday implements AutoCloseable {
     return onLoop(() -> connected);
   }
 
-  public boolean isFocusAccepted() {
-    return onLoop(() -> simulation.focusAccepted);
+  public boolean clientsCache() {
+    return simulation.clientsCache;
   }
 
   /** Returns the errors of the current phase as text. */
@@ -130,6 +147,10 @@ public final class Workday implements AutoCloseable {
             WebApp user = simulation.users.get(schedule.nextInt(users));
             // An action draws from its own generator, so its state cannot change the schedule.
             user.perform(Action.pick(schedule.nextDouble()), due, phase, schedule.split());
+            if (schedule.nextDouble() < PAGE_LOADS) {
+              WebApp other = simulation.users.get(schedule.nextInt(users));
+              other.perform(Action.LOAD_PAGE, due, phase, schedule.split());
+            }
             scheduleNext(phase, due, endNanos, schedule);
           });
     }

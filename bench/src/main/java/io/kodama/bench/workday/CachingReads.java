@@ -1,0 +1,153 @@
+package io.kodama.bench.workday;
+
+import java.util.List;
+
+/**
+ * The requests of the web app, which keeps what it has received and fetches only when a version
+ * differs. A page load starts without stored messages. Tests hold this class and the app to {@code
+ * bench/workday-requests.json}.
+ */
+final class CachingReads implements ReadStrategy {
+
+  /** The number of members that are loaded with a room. */
+  static final int LOADED_MEMBERS = 100;
+
+  /** The number of messages that a hidden room keeps. */
+  private static final int RETAINED_MESSAGES = 200;
+
+  private static final String STATE = "/users/me/state?include=";
+
+  private final UserApi api;
+  private final RoomRequests requests;
+  private final List<RoomState> rooms;
+  private final UserConnection connection;
+  private final ProfileCache profiles;
+  private final RefreshQueue soon;
+
+  CachingReads(
+      RoomRequests requests,
+      List<RoomState> rooms,
+      UserConnection connection,
+      ProfileCache profiles,
+      RefreshQueue soon) {
+    this.api = requests.api();
+    this.requests = requests;
+    this.rooms = rooms;
+    this.connection = connection;
+    this.profiles = profiles;
+    this.soon = soon;
+  }
+
+  @Override
+  public void loadPage(Operation operation) {
+    requests.listRooms(operation);
+    api.send(operation, Route.STATE, STATE + "blocks,notifications,self");
+    api.send(operation, Route.PROFILE_CHANGES, "/profile-changes");
+  }
+
+  @Override
+  public void catchUp(Operation operation, RoomState shown) {
+    requests.listRooms(operation);
+    api.send(
+        operation,
+        Route.STATE,
+        STATE + "blocks,groups,mentions,notifications,saved,scheduled,self,sidebar,threads");
+    profiles.fetchChanges(operation);
+    verify(operation, shown);
+    for (RoomState state : rooms) {
+      if (state != shown && state.isLoaded() && state.missedChangesAfter != RoomState.NONE) {
+        // The copy for offline reading must not keep a deleted message.
+        soon.add(Route.MESSAGES, state.room.path + "/messages?" + newestPage(state).query());
+        state.missedChangesAfter = RoomState.NONE;
+      }
+    }
+  }
+
+  @Override
+  public void showRoom(Operation operation, RoomState state, Page page, Runnable onShown) {
+    verify(operation, state);
+    if (!state.isLoaded()) {
+      state.firstLoadedSeq = Math.max(page.firstSeq(), state.cursor.position() - Page.SIZE + 1);
+      state.profilesSeq = state.cursor.position();
+      state.missedChangesAfter = RoomState.NONE;
+      state.hasStalePins = false;
+      requests.loadMessages(
+          operation, state, page.including("members,pins,events,authors"), onShown);
+    } else if (isRetained(state, page.shownSeq())) {
+      profiles.showAuthors(operation, state, state.profilesSeq, page.shownSeq());
+      onShown.run();
+    } else {
+      requests.loadMessages(
+          operation,
+          state,
+          page,
+          () -> {
+            profiles.showAuthors(operation, state, 0, page.shownSeq());
+            onShown.run();
+          });
+    }
+  }
+
+  private static boolean isRetained(RoomState state, long seq) {
+    return seq >= state.firstLoadedSeq && seq > state.cursor.position() - RETAINED_MESSAGES;
+  }
+
+  /**
+   * Waits for the room's {@code head} frame, and fetches the changes that the client has missed.
+   */
+  private void verify(Operation operation, RoomState state) {
+    connection.afterHead(
+        operation,
+        () -> {
+          String path = state.room.path;
+          if (state.missedChangesAfter != RoomState.NONE) {
+
+            api.send(
+                operation, Route.CHANGES, path + "/changes?after_rev=" + state.missedChangesAfter);
+            state.missedChangesAfter = RoomState.NONE;
+          }
+          if (state.hasStalePins) {
+            api.send(operation, Route.MESSAGES_WITH_PARTS, path + "/messages?limit=1&include=pins");
+            state.hasStalePins = false;
+          }
+        });
+  }
+
+  @Override
+  public Page newestPage(RoomState state) {
+    return Page.newest(state, Page.SIZE);
+  }
+
+  @Override
+  public Page pageAt(RoomState state, long seq, long shownSeq) {
+    return Page.after(
+        Math.min(seq - 1 - Page.CONTEXT_SIZE, state.cursor.position() - Page.SIZE), shownSeq);
+  }
+
+  /** Pages start at multiples of their size, so that all clients request the same ones. */
+  @Override
+  public Page pageBefore(long firstLoadedSeq) {
+    long lastSeq = firstLoadedSeq - 1;
+    int rest = (int) (lastSeq % Page.SIZE);
+    return rest < Page.SIZE / 2
+        ? Page.before(firstLoadedSeq, Page.SIZE + rest, lastSeq)
+        : Page.before(firstLoadedSeq - rest + Page.SIZE, Page.SIZE, lastSeq);
+  }
+
+  @Override
+  public void showThread(Operation operation, RoomState state, long root) {
+    if (!isRetained(state, root)) {
+      requests.loadThread(operation, state, root);
+    }
+  }
+
+  @Override
+  public void showThreadList(Operation operation) {
+    // The list is in memory.
+  }
+
+  @Override
+  public void onThreadsChanged(RoomState state) {
+    soon.add(Route.ROOM, state.room.path + "?include=threads");
+  }
+}
