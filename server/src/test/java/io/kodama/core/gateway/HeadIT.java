@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
+import io.kodama.core.store.RoomStore.OpenedRoom;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.core.store.postgres.PostgresMessageChangeStore;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Sql;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -125,6 +128,12 @@ class HeadIT {
       assertThat(markers(reader.next("head"))).contains(marker(1, 2), marker(2, 2), marker(3, 2));
     }
     assertThat(FIXTURE.gatewayRooms.calls(BATCH)).isEqualTo(before + 1);
+  }
+
+  @Test
+  void shouldReadOneMemberRowForTheHeadOfALargeRoom() throws Exception {
+    assertThat(memberRowsRead(createRoom(50))).isEqualTo(1 + 50);
+    assertThat(memberRowsRead(createRoom(USERS.size()))).isEqualTo(1);
   }
 
   @Test
@@ -353,6 +362,25 @@ class HeadIT {
   private HeadClient connectWith(int user, String... features) throws IOException {
     clients.add(HeadClient.connect(FIXTURE, USERS.get(user), features));
     return clients.getLast();
+  }
+
+  /** Returns the number of rows that the plan of one head takes from {@code room_members}. */
+  private static long memberRowsRead(RoomId room) throws IOException, ClassNotFoundException {
+    Sql sql = Sql.of(Class.forName("io.kodama.core.room.RoomPositionStore"), "find_opened_rooms");
+    String plan =
+        FIXTURE
+            .database
+            .query(
+                new Sql(sql.name(), "EXPLAIN (ANALYZE, FORMAT JSON) " + sql.text(), sql.indexes()))
+            .setLongs("opened_rooms", List.of(room), RoomId::value)
+            .setLongs("members", USERS.subList(0, 1), UserId::value)
+            .set("max_markers", OpenedRoom.MAX_READ_MARKERS)
+            .single(row -> row.getString(1));
+    return new ObjectMapper()
+        .readTree(plan).findParents("Relation Name").stream()
+            .filter(scan -> scan.get("Relation Name").asText().equals("room_members"))
+            .mapToLong(scan -> scan.get("Actual Rows").asLong())
+            .sum();
   }
 
   private static void tick(int times) {
