@@ -8,7 +8,7 @@ const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.s
 
 /**
  * The chunks that `src/early.ts` loads (translations, chat and sign-in), plus those that mentions,
- * editing, uploads and settings need offline.
+ * reading, editing, uploads and settings need offline.
  */
 const PRECACHED_CHUNKS = [
   "en",
@@ -18,6 +18,17 @@ const PRECACHED_CHUNKS = [
   "chat",
   "signin",
   "recovery",
+  "recorder",
+  "tools",
+  "richText",
+  "ForYouPage",
+  "ThreadList",
+  "ThreadPanel",
+  "ThreadConversation",
+  "ThreadSummary",
+  "Quote",
+  "SavedPage",
+  "ScheduledMessages",
   "ComposerFiles",
   "ComposerSuggestions",
   "uploadStorage",

@@ -46,6 +46,7 @@ const FEATURES: Dependencies = {
   messages: ["drafts", "emoji", "moderation", "notifications", "users"],
   moderation: ["users"],
   notifications: ["users"],
+  offline: [],
   rooms: ["attachments", "calls", "compliance", "drafts", "integrations", "moderation", "users"],
   saved: ["messages"],
   scheduled: ["drafts", "messages"],

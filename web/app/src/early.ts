@@ -1,8 +1,9 @@
 import { firstPage, KodamaApi, Session } from "@kodama/client";
 import { SERVER } from "./browser/base";
+import { currentLease } from "./browser/offlineLease";
 import { fetchOrUsePrefetched, prefetch } from "./browser/prefetch";
 import { parseRoute } from "./browser/router";
-import { readStorage, SNAPSHOT_KEY } from "./browser/storage";
+import { openingPage } from "./chat/openingPage";
 
 /*
  * This small, separate script runs while the other scripts are still loading. It restores the
@@ -21,16 +22,20 @@ async function prefetchChat(): Promise<void> {
     api.myState(["blocks", "notifications", "self"]),
     rooms,
   ];
-  if (route.page === "room") {
+  // An offline copy most likely has the messages.
+  if (route.page === "room" && !currentLease()) {
     const { roomId, seq } = route;
     const include = ["members", "pins", "events", "authors"] as const;
-    const pageAt = (from?: number) => api.messages(roomId, { ...firstPage(from), include });
+    const pageAt = (from?: number, lastSeq?: number) =>
+      api.messages(roomId, { ...openingPage(firstPage(from), lastSeq), include });
     requested.push(
       pageAt(seq),
       // Without a position, a room opens at its first unread message.
       rooms.then((page) => {
         const room = page.rooms.find((room) => room.roomId === roomId);
-        return seq === undefined && room?.unread ? pageAt(room.readSeq + 1) : undefined;
+        return seq === undefined && room?.unread
+          ? pageAt(room.readSeq + 1, room.lastSeq)
+          : undefined;
       }),
     );
   }
@@ -51,8 +56,10 @@ const unwatch = session.state.subscribe(() => {
   void (session.user === undefined ? prefetchSignIn() : prefetchChat());
 });
 void session.restore();
-if (readStorage(SNAPSHOT_KEY) !== null) {
-  void import("./app/ChatPage"); // The user is very likely signed in.
+if (currentLease()) {
+  // The user is very likely signed in.
+  void import("./app/ChatPage");
+  import("./features/offline/recorder").catch(() => undefined);
 }
 // Prefetch the translations for the language that `boot.js` selected.
 void (document.documentElement.lang === "ja" ? import("./i18n/ja") : import("./i18n/en"));

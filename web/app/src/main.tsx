@@ -3,9 +3,10 @@ import { createRoot } from "react-dom/client";
 import { App } from "./app/App";
 import { CrashScreen } from "./app/CrashScreen";
 import { BASE } from "./browser/base";
+import { leaseOf, purgeOfflineCopy } from "./browser/offlineLease";
 import { syncPreferences } from "./browser/preferences";
 import { storeSharedText } from "./browser/shareTarget";
-import { clearSnapshot } from "./chat/store/snapshot";
+import { writeStorage } from "./browser/storage";
 import { session } from "./early";
 import { handleNotificationClicks } from "./features/notifications/push";
 import { LanguageProvider, loadLanguage, syncLanguage, useLanguage } from "./i18n/i18n";
@@ -27,13 +28,14 @@ handleNotificationClicks();
 installCopyHandler();
 restoreHues();
 
-const clearSignedOutUser = () => {
-  if (session.state.get().status === "signed_out") {
-    clearSnapshot();
+writeStorage("kodama.lastVisit", null); // Up to 0.3.0, this held rooms and messages.
+const purgeOtherUsersCopy = () => {
+  if (session.state.get().status !== "restoring" && !leaseOf(session.user?.userId ?? "")) {
+    purgeOfflineCopy();
   }
 };
-session.state.subscribe(clearSignedOutUser);
-clearSignedOutUser();
+session.state.subscribe(purgeOtherUsersCopy);
+purgeOtherUsersCopy();
 
 const page = createRoot(root);
 void loadLanguage(useLanguage.getState().language).then(() =>

@@ -1,4 +1,5 @@
 import { Component, type ReactNode } from "react";
+import { purgeOfflineCopy } from "../browser/offlineLease";
 import { currentTranslator } from "../i18n/i18n";
 import { Button } from "../ui/Button";
 import { Empty } from "../ui/Notice";
@@ -12,6 +13,10 @@ export class CrashScreen extends Component<
 
   static getDerivedStateFromError() {
     return { crashed: true };
+  }
+
+  override componentDidCatch() {
+    purgeOfflineCopy(); // A corrupt copy would crash the app again after the reload.
   }
 
   override render() {

@@ -4,9 +4,6 @@
  */
 type StorageArea = "localStorage" | "sessionStorage";
 
-/** The key of the cached state for the next visit. Absent unless a user has signed in. */
-export const SNAPSHOT_KEY = "kodama.lastVisit";
-
 /** The name of the cache that `workerStorage.ts` uses. */
 export const WORKER_CACHE = "kodama-worker";
 

@@ -4,7 +4,6 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { until } from "../../test/until";
 import { entry, member, message, OTHER, room, SELF } from "../../test/values";
 import { draftsOf } from "../features/drafts/plugin";
-import { clearSnapshot, saveSnapshot } from "./store/snapshot";
 
 /** A fake SDK. Tests emit its events and stub its responses. */
 const fake = vi.hoisted(() => {
@@ -189,18 +188,18 @@ describe("Chat", () => {
         room,
       ]),
     );
-    const members = new Map([["r8", ["u1"]]]);
-    saveSnapshot({ self, rooms, users: new Map(), groupMembers: members }, null);
     const chat = new Chat({} as never, self);
+    chat.rooms.restore([...rooms.values()]);
     expect([...chat.store.getState().rooms.keys()].sort()).toEqual(["r1", "r8"]);
-    expect(chat.store.getState()).toMatchObject({ groupMembers: members, rooms });
+    expect(chat.store.getState()).toMatchObject({ rooms });
 
     fake.api.rooms.mockResolvedValue({ rooms: [room({ lastSeq: 3 })] });
     await chat.rooms.load();
     const state = chat.store.getState();
     expect([...state.rooms.values()]).toEqual([room({ lastSeq: 3 })]);
-    expect(state.snapshot).toBeNull();
-    clearSnapshot();
+    expect(state.storedRooms.size).toBe(0);
+    chat.rooms.restore([left]);
+    expect(chat.store.getState().rooms.has("r8")).toBe(false);
   });
 
   it("remembers a missing room until the user is added to it", async () => {

@@ -4,7 +4,9 @@ import {
   KodamaClient,
   type Self,
   type Session,
+  type TimelineStore,
 } from "@kodama/client";
+import { onPageLeave } from "../browser/pageLeave";
 import { currentTranslator } from "../i18n/i18n";
 import { describeError } from "../requests/errors";
 import type { AvatarSource } from "../ui/avatars";
@@ -20,7 +22,6 @@ import { RoomCache } from "./store/roomCache";
 import { RoomList } from "./store/roomList";
 import { SavedMessageStore } from "./store/saved";
 import { trackSlowMode } from "./store/slowMode";
-import { loadSnapshot, onPageLeave, saveSnapshot } from "./store/snapshot";
 import { type ChatStore, createChatStore } from "./store/store";
 import { ThreadStore } from "./store/threads";
 import { syncUserState } from "./store/userState";
@@ -34,6 +35,8 @@ const MAX_CATCH_UP = 500;
 export interface ChatPlugin {
   /** Called after the client has started. Returns the functions to call when the chat closes. */
   start(chat: Chat): (() => void)[];
+  /** Returns the storage for retained timelines. Called while the chat is being constructed. */
+  timelineStore?(chat: Chat): TimelineStore;
   /** Deletes the user's data from this browser. Sign-out waits for a returned promise. */
   signOut?(chat: Chat): unknown;
 }
@@ -92,7 +95,7 @@ export class Chat {
     const refresher = new Refresher(() => connection.get().status === "online", options.schedule);
     this.refresher = refresher;
     this.reads = new ReadTracker(this, self.userId);
-    this.store = createChatStore(self, loadSnapshot(self.userId));
+    this.store = createChatStore(self);
     this.users = new UserCache(api, this.store);
     this.avatars = {
       of: (userId) => {
@@ -109,6 +112,7 @@ export class Chat {
     this.members = new Membership(api, this.store, this.users, this.rooms);
     this.timelines = new TimelineLoader(this.client, this.store, this.rooms, {
       fetchPage: this.roomCache.fetchPage,
+      store: plugins.find((plugin) => plugin.timelineStore)?.timelineStore?.(this),
     });
     this.messageCache = new MessageCache(this.client, (roomId, seq) =>
       this.timelines.findMessage(roomId, seq),
@@ -124,10 +128,7 @@ export class Chat {
       ...syncUserState(this),
       syncProfiles(this),
       ...this.roomCache.listen(),
-      onPageLeave(() => {
-        this.#saveSnapshot();
-        this.refresher.flush();
-      }),
+      onPageLeave(() => this.refresher.flush()),
       this.#flushOnPageHide(),
       this.messageCache.listen(),
       ...applyEvents(this),
@@ -203,12 +204,5 @@ export class Chat {
     const gone = () => void this.client.changes.flush();
     addEventListener("pagehide", gone);
     return () => removeEventListener("pagehide", gone);
-  }
-
-  #saveSnapshot(): void {
-    const state = this.store.getState();
-    if (state.snapshot === null) {
-      saveSnapshot(state, null);
-    }
   }
 }

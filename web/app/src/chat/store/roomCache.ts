@@ -6,6 +6,7 @@ import type {
   PageFetcher,
   RoomHead,
 } from "@kodama/client";
+import { openingPage } from "../openingPage";
 import type { TimelineLoader } from "../timelineLoader";
 import { INCLUDED_MEMBERS } from "./members";
 import type { Membership } from "./membership";
@@ -93,7 +94,10 @@ export class RoomCache {
   }
 
   /** Fetches a page of messages. The page that opens a room includes the room's stale parts. */
-  readonly fetchPage: PageFetcher = (roomId, range, { isFirst, ...options }) => {
+  readonly fetchPage: PageFetcher = (roomId, wanted, { isFirst, ...options }) => {
+    const lastSeq = this.#chat.store.getState().rooms.get(roomId)?.lastSeq;
+    const isNewest = Object.keys(wanted).every((key) => key === "limit");
+    const range = isFirst || isNewest ? openingPage(wanted, lastSeq) : wanted;
     const { api } = this.#chat.client;
     return isFirst && this.#entryOf(roomId).stale.size > 0
       ? this.#request(roomId, (parts) =>

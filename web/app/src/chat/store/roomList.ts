@@ -1,7 +1,6 @@
 import { type KodamaApi, type NewRoom, ProblemError, type Room, type User } from "@kodama/client";
 import type { Refresher } from "./refresher";
 import { mergeRoom, withoutRoom } from "./rooms";
-import { roomsChangedSince } from "./snapshot";
 import type { ChatStore } from "./store";
 import type { ThreadStore } from "./threads";
 import type { UserCache } from "./users";
@@ -24,6 +23,7 @@ export class RoomList {
   readonly #refresher: Refresher;
   readonly #withPendingReads: (room: Room) => Room;
   #listRequest: Promise<unknown> | undefined;
+  #isLoaded = false;
   /** Orders requests and events. */
   #clock = 0;
   /** By room: when the last event changed it, and when the request for its stored state began. */
@@ -44,6 +44,15 @@ export class RoomList {
     this.#api = api;
     this.#store = store;
     this.#users = users;
+  }
+
+  /** Shows the rooms of the offline copy until the whole list has been fetched. */
+  restore(stored: readonly Room[]): void {
+    const added = stored.filter(({ roomId }) => !this.#isLoaded && !this.#fetchedAt.has(roomId));
+    this.#store.setState(({ rooms }) => ({
+      rooms: new Map([...added.map((room) => [room.roomId, room] as const), ...rooms]),
+      storedRooms: new Set(added.map(({ roomId }) => roomId)),
+    }));
   }
 
   /** Whether this tab initiated leaving or deleting the room. */
@@ -117,7 +126,12 @@ export class RoomList {
         listed.add(roomId);
       }
     } while (cursor !== undefined && listed.size < requested);
-    store.setState({ roomsCursor: cursor });
+    this.#isLoaded = true;
+    store.setState(({ rooms, storedRooms }) => ({
+      roomsCursor: cursor,
+      rooms: [...storedRooms].reduce(withoutRoom, rooms),
+      storedRooms: new Set(),
+    }));
     for (const { roomId, role } of store.getState().rooms.values()) {
       if (role !== null && !listed.has(roomId)) {
         this.#refetch(roomId); // The user may have left it.
@@ -198,8 +212,8 @@ export class RoomList {
     const before = store.getState().rooms;
     return (fresh, isList) => {
       const state = store.getState();
-      const { snapshot } = state;
-      const rooms = new Map(isList ? roomsChangedSince(state.rooms, snapshot) : state.rooms);
+      const rooms = new Map(state.rooms);
+      const storedRooms = new Set(state.storedRooms);
       const missing = new Set(state.missingRooms);
       for (const room of fresh) {
         const { roomId } = room;
@@ -212,18 +226,20 @@ export class RoomList {
         if (isStale || isBehind) {
           this.#refetch(roomId);
         }
-        if (isStale && before.has(roomId) && !snapshot) {
+        if (isStale && before.has(roomId) && !storedRooms.has(roomId)) {
           continue;
         }
         this.#fetchedAt.set(roomId, startedAt);
         missing.delete(roomId);
+        storedRooms.delete(roomId);
         const next = this.#withPendingReads(room);
         rooms.set(roomId, isBehind ? mergeRoom(known, next) : next);
       }
       store.setState({
         rooms,
+        storedRooms,
         missingRooms: missing,
-        ...(isList && { roomsStatus: "ready", snapshot: null }),
+        ...(isList && { roomsStatus: "ready" }),
       });
       this.#users.update(fresh.flatMap(({ roomId }) => rooms.get(roomId)?.peer ?? []));
     };

@@ -13,7 +13,6 @@ import type {
 import { createStore } from "zustand/vanilla";
 import type { MemberList } from "./members";
 import type { Rooms } from "./rooms";
-import type { Snapshot } from "./snapshot";
 
 /** A toast message. A new `key` shows it again even if the text is the same. */
 export interface Toast {
@@ -44,8 +43,8 @@ export interface ChatState {
 
   readonly rooms: Rooms;
   readonly roomsStatus: "loading" | "ready" | "failed";
-  /** The cached snapshot that supplies the rooms until the server responds. Null afterwards. */
-  readonly snapshot: Snapshot | null;
+  /** The rooms that come from the offline copy, until the server has returned them. */
+  readonly storedRooms: ReadonlySet<string>;
   /** The cursor of the next page of rooms. Undefined if all are loaded. */
   readonly roomsCursor: string | undefined;
   /** Requested rooms that do not exist or that the user cannot access. */
@@ -89,19 +88,19 @@ export interface ChatState {
 
 export type ChatStore = ReturnType<typeof createChatStore>;
 
-export function createChatStore(self: Self, snapshot: Snapshot | null = null) {
+export function createChatStore(self: Self) {
   return createStore<ChatState>(() => ({
     self,
     connection: { status: "idle" },
     wasOnline: false,
     connects: 0,
     maxContent: 4000,
-    rooms: new Map(snapshot?.rooms.map((room) => [room.roomId, room])),
+    rooms: new Map(),
     roomsStatus: "loading",
-    snapshot,
+    storedRooms: new Set(),
     roomsCursor: undefined,
     missingRooms: new Set(),
-    groupMembers: new Map(snapshot?.groupMembers),
+    groupMembers: new Map(),
     notificationSettings: null,
     quoted: new Map(),
     commandResponses: new Map(),
@@ -109,10 +108,10 @@ export function createChatStore(self: Self, snapshot: Snapshot | null = null) {
     pins: new Map(),
     roomEvents: new Map(),
     listedRoomId: undefined,
-    users: new Map([...(snapshot?.users ?? []), self].map((user) => [user.userId, user])),
+    users: new Map([[self.userId, self]]),
     profileSyncs: 0,
     hiddenUsers: new Set(),
-    blocked: new Set(snapshot?.blocked),
+    blocked: new Set(),
     lastSentAt: new Map(),
     presence: new Map(),
     typing: new Map(),

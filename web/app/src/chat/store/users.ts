@@ -43,6 +43,13 @@ export class UserCache {
     }
   }
 
+  /** Adds the unknown ones of these stored profiles, as stale. */
+  restore(stored: readonly User[]): void {
+    const added = stored.filter(({ userId }) => !this.#store.getState().users.has(userId));
+    this.update(added);
+    added.forEach(({ userId }) => void this.#stale.add(userId));
+  }
+
   /** Searches users by any part of their name and caches their profiles. */
   async find(
     text: string,

@@ -27,7 +27,11 @@ export function ServerListView<T>({
   readonly children: (item: T) => ReactNode;
 }) {
   const listed = useStore(list.store, (state) => state.list);
-  const { run, busy, error } = useAction();
+  const { run, ...reload } = useAction();
+  const more = useAction();
+  const busy = reload.busy || more.busy;
+  // A list that has items, for example from the offline copy, is reloaded later without a notice.
+  const error = listed ? more.error : reload.error;
   useEffect(() => {
     if (!isLive || list.store.getState().list === null) {
       void run(() => list.load());
@@ -37,7 +41,7 @@ export function ServerListView<T>({
   const pages = {
     loading: busy && items.length === 0,
     failure: null,
-    loadMore: cursor === undefined || busy ? undefined : () => void run(() => list.load(true)),
+    loadMore: cursor === undefined || busy ? undefined : () => void more.run(() => list.load(true)),
   };
   return (
     <>

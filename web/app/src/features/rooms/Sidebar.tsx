@@ -24,6 +24,7 @@ import {
   toSections,
 } from "./roomOrder";
 import { useSidebarLayout } from "./sidebarLayout";
+import { usePrefetch } from "./usePrefetch";
 
 const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"));
 const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
@@ -64,6 +65,7 @@ export function Sidebar({
     ],
     [rooms],
   );
+  usePrefetch(nextUnread(all, openRoomId, 1)?.roomId);
   const choices = useListNavigation<HTMLElement>();
   useEffect(() => {
     const go = (next: (typeof all)[number] | undefined) =>

@@ -20,11 +20,11 @@ export function Welcome({ onlyUserSlot }: { readonly onlyUserSlot: ReactNode }) 
   const ready = useChatState((state) => state.roomsStatus === "ready");
   const alone = useIsOnlyUser(ready && !hasRooms && !isGuest);
   const [opened, setOpened] = useState<"channel" | "direct" | "browse" | null>(null);
-  if (!ready) {
-    return null;
-  }
   if (hasRooms) {
     return <Greeting title={t("room.select")} hint={t("room.select.hint")} />;
+  }
+  if (!ready) {
+    return null;
   }
   if (isGuest) {
     return <Greeting title={t("app.tagline")} hint={t("welcome.guest")} />;

@@ -1,6 +1,6 @@
 import { isInRoom, type Room } from "@kodama/client";
 import { type ComponentType, Suspense, use, useCallback, useEffect, useState } from "react";
-import { CoveredContext } from "../../browser/page";
+import { CoveredContext, useHasNetwork } from "../../browser/page";
 import { navigate } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
@@ -12,6 +12,7 @@ import { ComposerArea } from "../composer/ComposerArea";
 import { GoToMessageContext } from "../messages/navigation";
 import { Announcer } from "./Announcer";
 import { ConversationHeader } from "./ConversationHeader";
+import { LoadFailure } from "./LoadFailure";
 import { MessageList } from "./MessageList";
 import { useScrollTarget } from "./scroll/useScrollToMessage";
 import {
@@ -53,6 +54,8 @@ export function RoomPage({
   const room = useChatState((state) => state.rooms.get(roomId));
   const isMissing = useChatState((state) => state.missingRooms.has(roomId));
   const online = useChatState((state) => state.connection.status === "online");
+  const hasNetwork = useHasNetwork();
+  const isUnreachable = useChatState(({ roomsStatus }) => roomsStatus === "failed") || !hasNetwork;
   const known = room !== undefined;
   // Fetch a room that is not loaded or not joined yet, and retry after a reconnect.
   // biome-ignore lint/correctness/useExhaustiveDependencies: being online again is a reason to ask
@@ -71,6 +74,8 @@ export function RoomPage({
               {t("room.gone.back")}
             </Button>
           </Empty>
+        ) : isUnreachable ? (
+          <LoadFailure onRetry={() => void chat.timelines.preload(roomId)} />
         ) : (
           <Spinner label={t("app.loading")} />
         )}

@@ -7,11 +7,11 @@ import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
-import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { handleArrowKeys } from "../messages/messageFocus";
 import { EmptyRoom, FloatingDay, RoomStartDivider } from "./Dividers";
 import { JumpButton } from "./JumpButton";
+import { LoadFailure } from "./LoadFailure";
 import { useRowLayout } from "./rowLayout";
 import { type Row, RowBuilder, type TimelineEvent } from "./rows";
 import { useAnchorOnResize, useScrollOnSend, useScrollToLatest } from "./scroll/useEnd";
@@ -49,12 +49,9 @@ const EMPTY: TimelineView["pending"] = [];
  * above or below. Use the room's ID as `key`, so that each room gets a new list.
  */
 export function MessageList(props: MessageListProps) {
-  const t = useT();
   return props.view.status === "failed" ? (
     <div className="flex flex-1 items-center justify-center">
-      <Empty title={t("history.failed")}>
-        <Button onClick={props.onRetry}>{t("app.retry")}</Button>
-      </Empty>
+      <LoadFailure onRetry={props.onRetry} />
     </div>
   ) : (
     <List {...props} />

@@ -13,8 +13,8 @@ const known = room({ lastSeq: 1, readSeq: 1 });
 /** Renders a room of the stored room list. Each opening uses the next of the given views. */
 function open(...answers: readonly Partial<TimelineView>[]) {
   const self = { userId: SELF, username: "self", displayName: "Self" };
-  const store = createChatStore(self, null);
-  store.setState({ snapshot: {} as never });
+  const store = createChatStore(self);
+  store.setState({ storedRooms: new Set(["r1"]) });
   const reads = { held: new Set<string>() };
   const timelines = answers.map((answer) => {
     const view = { messages: [], pending: [], ...answer };
@@ -49,7 +49,7 @@ it("keeps the timeline if the room list confirms a read marker that moved locall
   const { store, shown } = open({ status: "ready", messages: [kept] }, { status: "loading" });
   expect(shown()).toEqual(["kept"]);
   act(() => store.setState({ rooms: listOf({ lastSeq: 1, readSeq: 0 }) }));
-  act(() => store.setState({ snapshot: null, roomsStatus: "ready" }));
+  act(() => store.setState({ storedRooms: new Set(), roomsStatus: "ready" }));
   expect(shown()).toEqual(["kept"]);
 });
 
@@ -57,7 +57,7 @@ it("never flashes the end of a room that reopens at its first unread message", (
   const unread = { status: "ready", messages: [message(2, { content: "unread" })] } as const;
   const { store, everShown } = open(caughtUp, unread);
   const rooms = listOf({ lastSeq: 99, readSeq: 1, unread: 98 });
-  act(() => store.setState({ rooms, snapshot: null, roomsStatus: "ready" }));
+  act(() => store.setState({ rooms, storedRooms: new Set(), roomsStatus: "ready" }));
   expect([...everShown]).toEqual(["kept", "unread"]);
 });
 

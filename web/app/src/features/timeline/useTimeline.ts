@@ -92,7 +92,7 @@ export function useTimeline(
 } {
   const chat = useChat();
   const { roomId } = room;
-  const isStored = useChatState((state) => state.snapshot !== null);
+  const isStored = useChatState((state) => state.storedRooms.has(roomId));
   const { key: opening, lastSeq } = useOpening(room, isStored);
 
   const [started, setStarted] = useState<{ timeline: Timeline; opening: string } | null>(null);
@@ -124,7 +124,7 @@ export function useTimeline(
   }, [chat, roomId, skipsUnread]);
 
   // Newer messages wait for the room list, which decides where the room opens.
-  const waits = useChatState((state) => state.roomsStatus === "loading") && isStored;
+  const waits = useChatState((state) => state.roomsStatus !== "failed") && isStored;
   const view = useMemo(() => inRoom(waits ? upTo(live, lastSeq) : live), [waits, live, lastSeq]);
   return { timeline, view, opening };
 }

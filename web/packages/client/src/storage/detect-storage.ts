@@ -40,10 +40,22 @@ export async function detectStorage(): Promise<Storage> {
   };
 }
 
+/** A database that has not opened after this time counts as unavailable. */
+const OPEN_TIMEOUT_MS = 10_000;
+
 async function usableDatabase(): Promise<Database | undefined> {
   try {
     const database = globalThis.indexedDB && new Database(globalThis.indexedDB);
-    return (await database?.isAvailable()) ? database : undefined;
+    const isAvailable =
+      database &&
+      (await new Promise((resolve) => {
+        const timer = setTimeout(resolve, OPEN_TIMEOUT_MS);
+        void database
+          .isAvailable()
+          .then(resolve)
+          .then(() => clearTimeout(timer));
+      }));
+    return isAvailable ? database : undefined;
   } catch {
     return undefined; // Even reading `indexedDB` can throw.
   }

@@ -74,7 +74,7 @@ export class TimelineCache {
    */
   async prefetch(roomId: string, signal = new AbortController().signal): Promise<void> {
     await this.#restoring;
-    const room = this.#rooms.get(roomId) ?? this.#touch(roomId);
+    const room = this.#rooms.get(roomId) ?? this.#addUnopened(roomId);
     const tail = room?.findCurrentTail();
     if (!room || (tail && (!tail.hasBefore || tail.messages.length >= PAGE_SIZE))) {
       return;
@@ -87,6 +87,11 @@ export class TimelineCache {
       const expiredSeq = room.findAny()?.expiredSeq ?? 0;
       room.save({ roomId, messages, rev, expiredSeq, hasBefore: hasMore, hasAfter: false });
     }
+  }
+
+  /** Returns whether any messages of a room are retained. They may be out of date. */
+  has(roomId: string): boolean {
+    return this.#rooms.get(roomId)?.findAny() !== undefined;
   }
 
   /** Returns a retained message, unless its room has missed changes. */
@@ -134,6 +139,17 @@ export class TimelineCache {
     this.#rooms.delete(roomId);
     this.#rooms.set(roomId, room);
     this.#evict();
+    return room;
+  }
+
+  /** Adds a room as the least recently used one. It may exceed the limit by one, so that it evicts no opened room. */
+  #addUnopened(roomId: string): RetainedRoom | undefined {
+    if (this.#isClosed) {
+      return undefined;
+    }
+    this.#evict();
+    const room = this.#create(roomId);
+    this.#rooms = new Map([[roomId, room], ...this.#rooms]);
     return room;
   }
 

@@ -6,6 +6,8 @@ export const texts: Translated<typeof english> = {
   "history.label": "メッセージ",
   "history.loading": "メッセージを読み込み中…",
   "history.failed": "メッセージを読み込めませんでした。",
+  "history.offline": "この会話はオフラインでは表示できません。",
+  "history.offline.hint": "再接続するとメッセージが表示されます。",
   "history.new": "ここから未読 {count}件",
   "history.jump": "最新へ移動、あと{count}件",
   "history.firstUnread": { other: "未読{count}件" },

@@ -41,6 +41,8 @@ export interface Room {
   readonly peer?: User;
   /** The minimum seconds between a member's messages; absent if slow mode is off. */
   readonly slowModeS?: number;
+  /** The room's own retention period; 0 means forever. Absent if the server's period applies. */
+  readonly retentionDays?: number;
   /** Absent if the room has no topic. */
   readonly topic?: string;
   /** `admins` in an announcement room; otherwise absent. */

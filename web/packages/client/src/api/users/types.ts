@@ -52,6 +52,8 @@ export interface ProfileChange {
 export interface Self extends User {
   /** Whether the user is a server administrator. */
   readonly admin?: boolean;
+  /** The retention period of rooms without their own. Absent if messages are kept forever. */
+  readonly serverRetentionDays?: number;
   readonly createdAt?: string;
   /** Whether clients may store messages on the device. Older servers omit the field. */
   readonly offlineStorage?: boolean;
