@@ -1,17 +1,16 @@
 import type { Room } from "@kodama/client";
-import { TriangleAlert, X } from "lucide-react";
-import type { ReactNode } from "react";
-import { useState } from "react";
+import { Suspense } from "react";
 import { useStore } from "zustand";
 import { useRoute } from "../../browser/router";
 import { useChat, useChatState, useIsGuest } from "../../chat/context";
-import { useName, useRoomName } from "../../chat/store/names";
+import { useRoomName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
-import { isolateName, Sentence } from "../../i18n/Sentence";
-import { useAction } from "../../requests/useAction";
-import { Button, IconButton } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
+import { isolateName } from "../../i18n/Sentence";
+import { lazyComponent } from "../../ui/lazy";
 import { type MentionWarning, mentionWarningsOf } from "./mentionWarnings";
+import { Warning } from "./Warning";
+
+const MissedMention = lazyComponent(() => import("./MissedMention"));
 
 /** Warns the sender, above the composer, about users their messages do not reach, and about guests. */
 export default function DeliveryWarnings({
@@ -41,14 +40,16 @@ export default function DeliveryWarnings({
     >
       <GuestNotice room={room} />
       {!room.archived && <NoRecipient room={room} />}
-      {warnings.map((warning) => (
-        <MissedMention
-          key={warning.user.userId}
-          room={room}
-          userId={warning.user.userId}
-          onDismiss={() => dismiss(warning)}
-        />
-      ))}
+      <Suspense>
+        {warnings.map((warning) => (
+          <MissedMention
+            key={warning.user.userId}
+            room={room}
+            userId={warning.user.userId}
+            onDismiss={() => dismiss(warning)}
+          />
+        ))}
+      </Suspense>
     </div>
   );
 }
@@ -98,92 +99,4 @@ function NoRecipient({ room }: { readonly room: Room }) {
     return room.peer.deactivated && <Warning text={t("warning.deactivated", { name })} />;
   }
   return allDeactivated && <Warning text={t("warning.allDeactivated")} />;
-}
-
-function MissedMention({
-  room,
-  userId,
-  onDismiss,
-}: {
-  readonly room: Room;
-  readonly userId: string;
-  readonly onDismiss: () => void;
-}) {
-  const t = useT();
-  const chat = useChat();
-  const adding = useAction();
-  const isGuest = useIsGuest();
-  const name = isolateName(useName(userId));
-  const user = useChatState((state) => state.users.get(userId));
-  // The loaded part of a large room may not include a new member.
-  const [wasAdded, setWasAdded] = useState(false);
-  const isMember = useChatState((state) => {
-    const list = state.members.get(room.roomId);
-    return list?.byId.has(userId) || (wasAdded && !list?.complete);
-  });
-  if (!user || user.former) {
-    return null;
-  }
-  const state = user.deactivated ? "deactivated" : isMember ? "added" : absenceIn(room, isGuest);
-  return (
-    <Warning
-      text={t(`warning.mention.${state}`, { name })}
-      error={adding.error}
-      onDismiss={onDismiss}
-    >
-      {state === "absent" && (
-        <Button
-          size="small"
-          busy={adding.busy}
-          onClick={() =>
-            void adding.run(() => chat.members.invite(room.roomId, [user])).then(setWasAdded)
-          }
-        >
-          {t("warning.add")}
-        </Button>
-      )}
-    </Warning>
-  );
-}
-
-/** Only the owner and the admins of a group or channel can add members, unless they are guests. */
-function absenceIn(
-  { roomType, role }: Room,
-  isGuest: boolean,
-): "guest" | "direct" | "askAdmin" | "absent" {
-  if (isGuest) {
-    return "guest";
-  }
-  return roomType === "direct" ? "direct" : role === "member" ? "askAdmin" : "absent";
-}
-
-function Warning({
-  text,
-  error = null,
-  onDismiss,
-  children,
-}: {
-  readonly text: string;
-  readonly error?: string | null;
-  readonly onDismiss?: () => void;
-  readonly children?: ReactNode;
-}) {
-  const t = useT();
-  return (
-    <div role="note" className="mx-auto w-full max-w-column px-3 pb-1.5 md:px-4">
-      <div className="flex items-center gap-2.5 rounded-xl bg-warn-soft py-1 pr-1 pl-3 text-sm text-warn-ink">
-        <TriangleAlert size={17} aria-hidden="true" className="shrink-0" />
-        <div className="flex min-w-0 flex-1 flex-wrap items-center gap-x-3 gap-y-1.5 py-1 wrap-anywhere">
-          <Sentence text={text} />
-          {children}
-        </div>
-        {onDismiss && (
-          <IconButton label={t("warning.dismiss")} onClick={onDismiss} className="max-md:size-11">
-            <X size={16} aria-hidden="true" />
-          </IconButton>
-        )}
-      </div>
-      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
-    </div>
-  );
 }

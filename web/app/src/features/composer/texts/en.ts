@@ -18,7 +18,6 @@ export const texts = {
   "composer.attach": "Attach files",
   "composer.file.unreadable": "“{name}” was skipped: it is a folder or cannot be read.",
   "composer.file.stuck": "“{name}” failed to upload. The message was kept as a draft.",
-  "composer.all": "Everyone",
   "composer.emoji": "Emoji",
   "composer.slow": "Slow mode is on.",
   "composer.slow.wait": "Slow mode: you can send again in {time}",
@@ -27,10 +26,6 @@ export const texts = {
   "composer.poll": "Create a poll",
   "composer.confirm": "Ask for confirmation",
   "composer.later": "Send later",
-  "composer.file.tooLarge": "Exceeds the file size limit",
-  "composer.file.full.person": "Exceeds your quota: {left} left",
-  "composer.file.full.server": "Exceeds the server quota: {left} left",
-  "composer.file.refused": "Upload failed",
   "edit.unsaved": "Your edit is not saved.",
   "edit.continue": "Continue editing",
   "edit.empty": "The message is empty. Enter text or delete the message.",
@@ -46,16 +41,6 @@ export const texts = {
   "warning.deactivated": "{name} is deactivated and will not see your messages.",
   "warning.removed": "This user was removed. No one will see your messages.",
   "warning.allDeactivated": "All other members are deactivated. No one will see your messages.",
-  "warning.mention.deactivated": "{name} is deactivated and was not notified.",
-  "warning.mention.absent": "{name} is not in this conversation and was not notified.",
-  "warning.mention.askAdmin":
-    "{name} is not in this conversation and was not notified. Ask its owner or an admin to add them.",
-  "warning.mention.direct":
-    "{name} is not in this conversation and was not notified. To include them, create a group.",
-  "warning.mention.added":
-    "{name} is now a member. Your earlier message did not notify them, so mention them again.",
-  "warning.add": "Add to conversation",
   "warning.dismiss": "Dismiss",
   "composer.guests": "This conversation includes guests.",
-  "warning.mention.guest": "{name} is not in this conversation and was not notified.",
 } as const;

@@ -65,4 +65,19 @@ export const texts = {
   "scheduled.imported": "Imported from another server. Reschedule it to send it.",
   "scheduled.noRoom": "Unavailable conversation",
   "scheduled.text": "Message",
+  "composer.all": "Everyone",
+  "composer.file.tooLarge": "Exceeds the file size limit",
+  "composer.file.full.person": "Exceeds your quota: {left} left",
+  "composer.file.full.server": "Exceeds the server quota: {left} left",
+  "composer.file.refused": "Upload failed",
+  "warning.mention.deactivated": "{name} is deactivated and was not notified.",
+  "warning.mention.absent": "{name} is not in this conversation and was not notified.",
+  "warning.mention.askAdmin":
+    "{name} is not in this conversation and was not notified. Ask its owner or an admin to add them.",
+  "warning.mention.direct":
+    "{name} is not in this conversation and was not notified. To include them, create a group.",
+  "warning.mention.added":
+    "{name} is now a member. Your earlier message did not notify them, so mention them again.",
+  "warning.add": "Add to conversation",
+  "warning.mention.guest": "{name} is not in this conversation and was not notified.",
 } as const;

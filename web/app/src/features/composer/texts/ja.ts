@@ -23,7 +23,6 @@ export const texts: Translated<typeof english> = {
     "「{name}」はフォルダーか読み取れないファイルのため、添付されていません。",
   "composer.file.stuck":
     "「{name}」をアップロードできませんでした。メッセージは下書きに残っています。",
-  "composer.all": "全員",
   "composer.emoji": "絵文字",
   "composer.slow": "低速モード中です。",
   "composer.slow.wait": "低速モード：次の送信まで {time}",
@@ -32,10 +31,6 @@ export const texts: Translated<typeof english> = {
   "composer.poll": "投票を作成",
   "composer.confirm": "確認を依頼",
   "composer.later": "送信予約",
-  "composer.file.tooLarge": "サイズの上限を超えています",
-  "composer.file.full.person": "容量が足りません（あなたの残り{left}）",
-  "composer.file.full.server": "容量が足りません（サーバーの残り{left}）",
-  "composer.file.refused": "アップロードできません",
   "edit.unsaved": "編集内容は保存されていません。",
   "edit.continue": "編集を続ける",
   "edit.empty": "メッセージが空です。テキストを入力するか、メッセージを削除してください。",
@@ -49,16 +44,6 @@ export const texts: Translated<typeof english> = {
   "warning.deactivated": "{name}さんは利用停止中のため、メッセージは届きません。",
   "warning.removed": "このユーザーは削除されたため、メッセージは届きません。",
   "warning.allDeactivated": "ほかのメンバーは全員利用停止中のため、メッセージは届きません。",
-  "warning.mention.deactivated": "{name}さんは利用停止中のため、通知されませんでした。",
-  "warning.mention.absent": "{name}さんはこの会話に参加していないため、通知されませんでした。",
-  "warning.mention.askAdmin":
-    "{name}さんはこの会話に参加していないため、通知されませんでした。オーナーか管理者に追加を依頼してください。",
-  "warning.mention.direct":
-    "{name}さんはこの会話に参加していないため、通知されませんでした。一緒に話すにはグループを作成してください。",
-  "warning.mention.added":
-    "{name}さんがメンバーになりました。先ほどのメッセージは通知されていないため、もう一度メンションしてください。",
-  "warning.add": "会話に追加",
   "warning.dismiss": "警告を閉じる",
   "composer.guests": "この会話にはゲストが参加しています。",
-  "warning.mention.guest": "{name}さんはこの会話に参加していないため、通知されませんでした。",
 };

@@ -67,4 +67,19 @@ export const texts: Translated<typeof english> = {
     "別のサーバーからインポートされました。送信するには日時を設定し直してください。",
   "scheduled.noRoom": "表示できない会話",
   "scheduled.text": "メッセージ",
+  "composer.all": "全員",
+  "composer.file.tooLarge": "サイズの上限を超えています",
+  "composer.file.full.person": "容量が足りません（あなたの残り{left}）",
+  "composer.file.full.server": "容量が足りません（サーバーの残り{left}）",
+  "composer.file.refused": "アップロードできません",
+  "warning.mention.deactivated": "{name}さんは利用停止中のため、通知されませんでした。",
+  "warning.mention.absent": "{name}さんはこの会話に参加していないため、通知されませんでした。",
+  "warning.mention.askAdmin":
+    "{name}さんはこの会話に参加していないため、通知されませんでした。オーナーか管理者に追加を依頼してください。",
+  "warning.mention.direct":
+    "{name}さんはこの会話に参加していないため、通知されませんでした。一緒に話すにはグループを作成してください。",
+  "warning.mention.added":
+    "{name}さんがメンバーになりました。先ほどのメッセージは通知されていないため、もう一度メンションしてください。",
+  "warning.add": "会話に追加",
+  "warning.mention.guest": "{name}さんはこの会話に参加していないため、通知されませんでした。",
 };

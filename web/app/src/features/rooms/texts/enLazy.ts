@@ -63,4 +63,10 @@ export const texts = {
   "browse.join": "Join",
   "browse.open": "Open",
   "browse.none": "No channels found",
+  "welcome.alone": "Your server is ready. Invite your team to get started.",
+  "welcome.hint": "Join a channel or message someone.",
+  "room.join": "Join channel",
+  "room.join.hint": "Join {name} to read and send messages.",
+  "room.joining": "Joining…",
+  "welcome.guest": "You are a guest. Conversations appear here when you are added to them.",
 } as const;

@@ -19,8 +19,6 @@ export const texts: Translated<typeof english> = {
   "sidebar.channels.add": "チャンネルを探す・作る",
   "sidebar.directs.add": "だれかに話しかける",
   "sidebar.unread": { other: "未読{count}件" },
-  "welcome.alone": "サーバーの準備ができました。今いるのは、あなただけです。仲間を招待しましょう。",
-  "welcome.hint": "チャンネルに参加するか、だれかに話しかけてみましょう。",
   "room.channel": "チャンネル",
   "room.group": "非公開グループ",
   "room.unnamed": "グループ",
@@ -38,10 +36,6 @@ export const texts: Translated<typeof english> = {
   "room.gone.back": "会話の一覧へ",
   "room.archived.hint":
     "この会話はアーカイブされています。閲覧はできますが、書き込みはできません。",
-  "room.join": "チャンネルに参加",
-  "room.join.hint": "{name}に参加すると、読み書きできます。",
-  "room.joining": "参加しています…",
   "room.removed": "{name}のメンバーではなくなりました。",
   "room.deleted": "{name}は削除されました。",
-  "welcome.guest": "ゲストとして参加しています。会話に追加されると、ここに表示されます。",
 };

@@ -66,4 +66,10 @@ export const texts: Translated<typeof english> = {
   "browse.join": "参加",
   "browse.open": "開く",
   "browse.none": "チャンネルが見つかりませんでした",
+  "welcome.alone": "サーバーの準備ができました。今いるのは、あなただけです。仲間を招待しましょう。",
+  "welcome.hint": "チャンネルに参加するか、だれかに話しかけてみましょう。",
+  "room.join": "チャンネルに参加",
+  "room.join.hint": "{name}に参加すると、読み書きできます。",
+  "room.joining": "参加しています…",
+  "welcome.guest": "ゲストとして参加しています。会話に追加されると、ここに表示されます。",
 };
