@@ -128,7 +128,7 @@ class RoomChangeFeedIT {
   }
 
   @Test
-  void shouldShareTwoScansPerSecondWith45000Rooms() {
+  void shouldShareAboutOneScanPerSecondWith45000Rooms() {
     Map<RoomId, RoomState> rooms = new HashMap<>();
     LongStream.rangeClosed(1, 45_000)
         .forEach(id -> rooms.put(new RoomId(id), new RoomState(0, 0, 0, false)));
@@ -152,6 +152,6 @@ class RoomChangeFeedIT {
       large.read(start);
     }
 
-    assertThat(scans).isBetween(10, 20);
+    assertThat(scans).isBetween(10, 12);
   }
 }
