@@ -17,6 +17,7 @@ const PRECACHED_CHUNKS = [
   "jaLazy",
   "chat",
   "signin",
+  "copy",
   "recovery",
   "recorder",
   "tools",

@@ -10,7 +10,6 @@ import { writeStorage } from "./browser/storage";
 import { session } from "./early";
 import { handleNotificationClicks } from "./features/notifications/push";
 import { LanguageProvider, loadLanguage, syncLanguage, useLanguage } from "./i18n/i18n";
-import { installCopyHandler } from "./markdown/copy";
 import { syncTheme } from "./theme/theme";
 import { restoreHues } from "./ui/userColor";
 import "./styles.css";
@@ -25,7 +24,6 @@ syncTheme();
 syncLanguage();
 syncPreferences();
 handleNotificationClicks();
-installCopyHandler();
 restoreHues();
 
 writeStorage("kodama.lastVisit", null); // Up to 0.3.0, this held rooms and messages.

@@ -1,9 +1,10 @@
-import { Suspense, useEffect, useState } from "react";
+import { Suspense, useState } from "react";
+import { loadOnFirstInput } from "../browser/firstInput";
 import { CoveredContext, useWidth } from "../browser/page";
 import { handleInternalLink, navigate, type Route } from "../browser/router";
 import { useChatState } from "../chat/context";
 import { Calls } from "../features/calls/Calls";
-import { LazyUnsentBanner, preloadEditorOnInput } from "../features/composer/editor/Recoverable";
+import { LazyUnsentBanner, loadRecovery } from "../features/composer/editor/Recoverable";
 import { TextWithEmoji } from "../features/emoji/EmojiGlyph";
 import { OnboardingLink } from "../features/invitations/OnboardingLink";
 import { ModerationDialogs } from "../features/moderation/ModerationDialogs";
@@ -29,6 +30,9 @@ import { Toasts } from "./Toasts";
 import { usePageShortcuts } from "./usePageShortcuts";
 
 const ShortcutsDialog = lazyComponent(() => import("../features/settings/ShortcutsDialog"));
+
+loadOnFirstInput(loadRecovery);
+loadOnFirstInput(async () => (await import("../markdown/copy")).installCopyHandler());
 
 /**
  * The main layout: the room list, a conversation or page, and a side panel. Phones show one at a
@@ -57,7 +61,6 @@ function ChatLayout({ route }: { readonly route: Route }) {
   const listAlone = width === "narrow" && route.page === "home";
   const isCovered = width === "narrow" && panelRoute !== undefined;
   const [showsShortcuts, setShowsShortcuts] = useState(false);
-  useEffect(preloadEditorOnInput, []);
   useUnreadAlerts(roomId);
   usePageShortcuts(route, () => setShowsShortcuts(true));
   return (

@@ -1,11 +1,11 @@
 import type { Mention } from "@kodama/client";
 import { memo, useMemo, useState } from "react";
 import { useT } from "../i18n/i18n";
-import { registerSource } from "./copy";
 import { excerptOf } from "./excerpt";
 import { ChecklistContext, renderParagraph } from "./inline";
 import { withMentions } from "./mentions";
 import { needsParser, parse, useParser } from "./parse";
+import { sources } from "./sources";
 
 export { EmojiTextContext, MentionContext } from "./inline";
 
@@ -92,7 +92,7 @@ function Text({
       key={`${needsParser(shown) ? "?" : ""}${shown.replace(/\[x]/gi, "[ ]")}`}
       ref={(element) => {
         if (element) {
-          registerSource(element, { whole, shown });
+          sources.set(element, { whole, shown });
         }
       }}
       dir="auto"

@@ -1,23 +1,12 @@
 import { parseWithSource } from "./parse";
+import { sources } from "./sources";
 import type { Marks, ParsedText, Range } from "./tree";
 
-/** The Markdown source of a rendered element. */
-interface SourceText {
-  readonly whole: string;
-  /** The visible part of a collapsed text. */
-  readonly shown: string;
-}
-
-const sources = new WeakMap<Element, SourceText>();
 const MESSAGES = "[data-typed]";
 /** Marks interface text inside a message. */
 const DECORATION = "[data-aside]";
 /** The attribute that holds the source of a substituted element. */
 const SOURCE_ATTRIBUTE = "data-for";
-
-export function registerSource(element: Element, typed: SourceText): void {
-  sources.set(element, typed);
-}
 
 /**
  * Makes copying a message, or part of one, yield its source, including Markdown syntax, list

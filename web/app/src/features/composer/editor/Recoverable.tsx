@@ -8,21 +8,6 @@ import { draftsOf } from "../../drafts/plugin";
 /** Loads the editor and the components that recover unsent text. They are one script. */
 export const loadRecovery = () => import("./recovery");
 
-/**
- * Preloads the editor at the user's first input, so that it opens at once, also after the network
- * is lost. Returns a function that cancels this.
- */
-export function preloadEditorOnInput(): () => void {
-  const events = ["pointermove", "pointerdown", "keydown"];
-  const cancel = () => events.forEach((type) => void removeEventListener(type, preload));
-  const preload = () => {
-    cancel();
-    loadRecovery().catch(() => undefined);
-  };
-  events.forEach((type) => void addEventListener(type, preload));
-  return cancel;
-}
-
 const MessageEdit = lazyComponent(async () => ({ default: (await loadRecovery()).MessageEdit }), {
   lazyTexts: false,
 });

@@ -1,0 +1,8 @@
+interface SourceText {
+  readonly whole: string;
+  /** The visible part of a collapsed text. */
+  readonly shown: string;
+}
+
+/** The Markdown source of each rendered text, for copying. */
+export const sources = new WeakMap<Element, SourceText>();
