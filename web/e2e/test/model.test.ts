@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { afterAll, beforeAll, expect, inject, test, vi } from "vitest";
 import type { Device } from "./model/device.js";
 import { stubWindow } from "./model/globals.js";
@@ -36,10 +37,19 @@ async function settle(devices: readonly Device[], message = "loading"): Promise<
   await expect.poll(advance, { ...POLL, message }).toEqual([]);
 }
 
-async function freshSnapshot(user: Device["user"]) {
+async function show(devices: readonly Device[], roomId: string): Promise<void> {
+  for (const device of devices) {
+    device.show(roomId);
+  }
+  await setImmediate(); // The requests start in microtasks.
+  await settle(devices);
+}
+
+async function freshSnapshot(user: Device["user"], roomId: string) {
   const fresh = openDevice(user);
   try {
     await settle([fresh]);
+    await show([fresh], roomId);
     return fresh.snapshot();
   } finally {
     fresh.chat.close();
@@ -74,10 +84,13 @@ async function run(seed: number, rounds: number): Promise<void> {
       world.log.push("compare");
       const message = `seed ${seed}, round ${round}, after:\n${world.log.slice(-25).join("\n")}\n`;
       await settle(devices, message);
+      const roomId = random.pick(world.roomIds);
       // Frames may still be in flight, so a difference counts only if it persists.
       await vi.waitFor(async () => {
-        await settle(devices);
-        const [ofAnn, ofKen] = await Promise.all([ann, ken].map(freshSnapshot));
+        await show(devices, roomId);
+        const [ofAnn, ofKen] = await Promise.all(
+          [ann, ken].map((user) => freshSnapshot(user, roomId)),
+        );
         expect(
           devices.map((device) => device.snapshot()),
           message,

@@ -14,6 +14,7 @@ export class Device {
   faults: Random | undefined;
   #isOffline = false;
   #socket: WebSocket | undefined;
+  #hide: (() => void) | undefined;
   #requests = 0;
   readonly #timers: (() => void)[] = [];
   readonly #held: (() => void)[] = [];
@@ -101,6 +102,14 @@ export class Device {
     ];
   }
 
+  /** Switches to a room, or to no room if the user is not a member. */
+  show(roomId: string): void {
+    this.#hide?.();
+    this.#hide = this.chat.store.getState().rooms.get(roomId)?.role
+      ? this.chat.show(roomId)
+      : undefined;
+  }
+
   /** Does what the UI would for one random action of the user. */
   act(world: World, message: Target["message"]): void {
     const { reads, client, saved, threads, store } = this.chat;
@@ -130,11 +139,15 @@ export class Device {
     }
   }
 
-  /** Everything that the sidebar, the title, the lists and the settings show. */
+  /** Everything that the sidebar, the title, the lists and the settings show, and the shown room's details. */
   snapshot() {
     const { store, mentions, threads, saved } = this.chat;
-    const { rooms, self, notificationSettings } = store.getState();
+    const { rooms, self, notificationSettings, members, pins, roomEvents } = store.getState();
+    const { shownRoomId = "" } = this.chat.members;
     return {
+      members: [...(members.get(shownRoomId)?.byId.keys() ?? [])].sort(),
+      pins: pins.get(shownRoomId)?.map(shown),
+      events: roomEvents.get(shownRoomId),
       self,
       notificationSettings,
       rooms: byActivity(rooms).map((room) => ({

@@ -134,6 +134,7 @@ export class World {
       edit: () => author.api.changes.edit(roomId, seq, this.text()),
       delete: () => author.api.changes.delete(roomId, seq),
       react: () => api.changes.react(roomId, seq, "ok"),
+      pin: () => owner.api.changes[random.chance(0.7) ? "pin" : "unpin"](roomId, seq),
       read: () => api.markRead(roomId, seq),
       "read thread": () => api.threads.markRead(roomId, rootSeq, seq),
       "see mention": () =>
