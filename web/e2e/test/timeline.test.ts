@@ -102,7 +102,7 @@ test("shows each reader once, at the last message they read", async () => {
   expect(await message(page, "one").getByRole("button").count()).toBe(0);
 });
 
-test("shows membership events between messages, with one request per page", async () => {
+test("shows membership events between messages, without a request of their own", async () => {
   const room = await groupOf(ken);
   await send(ann, room, "before");
   await ann.api.putMember(room, mei.userId, "member");
@@ -114,7 +114,7 @@ test("shows membership events between messages, with one request per page", asyn
   expect(await log.textContent()).toMatch(/before.*Mei joined.*after/);
   const requested = (path: string) =>
     visitor.requested.filter((address) => new URL(address).pathname.endsWith(path)).length;
-  expect(requested("/events")).toBeLessThanOrEqual(requested("/messages"));
+  expect(requested("/events")).toBe(0);
 
   await ken.api.leave(room);
   await log.getByText("Ken left").waitFor();
