@@ -79,6 +79,7 @@ function MentionList() {
   const rooms = useChatState((state) => state.rooms);
   return (
     <ServerListView
+      isLive
       name="mentions"
       list={mentions.list}
       label={t("foryou.mentions")}

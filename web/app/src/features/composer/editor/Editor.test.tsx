@@ -47,7 +47,8 @@ function load(
     rooms: new Map([["r1", room()]]),
     members: new Map([["r1", { status: "ready", byId, complete: true }]]),
   });
-  const chat = { client, store, notify: vi.fn() } as unknown as Chat;
+  const timelines = { findMessage: () => undefined };
+  const chat = { client, store, timelines, notify: vi.fn() } as unknown as Chat;
   const drafts = draftsOf(chat);
   const page = (shown: readonly Message[]) => (
     <ChatProvider value={chat}>

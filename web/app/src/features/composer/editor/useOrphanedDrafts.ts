@@ -60,7 +60,10 @@ function parseDraftKey(draftKey: string) {
  * Returns why a draft cannot be sent, or undefined if it can. Rejects if the server does not
  * respond.
  */
-async function reasonOf({ client, store }: Chat, draftKey: string): Promise<Reason | undefined> {
+async function reasonOf(
+  { client, store, timelines }: Chat,
+  draftKey: string,
+): Promise<Reason | undefined> {
   const { roomId, seq, isEdit } = parseDraftKey(draftKey);
   const room = store.getState().rooms.get(roomId) ?? (await found(client.api.room(roomId)));
   if (!room || room.role === null) {
@@ -72,7 +75,8 @@ async function reasonOf({ client, store }: Chat, draftKey: string): Promise<Reas
   if (seq === undefined) {
     return undefined;
   }
-  const message = await found(client.api.changes.message(roomId, seq));
+  const message =
+    timelines.findMessage(roomId, seq) ?? (await found(client.api.changes.message(roomId, seq)));
   // A thread with replies can still be opened after its first message is deleted.
   const isReachable =
     message && (message.messageType !== "deleted" || (!isEdit && message.replies));

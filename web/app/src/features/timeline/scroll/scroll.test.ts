@@ -26,6 +26,9 @@ describe("the scroll position", () => {
   it("loads older messages before the top is reached", () => {
     expect(shouldLoadBefore({ ...position, offset: 999 })).toBe(true);
     expect(shouldLoadBefore({ ...position, offset: 1001 })).toBe(false);
+    expect(shouldLoadBefore({ ...position, offset: 600 }, 600)).toBe(false);
+    expect(shouldLoadBefore({ ...position, offset: 300 }, 600)).toBe(true);
+    expect(shouldLoadBefore({ ...position, offset: 0 }, 0)).toBe(true);
   });
 });
 

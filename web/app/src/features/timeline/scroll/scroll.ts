@@ -30,8 +30,15 @@ export function leadOf(viewport: number, isPhone: boolean): number {
   return isPhone ? TOP_INSET : Math.round(viewport / 3);
 }
 
-export function shouldLoadBefore({ offset, viewport }: ScrollPosition): boolean {
-  return offset < viewport * SCREENS_AHEAD;
+/**
+ * A list that has just opened at `openedAt` waits until the user has scrolled halfway to its top,
+ * so that opening near the first loaded message takes no second request.
+ */
+export function shouldLoadBefore(
+  { offset, viewport }: ScrollPosition,
+  openedAt = Number.POSITIVE_INFINITY,
+): boolean {
+  return offset < Math.min(viewport * SCREENS_AHEAD, openedAt / 2 + TOP_INSET);
 }
 
 export function shouldLoadAfter(position: ScrollPosition): boolean {

@@ -44,11 +44,13 @@ export function useInView(options: InViewOptions): {
   const { onLoadBefore, onLoadAfter, onView, onRead } = options;
   const [inView] = useState(() => createStore<InView>(() => ({ atEnd: true, newest: 0 })));
   const { readSeq } = room;
+  const openedAt = useRef<number>(undefined);
   const check = useCallback(() => {
     if (!opened) {
       return;
     }
     const list = scrollState.lastSeen();
+    openedAt.current ??= list.offset;
     const { atEnd } = scrollState.anchor;
     const seq = newestInView(list.rows, list);
     const before = inView.getState();
@@ -57,7 +59,8 @@ export function useInView(options: InViewOptions): {
       inView.setState({ atEnd, newest });
     }
     if (view.error === undefined) {
-      if (view.hasBefore && !view.loadingBefore && shouldLoadBefore(list)) {
+      if (view.hasBefore && !view.loadingBefore && shouldLoadBefore(list, openedAt.current)) {
+        openedAt.current = Number.POSITIVE_INFINITY;
         onLoadBefore();
       }
       if (view.hasAfter && !view.loadingAfter && shouldLoadAfter(list)) {
