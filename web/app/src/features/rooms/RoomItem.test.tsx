@@ -22,15 +22,15 @@ function showUnreadRoom(membersCount: number, userId: string) {
 }
 
 test("the preview of a small room loads its author", () => {
-  expect(showUnreadRoom(500, "stranger")).toHaveBeenCalledWith("stranger");
+  expect(showUnreadRoom(100, "stranger")).toHaveBeenCalledWith("stranger");
 });
 
 test("the preview of a large room omits an unknown author instead of loading them", () => {
-  expect(showUnreadRoom(501, "stranger")).not.toHaveBeenCalled();
+  expect(showUnreadRoom(101, "stranger")).not.toHaveBeenCalled();
   expect(screen.getByText("Hello")).toBeVisible();
 });
 
 test("the preview of a large room names a known author", () => {
-  expect(showUnreadRoom(501, "ben")).not.toHaveBeenCalled();
+  expect(showUnreadRoom(101, "ben")).not.toHaveBeenCalled();
   expect(screen.getByText(/ben.*Hello/)).toBeVisible();
 });
