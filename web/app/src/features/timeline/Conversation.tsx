@@ -75,7 +75,10 @@ export function RoomPage({
             </Button>
           </Empty>
         ) : isUnreachable ? (
-          <LoadFailure onRetry={() => void chat.timelines.preload(roomId)} />
+          // Delayed, because the offline copy may be about to supply the room.
+          <div className="transition-opacity delay-500 starting:opacity-0">
+            <LoadFailure onRetry={() => void chat.timelines.preload(roomId)} />
+          </div>
         ) : (
           <Spinner label={t("app.loading")} />
         )}

@@ -206,8 +206,12 @@ const LoadingIndicator = memo(function More({
   readonly onLoad: () => void;
 }) {
   const t = useT();
+  const isOnline = useChatState(({ connection }) => connection.status === "online");
+  if (view.error && !isOnline) {
+    return <p className="self-end pb-2">{t("history.offline.more")}</p>;
+  }
   return view.error ? (
-    <Button kind="quiet" onClick={onLoad}>
+    <Button kind="quiet" className="self-end" onClick={onLoad}>
       {`${t("history.failed")} ${t("app.retry")}`}
     </Button>
   ) : (

@@ -5,6 +5,7 @@ export const texts = {
   "history.failed": "Messages could not be loaded.",
   "history.offline": "This conversation is not available offline.",
   "history.offline.hint": "Its messages appear when you reconnect.",
+  "history.offline.more": "More messages appear when you reconnect.",
   "history.new": "{count} new",
   "history.jump": "Jump to the latest, {count} more",
   "history.firstUnread": { one: "{count} unread message", other: "{count} unread messages" },

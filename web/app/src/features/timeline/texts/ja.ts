@@ -8,6 +8,7 @@ export const texts: Translated<typeof english> = {
   "history.failed": "メッセージを読み込めませんでした。",
   "history.offline": "この会話はオフラインでは表示できません。",
   "history.offline.hint": "再接続するとメッセージが表示されます。",
+  "history.offline.more": "再接続すると続きが表示されます。",
   "history.new": "ここから未読 {count}件",
   "history.jump": "最新へ移動、あと{count}件",
   "history.firstUnread": { other: "未読{count}件" },
