@@ -87,19 +87,17 @@ describe("opening a room", () => {
     expect(readersOf(2)).toBe(0);
 
     server.chat.reads.room("r1", 2);
-    server.chat.members.complete("r1");
     server.send({ type: "read", roomId: "r1", userId: SELF, seq: 2 });
     server.send({ type: "read", roomId: "r1", userId: "unlisted", seq: 2 });
     expect(await server.settle()).toEqual([]);
     expect(readersOf(2)).toBe(1);
   });
 
-  it("loads the remaining members on demand", async () => {
-    server.bodies["members"] = { members: [member(SELF)], nextCursor: "more" };
-    await visitBoth();
-    server.bodies["members"] = { members: [member(SELF), member(OTHER)] };
-    server.chat.members.complete("r1");
-    expect(await server.settle()).toEqual(["/rooms/r1/members?limit=500"]);
+  it("loads the remaining members of a room that fits into one page", async () => {
+await server.connect();
+server.bodies["members"] = { members: [member(SELF)], nextCursor: "more" };
+server.duringNextRequest = () => { server.bodies["members"] = { members: [member(SELF), member(OTHER)] }; };
+expect((await open("r1")).slice(1)).toEqual(["/rooms/r1/members?limit=500"]);
     expect(members().complete).toBe(true);
   });
 

@@ -54,18 +54,15 @@ export class Membership {
     }
   }
 
-  /** Replaces a room's members with their first page. A member list on screen is loaded in full. */
+  /**
+   * Replaces a room's members with their first page. The others follow if their list is on screen, or
+   * if they fit into one page, which costs less than looking up each new author.
+   */
   accept(roomId: string, page: MemberPage): void {
-    if (page.nextCursor !== undefined && roomId === this.#store.getState().listedRoomId) {
-      void this.load(roomId);
-    } else {
-      this.#addPage(roomId, page, new Set(page.members.map(({ userId }) => userId)));
-    }
-  }
-
-  /** Loads all members of a room if they fit into one page. */
-  complete(roomId: string): void {
-    if (!this.#exceedsPage(roomId)) {
+    const loadsRest = page.nextCursor !== undefined && !this.#needsOnlySample(roomId);
+    const userIds = new Set(page.members.map(({ userId }) => userId));
+    this.#addPage(roomId, page, loadsRest ? undefined : userIds);
+    if (loadsRest) {
       void this.load(roomId);
     }
   }
@@ -74,8 +71,7 @@ export class Membership {
   async load(roomId: string): Promise<void> {
     const store = this.#store;
     const seen = new Set<string>();
-    const isSample = this.#exceedsPage(roomId) && roomId !== store.getState().listedRoomId;
-    const limit = isSample ? INCLUDED_MEMBERS : PAGE_SIZE;
+    const limit = this.#needsOnlySample(roomId) ? INCLUDED_MEMBERS : PAGE_SIZE;
     try {
       let cursor: string | undefined;
       do {
@@ -83,7 +79,9 @@ export class Membership {
         for (const member of page.members) {
           seen.add(member.userId);
         }
-        cursor = isSample || seen.size >= MAX_MEMBERS ? undefined : page.nextCursor;
+        // The room's size may have been unknown until now.
+const isEnough = limit < PAGE_SIZE || this.#needsOnlySample(roomId) || seen.size >= MAX_MEMBERS;
+cursor = isEnough ? undefined : page.nextCursor;
         this.#addPage(roomId, page, cursor === undefined ? seen : undefined);
       } while (cursor !== undefined);
     } catch {
@@ -136,8 +134,9 @@ export class Membership {
     }
   }
 
-  #exceedsPage(roomId: string): boolean {
-    return (this.#store.getState().rooms.get(roomId)?.membersCount ?? 0) > PAGE_SIZE;
+  #needsOnlySample(roomId: string): boolean {
+    const { rooms, listedRoomId } = this.#store.getState();
+    return (rooms.get(roomId)?.membersCount ?? 0) > PAGE_SIZE && roomId !== listedRoomId;
   }
 
   /** Stores a page of members. With `remaining`, drops all other members. */

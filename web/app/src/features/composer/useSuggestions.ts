@@ -133,12 +133,6 @@ function useMentionCandidates(room: Room, query: string | null): readonly Sugges
   const chat = useChat();
   const selfId = useChatState((state) => state.self.userId);
   const members = useChatState((state) => state.members.get(room.roomId)) ?? NO_MEMBERS;
-  const lacksMembers = query !== null && members.status === "ready" && !members.complete;
-  useEffect(() => {
-    if (lacksMembers) {
-      chat.members.complete(room.roomId);
-    }
-  }, [chat, room.roomId, lacksMembers]);
   const find = useCallback(
     async (name: string, signal: AbortSignal) =>
       name === "" ? NO_USERS : chat.client.api.findUsers(name, { signal, limit: MAX_SUGGESTIONS }),

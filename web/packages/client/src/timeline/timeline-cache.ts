@@ -79,7 +79,7 @@ export class TimelineCache {
     if (!room || (tail && (!tail.hasBefore || tail.messages.length >= PAGE_SIZE))) {
       return;
     }
-    const options = { signal, isFirst: false };
+    const options = { signal, isFirst: !room.findAny() };
     const page = await pageFetcher(this.source())(roomId, { limit: PAGE_SIZE }, options);
     const { messages, hasMore, rev = 0 } = page;
     // An older page would undo a deletion that arrived during the request.

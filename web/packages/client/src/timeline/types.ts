@@ -50,7 +50,7 @@ export interface TimelineStore {
   remove(roomId: string): void;
 }
 
-/** Fetches a page of history. `isFirst` is true for the page that opens a room's timeline. */
+/** Fetches a page of history. `isFirst` is true for the first page of an opened or prefetched room. */
 export type PageFetcher = (
   roomId: string,
   range: HistoryRange,

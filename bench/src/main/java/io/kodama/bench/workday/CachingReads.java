@@ -9,8 +9,8 @@ import java.util.List;
  */
 final class CachingReads implements ReadStrategy {
 
-  /** The number of members that are loaded with a room. */
-  static final int LOADED_MEMBERS = 100;
+  /** The number of members that a history page includes. */
+  private static final int INCLUDED_MEMBERS = 100;
 
   /** The number of messages that a hidden room keeps. */
   private static final int RETAINED_MESSAGES = 200;
@@ -73,6 +73,9 @@ final class CachingReads implements ReadStrategy {
       state.hasStalePins = false;
       requests.loadMessages(
           operation, state, page.including("members,pins,events,authors"), onShown);
+      if (state.size() > INCLUDED_MEMBERS && !state.isLarge()) {
+        soon.add(Route.MEMBERS, state.room.path + "/members?limit=" + RoomState.LARGE_ROOM);
+      }
     } else if (isRetained(state, page.shownSeq())) {
       profiles.showAuthors(operation, state, state.profilesSeq, page.shownSeq());
       onShown.run();

@@ -27,25 +27,20 @@ final class ProfileCache {
   private final UserApi api;
   private final List<RoomState> rooms;
   private final Set<Integer> fetched = new HashSet<>();
-  private final int loadedMembers;
+
   private String cursor;
 
   ProfileCache(Simulation simulation, UserApi api, List<RoomState> rooms) {
     this.simulation = simulation;
     this.api = api;
     this.rooms = rooms;
-    this.loadedMembers =
-        simulation.clientsCache ? CachingReads.LOADED_MEMBERS : RefetchingReads.LOADED_MEMBERS;
-    this.cursor = simulation.firstProfileCursor;
-  }
 
-  boolean lacksMembersOf(RoomState state) {
-    return state.size() > loadedMembers;
+    this.cursor = simulation.firstProfileCursor;
   }
 
   /** Fetches the unknown authors of the rendered rows in a range of messages. */
   void showAuthors(Operation operation, RoomState state, long afterSeq, long lastSeq) {
-    if (lacksMembersOf(state)) {
+    if (state.isLarge()) {
       long first = Math.max(afterSeq, lastSeq - RENDERED_ROWS) + 1;
       show(operation, LongStream.rangeClosed(first, lastSeq).mapToInt(state.room::author));
     }
@@ -91,7 +86,7 @@ final class ProfileCache {
   private boolean sharesRoom(int user) {
     List<RoomState> theirs = simulation.users.get(user).rooms();
     for (int slot = 1; slot < rooms.size(); slot++) {
-      if (theirs.get(slot).room == rooms.get(slot).room && !lacksMembersOf(rooms.get(slot))) {
+      if (theirs.get(slot).room == rooms.get(slot).room) {
         return true;
       }
     }

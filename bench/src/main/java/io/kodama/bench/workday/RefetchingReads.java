@@ -7,9 +7,6 @@ import java.util.Set;
 /** The requests of a client that caches no messages, such as the web app of 0.3.0. */
 final class RefetchingReads implements ReadStrategy {
 
-  /** The number of members that are loaded with a room. A larger room loads a sample of 100. */
-  static final int LOADED_MEMBERS = 500;
-
   /** Above this size, every open reloads the membership events. */
   private static final int HUGE_ROOM = 1000;
 
@@ -85,7 +82,7 @@ final class RefetchingReads implements ReadStrategy {
   }
 
   private void loadMembers(Operation operation, RoomState state) {
-    int limit = state.size() > LOADED_MEMBERS ? 100 : LOADED_MEMBERS;
+    int limit = state.isLarge() ? 100 : RoomState.LARGE_ROOM;
     api.send(
         operation,
         Route.MEMBERS,

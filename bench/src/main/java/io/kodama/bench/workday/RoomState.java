@@ -7,6 +7,9 @@ final class RoomState {
 
   static final long NONE = -1;
 
+  /** Above this size, the app loads only the first 100 members. */
+  static final int LARGE_ROOM = 500;
+
   /** Up to this size, the app shows each member's read marker and presence. */
   private static final int SMALL_ROOM = 50;
 
@@ -69,6 +72,10 @@ final class RoomState {
       hasStalePins = true;
     }
     rev = Math.max(rev, lastRev);
+  }
+
+  boolean isLarge() {
+    return size() > LARGE_ROOM;
   }
 
   boolean isSmall() {

@@ -291,7 +291,7 @@ final class WebApp implements UserConnection.Listener {
     if (state == shown || post.author == user) {
       connection.markRead(state, null);
     }
-    if (state == shown && profiles.lacksMembersOf(state) && post.author != user) {
+    if (state == shown && state.isLarge() && post.author != user) {
       // The timeline shows the author's name. The sidebar does not load it in a large room.
       Operation operation = simulation.begin(Action.BACKGROUND, System.nanoTime());
       profiles.show(operation, IntStream.of(post.author));
