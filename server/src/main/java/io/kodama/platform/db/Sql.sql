@@ -13,8 +13,10 @@ WHERE m.user_id = :user_id AND m.left_at IS NULL
 -- name: room_summary
 -- The columns that RoomListReader reads, for a row "r" of {member_rooms}.
 r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived, r.role, r.read_seq, r.activity,
-coalesce(tail.shown_seq, r.last_seq), l.*, {client_details}, {skipped}, r.events_from, r.notify, r.muted_until,
-(SELECT count(*) FROM thread_followers WHERE user_id = r.user_id AND room_id = r.room_id AND unread_replies > 0),
+coalesce(tail.shown_seq, r.last_seq), l.*, {client_details},
+CASE WHEN tail.is_found OR r.expired_seq > r.read_seq THEN {skipped} ELSE 0 END, r.events_from, r.notify, r.muted_until,
+CASE WHEN r.room_id IN (SELECT room_id FROM thread_followers WHERE user_id = :user_id AND unread_replies > 0)
+  THEN (SELECT count(*) FROM thread_followers WHERE user_id = r.user_id AND room_id = r.room_id AND unread_replies > 0) ELSE 0 END,
 CASE WHEN r.has_details AND EXISTS (
   SELECT FROM mentions WHERE room_id = r.room_id AND user_id IN (0, r.user_id) AND is_on
     AND coalesce(position, seq) > coalesce(r.mention_floor, r.read_seq))
@@ -23,7 +25,10 @@ THEN unread_mentions(r.room_id, r.user_id, :max_mentions) END,
 
 -- name: room_summary_joins
 -- The joins that those columns need: the peer of a direct room, and the newest message "l" of the main timeline.
-LEFT JOIN LATERAL (SELECT seq, shown_seq FROM message_changes WHERE r.has_details AND room_id = r.room_id AND seq = r.last_seq OFFSET 0) tail ON true
+-- "tail" is the newest row of details among the unread messages and the last one. Without one, no other details are looked up.
+LEFT JOIN LATERAL (
+  SELECT true AS is_found, CASE WHEN d.seq = r.last_seq THEN d.seq END AS seq, CASE WHEN d.seq = r.last_seq THEN d.shown_seq END AS shown_seq
+  FROM message_changes d WHERE r.has_details AND d.room_id = r.room_id AND d.seq > least(r.read_seq, r.last_seq - 1) ORDER BY d.seq DESC LIMIT 1) tail ON true
 LEFT JOIN LATERAL (
   SELECT message_id, user_id, client_id, message_type, content, accepted_at FROM messages
   WHERE room_id = r.room_id AND seq = coalesce(tail.shown_seq, r.last_seq) OFFSET 0) l ON true
