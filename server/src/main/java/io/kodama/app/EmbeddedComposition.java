@@ -52,8 +52,12 @@ import java.util.function.LongSupplier;
  */
 final class EmbeddedComposition implements ServerPorts {
 
-  /** The embedded PostgreSQL allows 100 connections, but a larger pool would not be faster. */
-  private static final int POOL_SIZE = 16;
+  /**
+   * PostgreSQL shares the cores. More connections would only compete with the event loops, and each
+   * keeps its own plans.
+   */
+  private static final int POOL_SIZE =
+      Math.clamp(3L * Runtime.getRuntime().availableProcessors(), 6, 16);
 
   private final Lifecycle lifecycle;
   private final CoreStores stores;

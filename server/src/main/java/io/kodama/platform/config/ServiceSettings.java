@@ -46,7 +46,7 @@ public final class ServiceSettings {
           "16",
           integer(2, 1000),
           "Size of this process's database connection pool. PostgreSQL performs best with a few"
-              + " busy connections. An embedded server always uses 16.");
+              + " busy connections. An embedded server uses 3 per core, from 6 to 16.");
   static final Setting<Duration> DB_TIMEOUT =
       SECTION.add(
           "db.timeout",
