@@ -94,10 +94,12 @@ describe("opening a room", () => {
   });
 
   it("loads the remaining members of a room that fits into one page", async () => {
-await server.connect();
-server.bodies["members"] = { members: [member(SELF)], nextCursor: "more" };
-server.duringNextRequest = () => { server.bodies["members"] = { members: [member(SELF), member(OTHER)] }; };
-expect((await open("r1")).slice(1)).toEqual(["/rooms/r1/members?limit=500"]);
+    await server.connect();
+    server.bodies["members"] = { members: [member(SELF)], nextCursor: "more" };
+    server.duringNextRequest = () => {
+      server.bodies["members"] = { members: [member(SELF), member(OTHER)] };
+    };
+    expect((await open("r1")).slice(1)).toEqual(["/rooms/r1/members?limit=500"]);
     expect(members().complete).toBe(true);
   });
 

@@ -80,8 +80,9 @@ export class Membership {
           seen.add(member.userId);
         }
         // The room's size may have been unknown until now.
-const isEnough = limit < PAGE_SIZE || this.#needsOnlySample(roomId) || seen.size >= MAX_MEMBERS;
-cursor = isEnough ? undefined : page.nextCursor;
+        const isEnough =
+          limit < PAGE_SIZE || this.#needsOnlySample(roomId) || seen.size >= MAX_MEMBERS;
+        cursor = isEnough ? undefined : page.nextCursor;
         this.#addPage(roomId, page, cursor === undefined ? seen : undefined);
       } while (cursor !== undefined);
     } catch {
