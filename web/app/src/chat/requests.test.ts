@@ -99,7 +99,10 @@ describe("opening a room", () => {
     server.duringNextRequest = () => {
       server.bodies["members"] = { members: [member(SELF), member(OTHER)] };
     };
-    expect((await open("r1")).slice(1)).toEqual(["/rooms/r1/members?limit=500"]);
+    expect(await open("r1")).toEqual([
+      "/rooms/r1/members?limit=500",
+      "/rooms/r1/messages?limit=100&include=members,pins,events,authors",
+    ]);
     expect(members().complete).toBe(true);
   });
 
