@@ -199,7 +199,7 @@ test("receives a shared image, also before sign-in, and deletes an unused one at
   await share(page);
   await page.getByLabel("Username").waitFor();
   await visitor.signIn(ann, page.url());
-  await page.getByText("木霊.png").waitFor();
+  await page.getByText("木霊.png", { exact: true }).waitFor();
   await checkScreen(page, "share-image");
   await page.getByRole("main").getByRole("link", { name: "Ken" }).click();
   await composer(page).press("Control+Enter");
@@ -210,7 +210,7 @@ test("receives a shared image, also before sign-in, and deletes an unused one at
   await page.goto("/share");
   await page.getByText("Nothing was received.").waitFor();
   await share(page);
-  await page.getByText("木霊.png").waitFor();
+  await page.getByText("木霊.png", { exact: true }).waitFor();
   await signOut(page);
   await page.getByLabel("Username").waitFor();
   expect(await page.evaluate(async () => (await caches.match("/share"))?.ok)).toBeUndefined();
