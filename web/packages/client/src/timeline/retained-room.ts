@@ -43,7 +43,7 @@ export class RetainedRoom implements ChangeListener {
   find(seq?: number): TimelineSnapshot | undefined {
     const range =
       seq === undefined ? this.#tail : this.#ranges.find(({ window }) => window.has(seq));
-    // Without a version, a timeline could not tell whether it has to catch up.
+    // Without a version, a timeline cannot determine whether it has to catch up.
     return this.version || !this.#versions.isKnown ? this.#snapshot(range) : undefined;
   }
 
