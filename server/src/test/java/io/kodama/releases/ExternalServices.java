@@ -99,6 +99,10 @@ public final class ExternalServices implements AutoCloseable {
     failingPaths.add(path);
   }
 
+  void recover(String path) {
+    failingPaths.remove(path);
+  }
+
   public void addDirectoryUser(String name) throws LDAPException {
     directory.addUser(name);
   }

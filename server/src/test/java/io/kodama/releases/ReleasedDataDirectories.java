@@ -40,6 +40,7 @@ public final class ReleasedDataDirectories {
   public void restore(Release release, Path archive, ExternalServices services, Path target)
       throws IOException, SQLException {
     copyTemplate(target);
+    SlackScenario.holdEvents(services);
     Path keys = Files.copy(archive.resolve(ReleaseArchive.KEYS), target.resolve("keys.json"));
     Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
     try (var _ = startWithoutFsync(target);

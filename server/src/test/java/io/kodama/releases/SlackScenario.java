@@ -221,7 +221,28 @@ record SlackScenario(ReleaseScenario scene, ExternalServices services, ArchiveDa
     return Long.toString(Long.parseLong(slackId.substring(1), Character.MAX_RADIX));
   }
 
+  /** Keeps the events of an archive queued until {@link #verify}. */
+  static void holdEvents(ExternalServices services) {
+    services.fail(RECEIVER);
+  }
+
+  /**
+   * Bots do not receive messages that are older than a day. The message's time is in the recorded
+   * responses, so it cannot move with the other deadlines.
+   */
+  private static void releaseEvents(UpgradedServer server) throws SQLException {
+    server
+        .database()
+        .execute(
+            "UPDATE messages /* unversioned */ SET accepted_at = now() WHERE content = '"
+                + MISSED
+                + "'");
+    server.services().recover(RECEIVER);
+    server.database().execute("UPDATE bot_subscriptions SET due_at = now()");
+  }
+
   static void verify(UpgradedServer server) throws SQLException {
+    releaseEvents(server);
     String secret = server.stored("Slack signing secret");
     server.services().awaitSlackSigned(RECEIVER, secret, MISSED);
     server.services().awaitSlackSigned(RECEIVER, secret, "blossom");

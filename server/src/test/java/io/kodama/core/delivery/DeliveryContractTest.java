@@ -318,6 +318,8 @@ public abstract class DeliveryContractTest {
     receiver.resume();
     List<CompletableFuture<Void>> late = oneOfEach().stream().map(this::publish).toList();
 
+    // The change waits for a reply if it was routed before the gateway's lease was removed.
+    time().advance(CHANGE_TIMEOUT);
     awaitCompletion(late);
     awaitInboxStopped();
     assertThat(receiver.received).hasSizeLessThanOrEqualTo(1);
