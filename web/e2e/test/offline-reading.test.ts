@@ -84,6 +84,7 @@ test("shows rooms, lists and messages offline with an expired token, until reten
   await page.clock.setSystemTime(Date.now() + 2 * HOUR_MS);
   await page.goto(`/r/${long}/31`);
   await message(page, "m31.").getByText("Ken").waitFor();
+  await page.getByTestId("connection").waitFor(); // The banner moves the links when it appears.
   await roomLink(page, "Unopened").click();
   await page.getByText(NOT_STORED).waitFor();
   const main = page.getByRole("main");
