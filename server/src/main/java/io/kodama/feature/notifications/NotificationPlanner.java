@@ -214,8 +214,9 @@ final class NotificationPlanner {
       Instant now)
       throws InterruptedException {
     Instant notBefore = now.minus(expiry);
-    List<Candidate> devices = store.listCandidates(page.members(), now);
-    ConnectedUsers connected = ConnectedUsers.among(usersInGracePeriod(devices, rooms), presence);
+    ConnectedUsers connected = ConnectedUsers.among(usersInGracePeriod(page, rooms), presence);
+    List<Candidate> devices =
+        store.listCandidates(dueMembers(page, rooms, connected, decided), now);
     List<PendingNotification> notifications = new ArrayList<>();
     for (Candidate device : devices) {
       NewMessages newMessages = Objects.requireNonNull(rooms.get(device.roomId()));
@@ -250,12 +251,36 @@ final class NotificationPlanner {
     return notifications;
   }
 
+  /**
+   * Omits connected members while all new messages of their room are within the grace period, and
+   * holds that room's checkpoint. Nearly all of them confirm in time, so their devices are never
+   * loaded.
+   */
+  private static Map<RoomId, List<UserId>> dueMembers(
+      UndeliveredMembers.Page page,
+      Map<RoomId, NewMessages> rooms,
+      ConnectedUsers connected,
+      Map<RoomId, Long> decided) {
+    Map<RoomId, List<UserId>> due = new HashMap<>();
+    page.members()
+        .forEach(
+            (room, members) -> {
+              NewMessages messages = Objects.requireNonNull(rooms.get(room));
+              List<UserId> users = new ArrayList<>(members);
+              if (messages.matured().isEmpty() && users.removeIf(connected.users()::contains)) {
+                decided.put(room, messages.pendingRoom().maturedSeq());
+              }
+              due.put(room, users);
+            });
+    return due;
+  }
+
   /** Returns the members of rooms that have messages within the grace period. */
   private static Set<UserId> usersInGracePeriod(
-      List<Candidate> devices, Map<RoomId, NewMessages> rooms) {
-    return devices.stream()
-        .filter(device -> !Objects.requireNonNull(rooms.get(device.roomId())).fresh().isEmpty())
-        .map(Candidate::userId)
+      UndeliveredMembers.Page page, Map<RoomId, NewMessages> rooms) {
+    return page.members().entrySet().stream()
+        .filter(room -> !Objects.requireNonNull(rooms.get(room.getKey())).fresh().isEmpty())
+        .flatMap(room -> room.getValue().stream())
         .collect(Collectors.toSet());
   }
 }

@@ -8,8 +8,11 @@ import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -82,8 +85,12 @@ class NotificationCostIT {
     fixture.close();
   }
 
-  /** Runs the planner, and returns the rows that it read apart from the feed's shared scan. */
   private static long plan() throws InterruptedException {
+    return plan(planner);
+  }
+
+  /** Runs the planner, and returns the rows that it read apart from the feed's shared scan. */
+  private static long plan(NotificationPlanner planner) throws InterruptedException {
     DATABASE.rows.clear();
     DATABASE.statements = 0;
     planner.plan();
@@ -108,6 +115,24 @@ class NotificationCostIT {
     assertThat(DATABASE.statements).isLessThanOrEqualTo(8);
     assertThat(planner.plan()).as("needs another run").isFalse();
     assertThat(plan()).isZero();
+  }
+
+  @Test
+  void shouldLoadNoDevicesOfConnectedMembersWithinTheGracePeriod() throws InterruptedException {
+    RoomId room = new RoomId(ACTIVE_ROOMS + 1);
+    List<UserId> members = LongStream.rangeClosed(1, MEMBERS).mapToObj(UserId::new).toList();
+    members.forEach(fixture::connect);
+    NotificationPlanner waiting = fixture.decider(Duration.ofHours(1));
+    waiting.plan();
+    fixture.send(room, AUTHOR, "hello");
+
+    long rows = plan(waiting);
+    boolean isUndecided = waiting.plan();
+    members.forEach(user -> fixture.receipts.delivered(room, user, 1));
+    plan();
+
+    assertThat(rows).isBetween(1L * MEMBERS, 2L * MEMBERS);
+    assertThat(isUndecided).isTrue();
   }
 
   @Test

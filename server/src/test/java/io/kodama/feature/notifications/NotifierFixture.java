@@ -194,12 +194,16 @@ final class NotifierFixture implements AutoCloseable {
 
   /** Returns a decider that the test runs manually, in place of a stopped notifier. */
   NotificationPlanner decider() {
+    return decider(wait);
+  }
+
+  NotificationPlanner decider(Duration gracePeriod) {
     return new NotificationPlanner(
         new MessageConsumer(database, Purpose.PUSH),
         new PendingNotificationStore(database),
         receipts,
         presence,
-        new GracePeriodTracker(wait),
+        new GracePeriodTracker(gracePeriod),
         Duration.ofDays(1),
         this::now,
         this::nanoTime,
@@ -234,6 +238,10 @@ final class NotifierFixture implements AutoCloseable {
 
   private static Session laptop(UserId user) {
     return new Session(user, new DeviceId("laptop"), "gateway", user.value());
+  }
+
+  void connect(UserId user) {
+    presence.connect(laptop(user));
   }
 
   /** Disconnects all devices of these users. */
