@@ -35,11 +35,11 @@ public final class RoomChangeFeed {
 
   /**
    * A scan is reused for one {@link #REUSE_STEP} per this many rooms, which limits scans to about
-   * 2% of a core.
+   * 1% of a core.
    */
   private static final int ROOMS_PER_STEP = 5_000;
 
-  private static final Duration REUSE_STEP = Duration.ofMillis(100);
+  private static final Duration REUSE_STEP = Duration.ofMillis(200);
   private static final Duration MAX_REUSE = Duration.ofSeconds(1);
 
   /**

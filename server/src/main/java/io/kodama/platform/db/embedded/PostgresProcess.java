@@ -1,6 +1,8 @@
 package io.kodama.platform.db.embedded;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,7 +105,7 @@ final class PostgresProcess {
                 "full_page_writes=on",
                 "synchronous_commit=on",
                 "max_connections=100",
-                "shared_buffers=128MB",
+                "shared_buffers=" + sharedBuffersMiB(totalMemoryBytes()) + "MB",
                 "wal_compression=on",
                 "max_wal_size=2GB",
                 "jit=off",
@@ -115,6 +117,19 @@ final class PostgresProcess {
       settings.add("wal_sync_method=fsync_writethrough");
     }
     return settings;
+  }
+
+  /**
+   * Returns a sixteenth of the memory, from 128 to 192 MiB. Buffers take memory only once they are
+   * used.
+   */
+  static int sharedBuffersMiB(long memoryBytes) {
+    return Math.clamp((memoryBytes / 16) >> 20, 128, 192);
+  }
+
+  /** Returns the memory of the machine or the container. */
+  private static long totalMemoryBytes() {
+    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
   }
 
   /** Returns whether the eighth line of the PID file shows that the server accepts connections. */

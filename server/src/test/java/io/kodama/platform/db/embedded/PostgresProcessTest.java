@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests behavior that is specific to macOS. */
+/** Tests behavior that depends on the machine. */
 class PostgresProcessTest {
 
   @Test
@@ -18,6 +18,12 @@ class PostgresProcessTest {
         .contains("wal_sync_method=fsync_writethrough");
     assertThat(PostgresProcess.settings(5432, "Linux"))
         .noneMatch(setting -> setting.startsWith("wal_sync_method"));
+  }
+
+  @Test
+  void shouldSizeTheBuffersByTheMemory() {
+    assertThat(PostgresProcess.sharedBuffersMiB(1L << 30)).isEqualTo(128);
+    assertThat(PostgresProcess.sharedBuffersMiB(64L << 30)).isEqualTo(192);
   }
 
   /** Ctrl-C signals the terminal's process group, so the database must run in another one. */
