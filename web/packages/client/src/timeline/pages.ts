@@ -23,13 +23,11 @@ export function firstPage(from?: number): HistoryRange {
 }
 
 /**
- * Returns a range before `seq` that starts after a multiple of the page size. All readers of a room
+ * Returns a page before `seq` that ends at a multiple of half its size. All readers of a room
  * then request the same pages, which the server caches. The range can include `seq` and later
  * messages, and has at least half a page of earlier ones if they exist.
  */
 export function alignedPageBefore(seq: number): HistoryRange {
-  const partial = (seq - 1) % PAGE_SIZE;
-  return partial < PAGE_SIZE / 2
-    ? { beforeSeq: seq, limit: PAGE_SIZE + partial }
-    : { beforeSeq: seq - partial + PAGE_SIZE, limit: PAGE_SIZE };
+  const step = PAGE_SIZE / 2;
+  return { beforeSeq: Math.ceil((seq - 1) / step) * step + 1, limit: PAGE_SIZE };
 }

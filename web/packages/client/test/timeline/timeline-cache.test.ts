@@ -128,12 +128,12 @@ describe("a retained room", () => {
       await timeline.loadBefore();
     }
     expect(await requests()).toEqual([
-      "messages?before_seq=921&limit=120",
-      "messages?before_seq=801&limit=100",
-      "messages?before_seq=701&limit=100",
+      "messages?before_seq=951&limit=100",
+      "messages?before_seq=851&limit=100",
+      "messages?before_seq=751&limit=100",
     ]);
-    timeline.reading(720);
-    expect(seqs(ann.show("r1", 720))).toEqual(range(620, 819));
+    timeline.reading(760);
+    expect(seqs(ann.show("r1", 760))).toEqual(range(660, 859));
     const tail = ann.show("r1");
     expect(seqs(tail)).toEqual(range(771, 970));
     await tail.loadBefore();

@@ -127,14 +127,12 @@ final class CachingReads implements ReadStrategy {
         Math.min(seq - 1 - Page.CONTEXT_SIZE, state.cursor.position() - Page.SIZE), shownSeq);
   }
 
-  /** Pages start at multiples of their size, so that all clients request the same ones. */
+  /** Pages end at multiples of half their size, so that all clients request the same ones. */
   @Override
   public Page pageBefore(long firstLoadedSeq) {
     long lastSeq = firstLoadedSeq - 1;
-    int rest = (int) (lastSeq % Page.SIZE);
-    return rest < Page.SIZE / 2
-        ? Page.before(firstLoadedSeq, Page.SIZE + rest, lastSeq)
-        : Page.before(firstLoadedSeq - rest + Page.SIZE, Page.SIZE, lastSeq);
+    int step = Page.SIZE / 2;
+    return Page.before(Math.ceilDiv(lastSeq, step) * step + 1, Page.SIZE, lastSeq);
   }
 
   @Override
