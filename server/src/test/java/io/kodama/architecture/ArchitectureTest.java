@@ -98,7 +98,7 @@ class ArchitectureTest {
               "com.github.benmanes..",
               Set.of(
                   "platform.outbound",
-                  "core.api.history",
+                  "platform.db",
                   "feature.mcp",
                   "core.auth",
                   "feature.notifications")),

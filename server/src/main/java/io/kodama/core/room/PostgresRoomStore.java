@@ -109,14 +109,9 @@ public final class PostgresRoomStore implements RoomStore {
 
   private static Membership readMembership(ResultSet row, UserId user) throws SQLException {
     Room room = Rows.room(row);
-    RoomVersion version =
-        new RoomVersion(
-            room.lastSeq(),
-            room.lastRev(),
-            row.getLong("expired_seq"),
-            row.getLong("state_rev"),
-            SqlValues.instant(row, row.findColumn("primary_start")));
-    return new Membership(room, user, Rows.role(row.getString(9)), row.getLong(10), version);
+
+    return new Membership(
+        room, user, Rows.role(row.getString(9)), row.getLong(10), Rows.version(row, room));
   }
 
   @Override

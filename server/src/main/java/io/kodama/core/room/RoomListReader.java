@@ -2,8 +2,7 @@ package io.kodama.core.room;
 
 import io.kodama.core.room.MemberStateStore.MemberState;
 import io.kodama.core.room.MemberStateStore.UnreadMention;
-import io.kodama.core.store.MessageFields;
-import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.ProfileStore;
@@ -22,13 +21,16 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one room of a user, or a page of them, in one statement. */
-public record RoomListReader(ChatDatabase database) {
+/**
+ * Reads one room of a user, or a page of them: in one statement if the last messages are cached.
+ */
+public final class RoomListReader {
 
   private static final Sql LIST_USER_ROOMS = Sql.of("list_user_rooms");
   private static final Sql FIND_USER_ROOM = Sql.of("find_user_room");
@@ -37,47 +39,31 @@ public record RoomListReader(ChatDatabase database) {
   private static final int MAX_MENTIONS = 100;
 
   // The column groups of {room_summary}.
-  private static final int MESSAGE_OFFSET = 10;
-  private static final int STATE_OFFSET =
-      MESSAGE_OFFSET + Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS;
+  private static final int STATE_OFFSET = 11;
   private static final int PEER_OFFSET = STATE_OFFSET + 7;
 
-  /**
-   * A row of the room list.
-   *
-   * @param shownSeq the newest message in the room's main timeline; 0 for none
-   */
-  private record ActiveRoom(RoomSummary summary, Instant activity, long shownSeq) {
-
-    MessagePosition lastMessagePosition() {
-      return new MessagePosition(summary.room().roomId(), shownSeq);
-    }
-
-    boolean lacksMessage() {
-      return summary.lastMessage() == null && shownSeq > 0;
-    }
-
-    ActiveRoom withLastMessage(Map<MessagePosition, Message> messages) {
-      return lacksMessage()
-          ? new ActiveRoom(
-              summary.withLastMessage(messages.get(lastMessagePosition())), activity, shownSeq)
-          : this;
+  /** A row of the room list, without its last message. */
+  private record ActiveRoom(RoomSummary summary, Instant activity, RoomStore.RoomVersion version) {
+    RoomId id() {
+      return summary.room().roomId();
     }
   }
 
-  /** Adds the newest messages that are in the external store. */
-  private List<ActiveRoom> withRemote(List<ActiveRoom> rooms) {
-    List<MessagePosition> positions =
-        rooms.stream()
-            .filter(ActiveRoom::lacksMessage)
-            .map(ActiveRoom::lastMessagePosition)
-            .toList();
-    if (positions.isEmpty()) {
-      return rooms;
-    }
-    Map<MessagePosition, Message> messages =
-        database.messages().readAt(positions, MessageFields.CLIENT);
-    return rooms.stream().map(room -> room.withLastMessage(messages)).toList();
+  private final ChatDatabase database;
+  private final LastMessages lastMessages;
+
+  public RoomListReader(ChatDatabase database) {
+    this.database = database;
+    this.lastMessages = new LastMessages(database);
+  }
+
+  private List<RoomSummary> withLastMessages(List<ActiveRoom> rooms) {
+    Map<RoomId, RoomStore.RoomVersion> versions = new LinkedHashMap<>();
+    rooms.forEach(room -> versions.put(room.id(), room.version()));
+    Map<RoomId, Message> messages = lastMessages.find(versions);
+    return rooms.stream()
+        .map(room -> room.summary().withLastMessage(messages.get(room.id())))
+        .toList();
   }
 
   /** Reads a room from the primary. Returns empty unless the user is a member. */
@@ -88,7 +74,7 @@ public record RoomListReader(ChatDatabase database) {
         .set("user_id", user)
         .set("max_mentions", MAX_MENTIONS)
         .one(RoomListReader::readActiveRoom)
-        .map(row -> withRemote(List.of(row)).getFirst().summary());
+        .map(row -> withLastMessages(List.of(row)).getFirst());
   }
 
   /**
@@ -117,21 +103,20 @@ public record RoomListReader(ChatDatabase database) {
             .set("max_mentions", MAX_MENTIONS)
             .all(RoomListReader::readActiveRoom);
     boolean hasMore = rows.size() > limit;
-    List<ActiveRoom> page = withRemote(hasMore ? rows.subList(0, limit) : rows);
+    List<ActiveRoom> page = hasMore ? rows.subList(0, limit) : rows;
     ActiveRoom last = hasMore ? page.getLast() : null;
     return new Slice<>(
-        page.stream().map(ActiveRoom::summary).toList(),
+        withLastMessages(page),
         last == null
             ? null
-            : new RoomListCursor(last.activity().toString(), last.summary().room().roomId().value())
-                .toString());
+            : new RoomListCursor(last.activity().toString(), last.id().value()).toString());
   }
 
   private static ActiveRoom readActiveRoom(ResultSet row) throws SQLException {
     Room room = Rows.room(row);
     long readSeq = row.getLong(10);
     long skipped = row.getLong(STATE_OFFSET + 1);
-    boolean hasMessage = SqlValues.longOrNull(row, MESSAGE_OFFSET + 3) != null;
+
     boolean hasPeer = SqlValues.longOrNull(row, PEER_OFFSET + 1) != null;
     RoomSummary summary =
         new RoomSummary(
@@ -141,13 +126,13 @@ public record RoomListReader(ChatDatabase database) {
             Rows.role(row.getString(9)),
             readSeq,
             Math.max(0, room.lastSeq() - readSeq - skipped),
-            hasMessage ? Rows.messageWithDetails(row, MESSAGE_OFFSET) : null,
+            null,
             hasPeer ? ProfileStore.readUserProfile(row, PEER_OFFSET) : null,
             new MemberState(
                 readMentions(row.getArray(STATE_OFFSET + 6)),
                 row.getLong(STATE_OFFSET + 5),
                 RoomNotificationSettings.read(row, STATE_OFFSET + 3)));
-    return new ActiveRoom(summary, SqlValues.instant(row, 11), row.getLong(MESSAGE_OFFSET + 2));
+    return new ActiveRoom(summary, SqlValues.instant(row, 11), Rows.version(row, room));
   }
 
   private static List<UnreadMention> readMentions(@Nullable Array mentions) throws SQLException {

@@ -1,7 +1,7 @@
 -- name: list_user_rooms
 -- A page of a user's rooms, most recently active first. :before_activity and :before_room come from the last row of the previous page,
 -- or are infinity and the maximum ID. :part is a folded text to find in the room's name or in a name of the direct peer; null for all rooms.
-SELECT {room_summary}, {is_large}
+SELECT {room_summary}
 FROM (
   {member_rooms}
     AND (:part::text IS NULL OR strpos(coalesce(

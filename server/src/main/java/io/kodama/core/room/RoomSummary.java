@@ -9,7 +9,7 @@ import io.kodama.model.Room;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A room as one of its members sees it, from one snapshot.
+ * A room as one of its members sees it.
  *
  * @param retentionDays null if the server's default applies
  * @param lastMessage the newest message of the main timeline

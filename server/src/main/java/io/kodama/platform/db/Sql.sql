@@ -5,7 +5,7 @@
 SELECT r.*, m.user_id, m.role, m.read_seq, m.mention_floor, m.notify, m.muted_until
 FROM room_members m CROSS JOIN LATERAL (
   SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL AS archived, slow_mode_s, topic,
-    admins_only, events_from, has_details, expired_seq, coalesce(last_message_at, created_at) AS activity,
+    admins_only, events_from, has_details, expired_seq, state_rev, coalesce(last_message_at, created_at) AS activity,
     direct_low + direct_high - m.user_id AS peer_id, coalesce(search_key, name_key) AS search_key
   FROM rooms WHERE room_id = m.room_id OFFSET 0) r
 WHERE m.user_id = :user_id AND m.left_at IS NULL
@@ -13,26 +13,18 @@ WHERE m.user_id = :user_id AND m.left_at IS NULL
 -- name: room_summary
 -- The columns that RoomListReader reads, for a row "r" of {member_rooms}.
 r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived, r.role, r.read_seq, r.activity,
-coalesce(tail.shown_seq, r.last_seq), l.*, {client_details},
-CASE WHEN tail.is_found OR r.expired_seq > r.read_seq THEN {skipped} ELSE 0 END, r.events_from, r.notify, r.muted_until,
+{skipped}, r.events_from, r.notify, r.muted_until,
 CASE WHEN r.room_id IN (SELECT room_id FROM thread_followers WHERE user_id = :user_id AND unread_replies > 0)
   THEN (SELECT count(*) FROM thread_followers WHERE user_id = r.user_id AND room_id = r.room_id AND unread_replies > 0) ELSE 0 END,
 CASE WHEN r.has_details AND EXISTS (
   SELECT FROM mentions WHERE room_id = r.room_id AND user_id IN (0, r.user_id) AND is_on
     AND coalesce(position, seq) > coalesce(r.mention_floor, r.read_seq))
 THEN unread_mentions(r.room_id, r.user_id, :max_mentions) END,
-(SELECT days FROM room_retention WHERE room_id = r.room_id), peer.*, r.slow_mode_s, r.topic, r.admins_only
+(SELECT days FROM room_retention WHERE room_id = r.room_id), peer.*, r.slow_mode_s, r.topic, r.admins_only,
+r.expired_seq, r.state_rev, pg_postmaster_start_time() AS primary_start
 
 -- name: room_summary_joins
--- The joins that those columns need: the peer of a direct room, and the newest message "l" of the main timeline.
--- "tail" is the newest row of details among the unread messages and the last one. Without one, no other details are looked up.
-LEFT JOIN LATERAL (
-  SELECT true AS is_found, CASE WHEN d.seq = r.last_seq THEN d.seq END AS seq, CASE WHEN d.seq = r.last_seq THEN d.shown_seq END AS shown_seq
-  FROM message_changes d WHERE r.has_details AND d.room_id = r.room_id AND d.seq > least(r.read_seq, r.last_seq - 1) ORDER BY d.seq DESC LIMIT 1) tail ON true
-LEFT JOIN LATERAL (
-  SELECT message_id, user_id, client_id, message_type, content, accepted_at FROM messages
-  WHERE room_id = r.room_id AND seq = coalesce(tail.shown_seq, r.last_seq) OFFSET 0) l ON true
-LEFT JOIN LATERAL (SELECT * FROM message_changes WHERE room_id = r.room_id AND seq = coalesce(tail.shown_seq, tail.seq) OFFSET 0) c ON true
+-- The join that those columns need: the peer of a direct room.
 LEFT JOIN LATERAL (
   SELECT {profile}, u.user_id, u.username, u.display_name, u.is_admin, u.created_at
   FROM users u LEFT JOIN profiles p ON p.user_id = u.user_id WHERE r.peer_id IS NOT NULL AND u.user_id = r.peer_id OFFSET 0) peer ON true

@@ -97,8 +97,6 @@ class StatementBudgetIT {
     "/rooms/ROOM/members, 2",
     "/rooms/ROOM/pins, 2",
     "/rooms/ROOM/events, 2",
-    "/rooms/ROOM, 1",
-    "/rooms, 1",
     "/threads, 1",
     "/threads?room_id=ROOM, 1",
     "/mentions, 1",
@@ -144,6 +142,23 @@ class StatementBudgetIT {
     assertThat(members).allSatisfy(member -> assertThat(statementsOf(member, page)).hasSize(1));
     ApiFixture.sendMessages(author, cached, 1);
     assertThat(statementsOf(author, page)).hasSize(afterNewMessage);
+  }
+
+  @ParameterizedTest(name = "GET {0}")
+  @CsvSource({"/rooms", "/rooms/ROOM"})
+  void shouldReadALastMessageOnceForAllMembers(String template) {
+    ApiFixture api = ApiFixture.shared();
+    ApiUser author = api.createUser();
+    ApiUser member = api.createUser();
+    RoomId group = api.createGroup(author, member);
+    ApiFixture.sendMessages(author, api.createDirectRoom(author, member), 1);
+    String path = template.replace("ROOM", group.toString());
+
+    for (int round = 0; round < 2; round++) {
+      ApiFixture.sendMessages(author, group, 1);
+      assertThat(statementsOf(author, path)).hasSize(2);
+      assertThat(statementsOf(member, path)).hasSize(1);
+    }
   }
 
   private static List<String> statementsOf(ApiUser user, String path) {

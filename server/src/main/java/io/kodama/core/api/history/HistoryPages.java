@@ -1,17 +1,17 @@
 package io.kodama.core.api.history;
 
-import io.kodama.core.api.history.PageCache.Lookup;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
+import io.kodama.platform.db.ReadCache;
+import io.kodama.platform.db.ReadCache.Lookup;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -36,7 +36,7 @@ public final class HistoryPages {
   private static final Meter.Gauge SIZE =
       new Meter.Gauge("kodama.history.cache.bytes", "Estimated memory of the cached history pages");
 
-  private final PageCache cache = new PageCache();
+  private final ReadCache<PageKey, EncodedPage> cache = new ReadCache<>(EncodedPage::sizeBytes);
   private final PageLoader loader;
   private final RoomStore rooms;
   private final MessageChangeStore changes;
@@ -65,44 +65,37 @@ public final class HistoryPages {
     }
     query.requireMessages(member.version().lastSeq());
     Supplier<EncodedPage> load = () -> loader.load(member, viewer, query, acceptsGzip);
-    Lookup found = lookUp(PageKey.of(member, query, acceptsGzip), viewer, load);
+    Lookup<EncodedPage> found = lookUp(PageKey.of(member, query, acceptsGzip), viewer, load);
     metrics.increment(found.isHit() ? CacheResult.HIT : CacheResult.MISS);
-    assert !found.isHit() || matchesStore(found.page(), member, load)
+    assert !found.isHit() || matchesStore(found.value(), member, load)
         : "stale cached response in room " + member.room().roomId() + " for " + query;
-    return found.page();
+    return found.value();
   }
 
   /**
    * Viewers share a page if their {@code mine} flags are equal. The flags are determined for every
    * request, because the visibility of an anonymous vote depends on the credential.
    */
-  private Lookup lookUp(PageKey key, Viewer viewer, Supplier<EncodedPage> load) {
-    Lookup first = cache.get(key, load);
+  private Lookup<EncodedPage> lookUp(PageKey key, Viewer viewer, Supplier<EncodedPage> load) {
+    Lookup<EncodedPage> first = cache.get(key, load);
     if (!first.isHit()) {
       return first;
     }
-    List<Message> own = changes.withOwnReactions(viewer, first.page().personalized());
-    if (own.equals(first.page().personalized())) {
+    List<Message> own = changes.withOwnReactions(viewer, first.value().personalized());
+    if (own.equals(first.value().personalized())) {
       return first;
     }
-    Lookup variant = cache.get(key.variantWith(own), load);
-    return !variant.isHit() || own.equals(variant.page().personalized())
+    Lookup<EncodedPage> variant = cache.get(key.variantWith(own), load);
+    return !variant.isHit() || own.equals(variant.value().personalized())
         ? variant
-        : new Lookup(load.get(), false);
+        : new Lookup<>(load.get(), false);
   }
 
-  /**
-   * The shadow read, which detects writers that do not change the version. It uses another thread,
-   * so that its statements are not attributed to the request. A failed read proves nothing.
-   */
+  /** The shadow read, which detects writers that do not change the version. */
   private boolean matchesStore(EncodedPage cached, Membership member, Supplier<EncodedPage> load) {
-    return CompletableFuture.supplyAsync(
-            () ->
-                Arrays.equals(load.get().body().bytes(), cached.body().bytes())
-                    || hasChanged(member),
-            Thread::startVirtualThread)
-        .exceptionally(_ -> true)
-        .join();
+    return ReadCache.shadowRead(
+        () ->
+            Arrays.equals(load.get().body().bytes(), cached.body().bytes()) || hasChanged(member));
   }
 
   private boolean hasChanged(Membership member) {

@@ -5,6 +5,7 @@ import io.kodama.core.store.ListedMessage;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.MessageSize;
 import io.kodama.core.store.Right;
+import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
@@ -94,6 +95,15 @@ public final class Rows {
         row.getInt("slow_mode_s"),
         row.getString("topic"),
         PostsFrom.of(row.getBoolean("admins_only")));
+  }
+
+  public static RoomStore.RoomVersion version(ResultSet row, Room room) throws SQLException {
+    return new RoomStore.RoomVersion(
+        room.lastSeq(),
+        room.lastRev(),
+        row.getLong("expired_seq"),
+        row.getLong("state_rev"),
+        SqlValues.instant(row, row.findColumn("primary_start")));
   }
 
   public static AccountStatus accountStatus(ResultSet row) throws SQLException {

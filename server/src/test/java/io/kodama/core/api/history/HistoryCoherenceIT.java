@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Changes a room through one API node while another has its pages cached. API nodes receive no
- * hints, so the second node can learn of a change only from the database.
+ * Changes a room through one API node while another has its pages and its last message cached. API
+ * nodes receive no hints, so the second node can learn of a change only from the database.
  */
 class HistoryCoherenceIT {
 
@@ -48,6 +48,7 @@ class HistoryCoherenceIT {
     ApiFixture.sendMessages(owner, roomId, 1);
     reply("secret");
     assertThat(readPages(reader, 200)).allMatch(page -> page.contains("secret"));
+    assertThat(reader.get("/rooms").body()).contains("secret");
   }
 
   private void reply(String text) {
@@ -78,6 +79,9 @@ class HistoryCoherenceIT {
 
   private void assertTextIsGone(int status) {
     assertThat(readPages(reader, status)).noneMatch(page -> page.contains("secret"));
+    TestResponse rooms = reader.get("/rooms");
+    succeed(rooms);
+    assertThat(rooms.body()).doesNotContain("secret");
   }
 
   @Test
@@ -85,6 +89,7 @@ class HistoryCoherenceIT {
     reply("newest");
 
     assertThat(readPages(reader, 200)).allMatch(page -> page.contains("newest"));
+    assertThat(reader.get("/rooms").body()).contains("newest");
   }
 
   @Test
@@ -147,9 +152,11 @@ class HistoryCoherenceIT {
                 "/* unversioned */ UPDATE messages SET content = 'x' WHERE room_id = " + roomId))
         .update();
 
-    assertThat(
-            OTHER_NODE.headStatus(
-                "/api/v1" + room + "/messages", ValidatingApiClient.authorization(reader.token())))
-        .isEqualTo(500);
+    for (String path : List.of(room + "/messages", "/rooms")) {
+      assertThat(
+              OTHER_NODE.headStatus(
+                  "/api/v1" + path, ValidatingApiClient.authorization(reader.token())))
+          .isEqualTo(500);
+    }
   }
 }

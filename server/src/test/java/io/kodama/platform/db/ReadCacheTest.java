@@ -1,14 +1,10 @@
-package io.kodama.core.api.history;
+package io.kodama.platform.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.core.api.history.PageCache.Lookup;
-import io.kodama.core.rest.EncodedJson;
-import io.kodama.core.store.PageRange;
-import io.kodama.model.RoomId;
-import java.time.Instant;
+import io.kodama.platform.db.ReadCache.Lookup;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,28 +12,23 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class PageCacheTest {
+class ReadCacheTest {
 
   private static final long MAX_BYTES = 100_000;
-  private static final EncodedPage PAGE =
-      new EncodedPage(new EncodedJson(new byte[10_000], false), List.of(), List.of());
+  private static final String PAGE = "x".repeat(10_000);
 
   private final AtomicLong nanos = new AtomicLong();
-  private final PageCache cache = new PageCache(MAX_BYTES, nanos::get);
+  private final ReadCache<Long, String> cache =
+      new ReadCache<>(String::length, MAX_BYTES, nanos::get);
   private final FutureTask<Boolean> secondCaller = new FutureTask<>(() -> isHit(1));
 
-  private static PageKey key(long room) {
-    HistoryQuery query = new HistoryQuery(null, new PageRange.Newest(), null, 50);
-    return new PageKey(new RoomId(room), query, 0, 0, 0, Instant.EPOCH, false, null);
-  }
-
   private boolean isHit(long room) {
-    return cache.get(key(room), () -> PAGE).isHit();
+    return cache.get(room, () -> PAGE).isHit();
   }
 
-  private Lookup loadWhileSecondCallerWaits(Supplier<EncodedPage> loader) {
+  private Lookup<String> loadWhileSecondCallerWaits(Supplier<String> loader) {
     return cache.get(
-        key(1),
+        1L,
         () -> {
           Thread thread = Thread.ofPlatform().start(secondCaller);
           await().until(() -> thread.getState() == Thread.State.WAITING);
@@ -78,7 +69,7 @@ class PageCacheTest {
   void shouldBeEmptyWhenIdleDespiteScrapes() {
     isHit(1);
 
-    nanos.addAndGet(PageCache.IDLE_TIMEOUT.toNanos() - 1);
+    nanos.addAndGet(ReadCache.IDLE_TIMEOUT.toNanos() - 1);
     assertThat(cache.sizeBytes()).isPositive();
     nanos.incrementAndGet();
     assertThat(cache.sizeBytes()).isZero();
@@ -88,7 +79,7 @@ class PageCacheTest {
   void shouldExpireAPageThatIsInUse() {
     isHit(1);
 
-    while (nanos.addAndGet(PageCache.IDLE_TIMEOUT.toNanos() / 2) < PageCache.MAX_AGE.toNanos()) {
+    while (nanos.addAndGet(ReadCache.IDLE_TIMEOUT.toNanos() / 2) < ReadCache.MAX_AGE.toNanos()) {
       assertThat(isHit(1)).isTrue();
     }
     assertThat(isHit(1)).isFalse();
