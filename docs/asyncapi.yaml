@@ -145,9 +145,12 @@ info:
     | Other users' `read` frames in a room with more than 50 members | May be omitted unless they raise one of the room's two highest markers |
     | Edits, deletions, ends of streams, and the user's own reactions, votes and confirmations | Not deferred |
     | Other changes, such as reactions, votes, reply counts and pins, in a room outside the focus | Merged for up to 30 seconds, then sent with the next frame or heartbeat. They always precede the room's `head`. |
-    | The same changes in a focused room that more than 100 connections show | May be merged for up to 4 seconds |
+    | The same changes in a focused room that more than 100 connections show | May be merged for up to 4 seconds, plus about one second per 400 such connections |
 
     Changes stay in `rev` order, and merging causes no gaps.
+
+    If `hello` also set `people`, messages in a room with more than 500 connections may be preceded by a `people` frame with their
+    authors. Keep those profiles, so that the room's members do not all request them at once.
 
     ## Live events
 

@@ -118,6 +118,20 @@ describe("Chat", () => {
     expect(state().typing.size).toBe(0);
   });
 
+  it("takes the author in a large room from the preceding profile", async () => {
+    const { state } = await open([room({ membersCount: 501 })]);
+    const typing = { roomId: "r1", userId: "77", isTyping: true };
+    emit("typing", typing);
+    expect(state().typing.size).toBe(0);
+
+    emit("people", [member("77"), member("78")]);
+    emit("message", message(1, { userId: "77" }));
+    emit("typing", typing);
+
+    expect([state().users.has("77"), state().users.has("78")]).toEqual([true, false]);
+    expect(state().typing.get("r1")).toEqual(["77"]);
+  });
+
   it("starts the slow mode countdown from a rejection or an ack", async () => {
     const { state } = await open([room({ slowModeS: 60 })]);
     vi.spyOn(Date, "now").mockReturnValue(100_000);

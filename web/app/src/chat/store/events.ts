@@ -1,8 +1,8 @@
-import type { KodamaClient, Message, RoomChange } from "@kodama/client";
+import type { KodamaClient, Message, RoomChange, User } from "@kodama/client";
 import { currentTranslator } from "../../i18n/i18n";
 import { describeRejection, reportUnhandled } from "../../requests/errors";
 import { assignDistinctHues } from "../../ui/userColor";
-import { SMALL_ROOM } from "./members";
+import { LARGE_ROOM, SMALL_ROOM } from "./members";
 import type { Membership } from "./membership";
 import type { RoomList } from "./roomList";
 import { withRoomChange } from "./rooms";
@@ -30,8 +30,13 @@ export function applyEvents(chat: EventContext): (() => void)[] {
   const { client, store } = chat;
   const selfId = client.userId;
   let watched = "";
+  /** The latest `people` frame. In a crowded room, one precedes the messages of its users. */
+  let latestProfiles: readonly User[] = [];
 
   function onMessage({ roomId, userId }: Message): void {
+    if (!store.getState().users.has(userId)) {
+      chat.users.update(latestProfiles.filter((user) => user.userId === userId));
+    }
     chat.members.ensureMember(roomId, userId);
     store.setState((state) => ({
       typing: withTyping(state.typing, { roomId, userId, isTyping: false }, selfId),
@@ -98,6 +103,7 @@ export function applyEvents(chat: EventContext): (() => void)[] {
       }));
     }),
     client.on("welcome", (welcome) => {
+      latestProfiles = [];
       store.setState(({ connects }) => ({
         maxContent: welcome.maxContent,
         connects: connects + 1,
@@ -117,7 +123,11 @@ export function applyEvents(chat: EventContext): (() => void)[] {
       }
     }),
     client.on("typing", (signal) => {
-      if (signal.isTyping && store.getState().blocked.has(signal.userId)) {
+      const { blocked, rooms, users } = store.getState();
+      // All viewers of a large room would look up an unknown user at the same moment.
+      const isUnnamed =
+        !users.has(signal.userId) && (rooms.get(signal.roomId)?.membersCount ?? 0) > LARGE_ROOM;
+      if (signal.isTyping && (isUnnamed || blocked.has(signal.userId))) {
         return;
       }
       store.setState((state) => ({ typing: withTyping(state.typing, signal, selfId) }));
@@ -131,6 +141,7 @@ export function applyEvents(chat: EventContext): (() => void)[] {
       }));
     }),
     client.on("people", (users) => {
+      latestProfiles = users;
       // An unknown user is fetched when shown.
       chat.users.update(users.filter(({ userId }) => store.getState().users.has(userId)));
     }),

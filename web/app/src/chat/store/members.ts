@@ -15,6 +15,9 @@ export interface MemberList {
 /** The maximum number of members for which per-user read receipts and presence are shown. */
 export const SMALL_ROOM = 50;
 
+/** Above this size, only a sample of the members is loaded until the user lists them. */
+export const LARGE_ROOM = 500;
+
 /** The maximum number of members that are loaded when a room opens. */
 export const INCLUDED_MEMBERS = 100;
 

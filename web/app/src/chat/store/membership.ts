@@ -1,6 +1,7 @@
 import type { KodamaApi, MemberPage, ReadMark, Role, User } from "@kodama/client";
 import {
   INCLUDED_MEMBERS,
+  LARGE_ROOM,
   type MemberList,
   NO_MEMBERS,
   retainMembers,
@@ -137,7 +138,7 @@ export class Membership {
 
   #needsOnlySample(roomId: string): boolean {
     const { rooms, listedRoomId } = this.#store.getState();
-    return (rooms.get(roomId)?.membersCount ?? 0) > PAGE_SIZE && roomId !== listedRoomId;
+    return (rooms.get(roomId)?.membersCount ?? 0) > LARGE_ROOM && roomId !== listedRoomId;
   }
 
   /** Stores a page of members. With `remaining`, drops all other members. */

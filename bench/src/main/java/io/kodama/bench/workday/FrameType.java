@@ -16,6 +16,7 @@ public enum FrameType {
   ACK,
   STATE,
   WELCOME,
+  PEOPLE,
   OTHER;
 
   private static final FrameType[] ALL = values();

@@ -106,6 +106,10 @@ final class ProfileCache {
     }
   }
 
+  void add(int user) {
+    fetched.add(user);
+  }
+
   /** Discards the fetched profiles. */
   void clear() {
     fetched.clear();

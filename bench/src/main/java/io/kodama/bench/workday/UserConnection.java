@@ -1,5 +1,15 @@
 package io.kodama.bench.workday;
 
+import static io.kodama.bench.workday.RawFrames.AFTER_REV;
+import static io.kodama.bench.workday.RawFrames.LAST_REV;
+import static io.kodama.bench.workday.RawFrames.REV;
+import static io.kodama.bench.workday.RawFrames.ROOM_ID;
+import static io.kodama.bench.workday.RawFrames.SEQ;
+import static io.kodama.bench.workday.RawFrames.USER_ID;
+import static io.kodama.bench.workday.RawFrames.contains;
+import static io.kodama.bench.workday.RawFrames.number;
+import static io.kodama.bench.workday.RawFrames.numberAfter;
+
 import io.kodama.bench.wire.FrameListener;
 import io.kodama.bench.wire.MinimalWebSocket;
 import io.kodama.client.SeqCursor;
@@ -9,7 +19,6 @@ import io.kodama.client.http.UserToken;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +41,9 @@ final class UserConnection implements FrameListener {
 
     void onPost(RoomState state, Post post);
 
+    /** Called with the profile that precedes a message in a crowded room. */
+    void onProfile(int author);
+
     /** Called when the server reports a change to the user's threads in a room. */
     void onThreadsChanged(RoomState state);
   }
@@ -44,12 +56,6 @@ final class UserConnection implements FrameListener {
   private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
   private static final Pattern ROOM_REVISION =
       Pattern.compile("room_id\":\"(\\d+)[^}]*last_rev\":(\\d+)");
-  private static final byte[] ROOM_ID = "\"room_id\":\"".getBytes(StandardCharsets.UTF_8);
-  private static final byte[] USER_ID = "\"user_id\":\"".getBytes(StandardCharsets.UTF_8);
-  private static final byte[] SEQ = "\"seq\":".getBytes(StandardCharsets.UTF_8);
-  private static final byte[] REV = "\"rev\":".getBytes(StandardCharsets.UTF_8);
-  private static final byte[] AFTER_REV = "\"after_rev\":".getBytes(StandardCharsets.UTF_8);
-  private static final byte[] LAST_REV = "\"last_rev\":".getBytes(StandardCharsets.UTF_8);
 
   private final Simulation simulation;
   private final int user;
@@ -223,6 +229,9 @@ final class UserConnection implements FrameListener {
           releaseHeadWaiters();
         }
       }
+      case PEOPLE ->
+          listener.onProfile(
+              simulation.team.userNumber(Long.toString(numberAfter(USER_ID, text, from, to))));
       case WELCOME -> {
         readWelcome(new String(text, from, to - from, StandardCharsets.UTF_8));
         return false;
@@ -244,28 +253,6 @@ final class UserConnection implements FrameListener {
       long rev = Long.parseLong(room.group(2));
       stateOf(Long.parseLong(room.group(1))).onChanges(rev, rev);
     }
-  }
-
-  private static boolean contains(byte[] text, int from, int to, String part) {
-    return new String(text, from, to - from, StandardCharsets.UTF_8).contains(part);
-  }
-
-  /** Returns the decimal number that follows the first occurrence of a key, or 0. */
-  private static long numberAfter(byte[] key, byte[] text, int from, int to) {
-    for (int at = from; at + key.length < to; at++) {
-      if (text[at + 1] == key[1] && Arrays.equals(text, at, at + key.length, key, 0, key.length)) {
-        return number(text, at + key.length, to);
-      }
-    }
-    return 0;
-  }
-
-  private static long number(byte[] text, int from, int to) {
-    long number = 0;
-    for (int at = from; at < to && text[at] >= '0' && text[at] <= '9'; at++) {
-      number = number * 10 + text[at] - '0';
-    }
-    return number;
   }
 
   private RoomState stateOf(byte[] text, int from, int to) {

@@ -300,6 +300,11 @@ final class WebApp implements UserConnection.Listener {
   }
 
   @Override
+  public void onProfile(int author) {
+    profiles.add(author);
+  }
+
+  @Override
   public void onThreadsChanged(RoomState state) {
     reads.onThreadsChanged(state);
   }

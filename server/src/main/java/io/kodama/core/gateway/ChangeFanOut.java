@@ -20,8 +20,11 @@ final class ChangeFanOut {
   /** Minimum number of a room's subscribers on this loop at which changes are written gradually. */
   static final int MIN_SUBSCRIBERS_FOR_PACING = 500;
 
-  /** With more observers on this loop, they receive a room's backlog once per tick. */
+  /** With more observers on this loop, they receive a room's backlog on ticks. */
   static final int MAX_IMMEDIATE_OBSERVERS = 100;
+
+  /** A larger audience takes turns, so that the frames of a room do not grow with its square. */
+  static final int OBSERVERS_PER_TICK = 400;
 
   static final int MAX_BACKLOG_TICKS = 30;
 
@@ -36,6 +39,7 @@ final class ChangeFanOut {
   private final Map<RoomSubscribers, ChangeBacklog> backlogs = new HashMap<>();
   private final LoopShard shard;
   private final PacedFlusher<GatewayConnection> paced;
+  private int ticks;
 
   ChangeFanOut(LoopShard shard) {
     this.shard = shard;
@@ -118,11 +122,17 @@ final class ChangeFanOut {
 
   /** Updates the observers of crowded rooms, and releases the backlogs that are due. */
   void tick() {
+    ticks++;
     for (var entries = backlogs.entrySet().iterator(); entries.hasNext(); ) {
       Map.Entry<RoomSubscribers, ChangeBacklog> entry = entries.next();
       ChangeBacklog backlog = entry.getValue();
-      catchUp(entry.getKey().observers(), backlog, Flush.PACED);
+      List<RoomSubscription> observers = entry.getKey().observers();
+      int turns = Math.max(1, Math.ceilDiv(observers.size(), OBSERVERS_PER_TICK));
+      for (int i = observers.size() - 1 - Math.floorMod(ticks, turns); i >= 0; i -= turns) {
+        catchUp(observers.get(i), backlog, Flush.PACED);
+      }
       if (backlog.tick() == MAX_BACKLOG_TICKS) {
+        catchUp(observers, backlog, Flush.PACED);
         catchUp(entry.getKey().all(), backlog, Flush.LATER);
         entries.remove();
       }

@@ -96,7 +96,13 @@ public final class Gateway implements AutoCloseable {
     upgrade = new WebSocketUpgrade(origins, config.maxFrameBytes());
     connections = new ConnectionRegistry(config.maxConnections(), periods.tick(), clock, metrics);
     RoomFeeds feeds =
-        new RoomFeeds(ports.inbox(), ports.messages(), ports.changes(), virtualThreads, metrics);
+        new RoomFeeds(
+            ports.inbox(),
+            ports.messages(),
+            ports.changes(),
+            ports.profiles(),
+            virtualThreads,
+            metrics);
     MessageChangeDispatcher revisions =
         new MessageChangeDispatcher(ports.changes(), feeds, connections, virtualThreads);
     archivedRooms = new ArchivedRooms(ports.roomChanges());

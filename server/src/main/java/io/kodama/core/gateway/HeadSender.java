@@ -32,22 +32,32 @@ record HeadSender(RoomStore rooms, InstantSource clock) {
    */
   void send(List<Request> requests, Map<RoomUser, OpenedRoom> states) {
     Map<RoomFeed, OpenedRoom> opened = new HashMap<>();
-    Map<LoopShard, List<RoomSubscription>> recipients = new HashMap<>();
+    List<RoomSubscription> recipients = new ArrayList<>();
     for (Request request : requests) {
       RoomSubscription subscription = request.subscription();
       OpenedRoom state = states.get(request.member());
       if (state != null) {
         opened.put(subscription.feed(), state);
-        recipients
-            .computeIfAbsent(subscription.connection().shard(), _ -> new ArrayList<>())
-            .add(subscription);
+        recipients.add(subscription);
       }
     }
     refreshMarkers(opened);
     Map<RoomFeed, byte[]> frames = new HashMap<>();
     opened.forEach((feed, state) -> frames.put(feed, encode(feed, state)));
-    recipients.forEach(
-        (shard, subscriptions) -> shard.execute(() -> deliver(subscriptions, frames)));
+    Map<LoopShard, List<RoomSubscription>> ready = new HashMap<>();
+    for (RoomSubscription subscription : recipients) {
+      LoopShard shard = subscription.connection().shard();
+      long rev = Objects.requireNonNull(opened.get(subscription.feed())).versions().head().rev();
+      // A head that overtakes its changes makes the client fetch them, which adds to an overload.
+      if (!subscription
+          .feed()
+          .revs()
+          .deferUntilDelivery(
+              rev, () -> shard.execute(() -> deliver(List.of(subscription), frames)))) {
+        ready.computeIfAbsent(shard, _ -> new ArrayList<>()).add(subscription);
+      }
+    }
+    ready.forEach((shard, subscriptions) -> shard.execute(() -> deliver(subscriptions, frames)));
   }
 
   private void refreshMarkers(Map<RoomFeed, OpenedRoom> opened) {

@@ -150,6 +150,9 @@ public final class LoopShard implements CallConnection.Shard {
         new RoomSubscription(
             connection, feed, new RoomHead(Math.max(stored.seq(), feed.position()), rev));
     subscribers.add(subscription);
+    if (subscription.wantsAuthors()) {
+      feed.countProfileSubscribers(1);
+    }
     return subscription;
   }
 
@@ -168,6 +171,9 @@ public final class LoopShard implements CallConnection.Shard {
       return;
     }
     subscribers.remove(subscription);
+    if (subscription.wantsAuthors()) {
+      subscription.feed().countProfileSubscribers(-1);
+    }
     if (subscription.connection().wantsChanges()) {
       subscription.feed().revs().removeSubscriber();
     }
@@ -221,6 +227,16 @@ public final class LoopShard implements CallConnection.Shard {
     RoomSubscribers subscribers = rooms.get(frame.roomId());
     if (subscribers != null) {
       changes.deliver(subscribers, frame);
+    }
+  }
+
+  /** Queues a {@code people} frame, which is written together with the authors' messages. */
+  void queueAuthors(RoomId room, byte[] frame) {
+    List<RoomSubscription> subscriptions = subscriptionsOf(room);
+    for (int i = subscriptions.size() - 1; i >= 0; i--) {
+      if (subscriptions.get(i).wantsAuthors()) {
+        subscriptions.get(i).connection().enqueue(frame);
+      }
     }
   }
 

@@ -1,5 +1,9 @@
 package io.kodama.core.gateway;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Tracks the revision up to which a room's message changes have been delivered on this gateway, and
  * the number of subscribers. Without subscribers, changes are skipped without being read.
@@ -19,6 +23,12 @@ final class RevisionCursor {
 
   private int subscribers;
   private boolean reading;
+
+  /**
+   * The actions of {@link #deferUntilDelivery}. Null without any, because most rooms never have
+   * one.
+   */
+  private @Nullable List<Runnable> waiting;
 
   /** Sets the position if it is still unknown. */
   synchronized void initialize(long stored) {
@@ -75,6 +85,7 @@ final class RevisionCursor {
     delivered = subscribers > 0 ? rev : announced;
     completeUpTo = caughtUp || subscribers == 0 ? delivered : completeUpTo;
     reading = delivered < announced;
+    runWaiting();
     return !reading;
   }
 
@@ -88,6 +99,30 @@ final class RevisionCursor {
     delivered = stored;
     completeUpTo = stored;
     reading = false;
+    runWaiting();
+  }
+
+  /**
+   * Runs a short action after the next delivery if this revision may be part of it.
+   *
+   * @return false if there is nothing to wait for; the action is then not run
+   */
+  synchronized boolean deferUntilDelivery(long rev, Runnable action) {
+    if (!reading || rev <= delivered) {
+      return false;
+    }
+    if (waiting == null) {
+      waiting = new ArrayList<>();
+    }
+    waiting.add(action);
+    return true;
+  }
+
+  private void runWaiting() {
+    if (waiting != null) {
+      waiting.forEach(Runnable::run);
+      waiting = null;
+    }
   }
 
   /**

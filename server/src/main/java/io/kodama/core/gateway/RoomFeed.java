@@ -20,6 +20,9 @@ final class RoomFeed {
   /** The position of a room whose newest message is not yet known. */
   static final long UNKNOWN = -1;
 
+  /** Clients load all members of a room up to this size, so they know its authors. */
+  static final int MAX_UNCROWDED = 500;
+
   private static final LoopShard[] NONE = {};
 
   /** How a hint relates to the current position. */
@@ -42,6 +45,7 @@ final class RoomFeed {
   private long newestAtLastCheck;
   private boolean fillingGap;
   private volatile LoopShard[] shards = NONE;
+  private volatile int profileSubscribers;
   private final RevisionCursor revs = new RevisionCursor();
   private volatile @Nullable LargeRoomMarkers markers;
 
@@ -170,6 +174,17 @@ final class RoomFeed {
 
   void setMarkers(@Nullable LargeRoomMarkers newMarkers) {
     markers = newMarkers;
+  }
+
+  /**
+   * Returns whether so many clients could look up an author at once that they are sent the profile.
+   */
+  boolean isCrowded() {
+    return profileSubscribers > MAX_UNCROWDED;
+  }
+
+  synchronized void countProfileSubscribers(int change) {
+    profileSubscribers += change;
   }
 
   /** Returns the event loops that have a member of the room. */

@@ -2,10 +2,13 @@ package io.kodama.core.gateway;
 
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.gateway.coalesce.LargeRoomMarkers;
+import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.user.ProfileStore;
+import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.StoreUnavailableException;
@@ -58,6 +61,7 @@ public final class RoomFeeds {
   private final DeliveryInbox inbox;
   private final MessageStore store;
   private final MessageChangeStore changes;
+  private final ProfileStore profiles;
   private final Executor virtualThreads;
   private final Metrics metrics;
 
@@ -65,11 +69,13 @@ public final class RoomFeeds {
       DeliveryInbox inbox,
       MessageStore store,
       MessageChangeStore changes,
+      ProfileStore profiles,
       Executor virtualThreads,
       Metrics metrics) {
     this.inbox = inbox;
     this.store = store;
     this.changes = changes;
+    this.profiles = profiles;
     this.virtualThreads = virtualThreads;
     this.metrics = metrics;
   }
@@ -165,6 +171,11 @@ public final class RoomFeeds {
           // reacted.
           if (feed.detectGap(message.seq())) {
             startGapFill(feed, ReconciliationReason.GAP);
+          }
+        } else if (feed.isCrowded()) {
+          // A gap fill can wait for the author's profile, and keeps the order meanwhile.
+          if (feed.detectGap(message.seq())) {
+            virtualThreads.execute(() -> fillGap(feed));
           }
         } else {
           switch (feed.offer(message.seq())) {
@@ -286,6 +297,9 @@ public final class RoomFeeds {
       try {
         long from = feed.position() + 1;
         List<Message> run = store.readRange(feed.roomId(), from, from + PAGE_SIZE - 1, PAGE_SIZE);
+        if (feed.isCrowded()) {
+          queueAuthors(feed, run);
+        }
         if (dispatchRange(feed, run, changes.listReactions(feed.roomId(), run))) {
           return;
         }
@@ -301,6 +315,18 @@ public final class RoomFeeds {
         if (!pause(backoff.next())) {
           return;
         }
+      }
+    }
+  }
+
+  /** Guests need no filter, because they may see the authors in their rooms. */
+  private void queueAuthors(RoomFeed feed, List<Message> run) {
+    List<UserProfile> authors =
+        profiles.findUserProfiles(run.stream().map(Message::userId).distinct().toList());
+    if (!authors.isEmpty()) {
+      byte[] frame = ServerFrames.people(authors);
+      for (LoopShard shard : feed.shards()) {
+        shard.execute(() -> shard.queueAuthors(feed.roomId(), frame));
       }
     }
   }

@@ -10,6 +10,7 @@ public final class RoomSubscription {
   private final GatewayConnection connection;
   private final RoomFeed feed;
   private final long after;
+  private final boolean wantsAuthors;
   private long rev;
   private int index;
   private int observerIndex = NOT_OBSERVING;
@@ -22,6 +23,7 @@ public final class RoomSubscription {
     this.feed = feed;
     this.rev = initialHead.rev();
     this.after = initialHead.seq();
+    this.wantsAuthors = connection.usesHead() && connection.wantsProfileChanges();
   }
 
   GatewayConnection connection() {
@@ -52,6 +54,11 @@ public final class RoomSubscription {
   /** Returns whether the client accepts delayed and merged changes. */
   boolean defersChanges() {
     return connection.usesHead() && connection.wantsChanges();
+  }
+
+  /** Returns whether the client accepts the profiles of authors ahead of their messages. */
+  boolean wantsAuthors() {
+    return wantsAuthors;
   }
 
   /** Returns the index in the room's subscription list. */

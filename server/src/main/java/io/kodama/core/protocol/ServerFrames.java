@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore.HeadVersion;
 import io.kodama.core.store.RoomStore.ReadMarker;
-import io.kodama.core.store.RoomStore.RoomVersions;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.DeviceId;
@@ -190,7 +190,7 @@ public final class ServerFrames {
   }
 
   /** Encodes the response to a {@code focus} frame for one room. */
-  public static byte[] head(RoomId room, RoomVersions versions, List<ReadMarker> readMarkers) {
+  public static byte[] head(RoomId room, HeadVersion versions, List<ReadMarker> readMarkers) {
     return frame(
         "head",
         json -> {

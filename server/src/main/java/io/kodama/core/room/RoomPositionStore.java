@@ -2,12 +2,12 @@ package io.kodama.core.room;
 
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.AdvancedMarker;
+import io.kodama.core.store.RoomStore.HeadVersion;
 import io.kodama.core.store.RoomStore.OpenedRoom;
 import io.kodama.core.store.RoomStore.ReadBatch;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.core.store.RoomStore.RoomPosition;
 import io.kodama.core.store.RoomStore.RoomUser;
-import io.kodama.core.store.RoomStore.RoomVersions;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -111,8 +111,8 @@ record RoomPositionStore(ChatDatabase database) {
 
   private static Map.Entry<RoomUser, OpenedRoom> readState(ResultSet row) throws SQLException {
     RoomId room = new RoomId(row.getLong(1));
-    RoomVersions versions =
-        new RoomVersions(
+    HeadVersion versions =
+        new HeadVersion(
             new RoomHead(row.getLong(3), row.getLong(4)), row.getLong(5), row.getLong(6));
     Long[] pairs = (Long[]) row.getArray(8).getArray();
     List<ReadMarker> markers = new ArrayList<>(pairs.length / 2);

@@ -324,14 +324,14 @@ public interface RoomStore {
    *
    * @param stateRev changes with the members and the room events; has no order
    */
-  record RoomVersions(RoomHead head, long expiredSeq, long stateRev) {}
+  record HeadVersion(RoomHead head, long expiredSeq, long stateRev) {}
 
   /**
    * The state of a room that a member opens.
    *
    * @param readMarkers as other members see them; empty if the room {@link #isLarge}
    */
-  record OpenedRoom(RoomVersions versions, int membersCount, List<ReadMarker> readMarkers) {
+  record OpenedRoom(HeadVersion versions, int membersCount, List<ReadMarker> readMarkers) {
     /** Above this number of members, clients show only whether a message was read at all. */
     public static final int MAX_READ_MARKERS = 50;
 

@@ -22,6 +22,7 @@ import io.kodama.core.presence.memory.MemoryPresence;
 import io.kodama.core.room.PostgresRoomStore;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.rules.SendingRules;
+import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
@@ -116,6 +117,7 @@ final class GatewayFixture implements AutoCloseable {
   final PostgresRoomStore rooms;
   final FaultyStore<RoomStore> gatewayRooms;
   final FaultyStore<MessageStore> gatewayMessages;
+  final FaultyStore<MessageChangeStore> gatewayChanges;
   final PostgresMessageStore messages;
   final MemoryDelivery bus = new MemoryDelivery(ID);
   final LossyDelivery delivery = new LossyDelivery(bus);
@@ -164,6 +166,8 @@ final class GatewayFixture implements AutoCloseable {
     gatewayRooms = new FaultyStore<>(RoomStore.class, rooms);
     messages = new PostgresMessageStore(database, ids::incrementAndGet);
     gatewayMessages = new FaultyStore<>(MessageStore.class, messages);
+    gatewayChanges =
+        new FaultyStore<>(MessageChangeStore.class, new PostgresMessageChangeStore(database));
     sessions = new TokenStore(database);
     bots = new BotService(new BotStore(database), ids::incrementAndGet, InstantSource.system());
     tokens = tokens();
@@ -199,7 +203,7 @@ final class GatewayFixture implements AutoCloseable {
                 receipts,
                 gatewayRooms.store(),
                 gatewayMessages.store(),
-                new PostgresMessageChangeStore(database),
+                gatewayChanges.store(),
                 new ProfileStore(database),
                 new UserVisibility(database),
                 rules,

@@ -24,7 +24,7 @@ record HeadClient(RawConnection socket) {
     RawConnection socket = fixture.open();
     socket.sendText(
         """
-        {"type":"hello","token":"%s","device_id":"d","batch":true,"changes":true,"features":%s}"""
+        {"type":"hello","token":"%s","device_id":"d","batch":true,"changes":true,"people":true,"features":%s}"""
             .formatted(fixture.token(user), JSON.writeValueAsString(features)));
     socket.await(ServerFrame.Welcome.class, TIMEOUT);
     return new HeadClient(socket);

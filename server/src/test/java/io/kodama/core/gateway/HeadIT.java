@@ -38,9 +38,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeadIT {
 
   private static final String BATCH = "advanceAndFindStates";
+  private static final String CHANGES = "listChangesAfter";
   private static final String SCAN = "findHighestReadMarkers";
   private static final GatewayFixture FIXTURE =
-      new GatewayFixture(GatewayFixture.withSlowHeartbeat(300));
+      new GatewayFixture(GatewayFixture.withSlowHeartbeat(2_000));
   private static final List<UserId> USERS =
       FIXTURE.users(ChangeFanOut.MAX_IMMEDIATE_OBSERVERS + 10);
 
@@ -224,6 +225,25 @@ class HeadIT {
   }
 
   @Test
+  void shouldNotLetTheHeadOvertakeChangesThatAreBeingRead() throws IOException {
+    RoomId other = createRoom(2);
+    HeadClient client = connect(1);
+    FIXTURE.gatewayChanges.block(CHANGES);
+    change(0, 1, new Change.React("👍", true));
+    await().until(() -> FIXTURE.gatewayChanges.isBlocked(CHANGES));
+
+    client.focus(room);
+    client.focus(room, other);
+    JsonNode first = client.next("head");
+    FIXTURE.gatewayChanges.release(CHANGES);
+    JsonNode second = client.next("head");
+
+    assertThat(first.get("room_id").asLong()).isEqualTo(other.value());
+    assertThat(second.get("last_rev").asLong()).isEqualTo(1);
+    assertThat(String.join(" ", client.writes())).isEqualTo("head changes head");
+  }
+
+  @Test
   void shouldReleaseOldChangesWithTheNextFrameOrHeartbeat() throws IOException {
     HeadClient pinging = connect(1);
     HeadClient silent = connect(2);
@@ -341,6 +361,53 @@ class HeadIT {
           .isEqualTo(USERS.size());
       assertThat(client.writes()).hasSizeLessThanOrEqualTo(6);
     }
+  }
+
+  @Test
+  void shouldSendAuthorsAndTakeTurnsInACrowdedRoom() throws IOException {
+    List<UserId> crowd = FIXTURE.users(RoomFeed.MAX_UNCROWDED + 1);
+    room = FIXTURE.group(Stream.concat(Stream.of(USERS.getFirst()), crowd.stream()).toList());
+    HeadClient legacy = connectWith(0, "focus");
+    List<HeadClient> viewers = new ArrayList<>();
+    for (UserId user : crowd) {
+      clients.add(HeadClient.connect(FIXTURE, user, "focus", "head"));
+      viewers.add(clients.getLast());
+      viewers.getLast().focus(room);
+    }
+    viewers.forEach(viewer -> viewer.next("head"));
+    HeadClient viewer = viewers.getFirst();
+
+    post(1, viewer, legacy);
+    assertThat(viewer.writes()).endsWith("people message");
+    assertThat(viewer.frames("people").getLast().at("/users/0/user_id").asLong())
+        .isEqualTo(USERS.getFirst().value());
+    assertThat(legacy.frames("people")).isEmpty();
+
+    change(0, 1, new Change.React("👍", true), legacy);
+    assertThat(countUpdatedAfterTick(viewers)).isBetween(1, ChangeFanOut.OBSERVERS_PER_TICK);
+    assertThat(countUpdatedAfterTick(viewers)).isEqualTo(viewers.size());
+
+    // A connection that replaces another one must not count twice.
+    clients.add(HeadClient.connect(FIXTURE, crowd.getLast(), "focus", "head"));
+    FIXTURE.remove(room, crowd.getLast());
+    post(2, viewer);
+    assertThat(viewer.frames("people")).hasSize(1);
+  }
+
+  private void post(long seq, HeadClient... recipients) {
+    append(room, "announcement");
+    FIXTURE.delivery.publishMessages(FIXTURE.messages.readRange(room, seq, seq, 1), Instant.now());
+    Stream.of(recipients).forEach(client -> client.socket().await(ServerFrame.Live.class, TIMEOUT));
+  }
+
+  private static int countUpdatedAfterTick(List<HeadClient> viewers) throws IOException {
+    FIXTURE.tick();
+    int updated = 0;
+    for (HeadClient viewer : viewers) {
+      viewer.ping();
+      updated += viewer.frames("changes").size();
+    }
+    return updated;
   }
 
   /** Creates a room of the first users, with three messages of user 0. */

@@ -11,8 +11,8 @@ import io.kodama.core.live.RetainMode;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore.HeadVersion;
 import io.kodama.core.store.RoomStore.ReadMarker;
-import io.kodama.core.store.RoomStore.RoomVersions;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.docs.ApiSpecification;
@@ -143,7 +143,7 @@ class AsyncApiTest {
         "ephemeral",
         List.of(
             new EphemeralFrame(ROOM, "9", USER, "Failed", TIME, 7L, buttons, "token").encode()));
-    RoomVersions versions = new RoomVersions(new RoomHead(9, 3), 0, 77);
+    HeadVersion versions = new HeadVersion(new RoomHead(9, 3), 0, 77);
     frames.put(
         "head", List.of(ServerFrames.head(ROOM, versions, List.of(new ReadMarker(ROOM, USER, 9)))));
     frames.put("sidebar", List.of(ServerFrames.sidebar(3)));

@@ -12,8 +12,8 @@ import io.kodama.core.store.Profile;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore.HeadVersion;
 import io.kodama.core.store.RoomStore.ReadMarker;
-import io.kodama.core.store.RoomStore.RoomVersions;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.Attachment;
@@ -115,7 +115,7 @@ final class ExampleFrames {
     }
     return ServerFrames.head(
         room,
-        new RoomVersions(head, frame.get("expired_seq").asLong(), frame.get("state_rev").asLong()),
+        new HeadVersion(head, frame.get("expired_seq").asLong(), frame.get("state_rev").asLong()),
         markers);
   }
 

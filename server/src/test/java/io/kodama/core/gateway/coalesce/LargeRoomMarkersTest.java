@@ -3,9 +3,9 @@ package io.kodama.core.gateway.coalesce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore.HeadVersion;
 import io.kodama.core.store.RoomStore.OpenedRoom;
 import io.kodama.core.store.RoomStore.ReadMarker;
-import io.kodama.core.store.RoomStore.RoomVersions;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class LargeRoomMarkersTest {
 
   private static final OpenedRoom ROOM =
-      new OpenedRoom(new RoomVersions(RoomHead.START, 0, 77), 100, List.of());
+      new OpenedRoom(new HeadVersion(RoomHead.START, 0, 77), 100, List.of());
 
   private final LargeRoomMarkers markers = new LargeRoomMarkers(ROOM, Instant.EPOCH);
 
