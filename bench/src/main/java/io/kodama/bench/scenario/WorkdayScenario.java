@@ -28,6 +28,7 @@ public final class WorkdayScenario implements Scenario {
   /** Time after the measurement within which all actions must end. */
   private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(2);
 
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
 
@@ -110,9 +111,22 @@ public final class WorkdayScenario implements Scenario {
     for (URI api : target.apis()) {
       SearchScenario.awaitIndex(run, team.storedMessages(), api, token);
     }
+    run.reportProgress("waiting for the search index to merge");
+    awaitIdle(target);
     run.reportProgress("restarting the server");
     target.restart();
     return team;
+  }
+
+  /** A restart would abort the merges that follow a bulk load, and repeat them under the load. */
+  private static void awaitIdle(ServerUnderTest target) {
+    long end = System.nanoTime() + IDLE_TIMEOUT.toNanos();
+    Duration used;
+    do {
+      Duration before = target.resourceUsage().server().cpu();
+      ScenarioContext.pause(PROGRESS_INTERVAL);
+      used = target.resourceUsage().server().cpu().minus(before);
+    } while (used.compareTo(PROGRESS_INTERVAL.dividedBy(4)) > 0 && end - System.nanoTime() > 0);
   }
 
   private static void connect(ScenarioContext run, Workday workday, int users) {
