@@ -81,7 +81,6 @@ public final class ReleasedDataDirectories {
         List.of(
             "fsync=off",
             "full_page_writes=off",
-            "wal_compression=off",
             "autovacuum=off",
             "wal_recycle=off",
             "shared_buffers=16MB"));

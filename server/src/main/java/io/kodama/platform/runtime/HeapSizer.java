@@ -29,7 +29,7 @@ public final class HeapSizer {
   /** Enlarging a young generation of this size is not worth a pause. */
   private static final long SUFFICIENT_YOUNG_BYTES = 48 * MIB;
 
-  /** The old generation may grow by its live size plus this much between full collections. */
+  /** The old generation may grow by half its live size plus this much between full collections. */
   private static final long GARBAGE_BYTES = 128 * MIB;
 
   /** An idle heap shrinks again when it has grown by this much, as it does for a password hash. */
@@ -99,7 +99,7 @@ public final class HeapSizer {
       size = Size.SHRUNK;
       idlePeriods = 0;
       collect();
-    } else if (!heap.growsByItself() && heap.oldUsedBytes() > 2 * liveBytes + GARBAGE_BYTES) {
+    } else if (!heap.growsByItself() && heap.oldUsedBytes() > liveBytes * 3 / 2 + GARBAGE_BYTES) {
       collect();
     }
   }

@@ -72,11 +72,11 @@ class HeapSizerTest {
     heap.liveMib = 200;
     run(1, BUSY);
 
-    heap.oldMib = 500;
+    heap.oldMib = 400;
     run(1, BUSY);
     assertThat(heap.collections).containsExactly("expand");
 
-    heap.oldMib = 550;
+    heap.oldMib = 450;
     run(10, BUSY);
     assertThat(heap.collections).containsExactly("expand", "expand");
   }

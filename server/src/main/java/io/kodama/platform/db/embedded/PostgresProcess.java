@@ -106,7 +106,6 @@ final class PostgresProcess {
                 "synchronous_commit=on",
                 "max_connections=100",
                 "shared_buffers=" + sharedBuffersMiB(totalMemoryBytes()) + "MB",
-                "wal_compression=on",
                 "max_wal_size=2GB",
                 "jit=off",
                 "timezone=UTC",

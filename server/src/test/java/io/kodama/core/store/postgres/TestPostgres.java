@@ -36,7 +36,7 @@ public final class TestPostgres {
 
   /** Crash and durability tests start their own PostgreSQL, with the production settings. */
   private static final List<String> SETTINGS =
-      List.of("fsync=off", "full_page_writes=off", "wal_compression=off", "autovacuum=off");
+      List.of("fsync=off", "full_page_writes=off", "autovacuum=off");
 
   private TestPostgres() {}
 
