@@ -148,7 +148,7 @@ class RoomChangeFeedIT {
     assertThat(large.readLatest(start).stale()).isFalse();
     scans = 0;
 
-    while (nanos.addAndGet(10_000_000) < Duration.ofSeconds(10).toNanos()) {
+    while (nanos.addAndGet(10_000_000) <= Duration.ofSeconds(10).toNanos()) {
       large.read(start);
     }
 
