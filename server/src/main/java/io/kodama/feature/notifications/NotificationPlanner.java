@@ -48,6 +48,9 @@ final class NotificationPlanner {
   /** If a room receives more messages than this within seconds, only the newest are considered. */
   private static final int MAX_MESSAGES_PER_ROOM = 200;
 
+  /** Loading the devices of fewer members costs less than a second pass over their room. */
+  private static final int MIN_POSTPONED_MEMBERS = 50;
+
   /** Longer than it takes to process the largest room. */
   private static final Duration LEASE = Duration.ofMinutes(1);
 
@@ -267,7 +270,9 @@ final class NotificationPlanner {
             (room, members) -> {
               NewMessages messages = Objects.requireNonNull(rooms.get(room));
               List<UserId> users = new ArrayList<>(members);
-              if (messages.matured().isEmpty() && users.removeIf(connected.users()::contains)) {
+              if (users.size() >= MIN_POSTPONED_MEMBERS
+                  && messages.matured().isEmpty()
+                  && users.removeIf(connected.users()::contains)) {
                 decided.put(room, messages.pendingRoom().maturedSeq());
               }
               due.put(room, users);
