@@ -59,6 +59,11 @@ final class LuceneIndex implements SearchIndex {
   private static final double BUFFER_MB = 16;
 
   /**
+   * About 1.5 million messages. A merge of the default 5 GB would occupy a core for many minutes.
+   */
+  private static final double MAX_SEGMENT_MB = 128;
+
+  /**
    * Segments up to this size stay in memory until the next commit, so a search creates no files.
    */
   private static final double CACHED_SEGMENT_MB = 2;
@@ -111,7 +116,10 @@ final class LuceneIndex implements SearchIndex {
     config.setRAMBufferSizeMB(BUFFER_MB);
     config.setMaxFullFlushMergeWaitMillis(0);
     config.setCommitOnClose(false);
-    config.setMergePolicy(new TieredMergePolicy().setForceMergeDeletesPctAllowed(0));
+    config.setMergePolicy(
+        new TieredMergePolicy()
+            .setMaxMergedSegmentMB(MAX_SEGMENT_MB)
+            .setForceMergeDeletesPctAllowed(0));
     var commits = new SnapshotDeletionPolicy(new KeepOnlyLastCommitDeletionPolicy());
     config.setIndexDeletionPolicy(commits);
     config.setMergeScheduler(
