@@ -173,7 +173,7 @@ public final class RoomFeeds {
             startGapFill(feed, ReconciliationReason.GAP);
           }
         } else if (feed.isCrowded()) {
-          // A gap fill can wait for the author's profile, and keeps the order meanwhile.
+          // Loading the author's profile blocks, so use a gap fill, which preserves the order.
           if (feed.detectGap(message.seq())) {
             virtualThreads.execute(() -> fillGap(feed));
           }
