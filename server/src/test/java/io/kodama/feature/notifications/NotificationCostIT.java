@@ -121,7 +121,7 @@ class NotificationCostIT {
   void shouldLoadNoDevicesOfConnectedMembersWithinTheGracePeriod() throws InterruptedException {
     RoomId room = new RoomId(ACTIVE_ROOMS + 1);
     List<UserId> members = LongStream.rangeClosed(1, MEMBERS).mapToObj(UserId::new).toList();
-    members.forEach(fixture::connect);
+    fixture.connect(members);
     NotificationPlanner waiting = fixture.decider(Duration.ofHours(1));
     waiting.plan();
     fixture.send(room, AUTHOR, "hello");

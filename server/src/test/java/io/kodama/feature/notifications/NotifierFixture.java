@@ -240,8 +240,13 @@ final class NotifierFixture implements AutoCloseable {
     return new Session(user, new DeviceId("laptop"), "gateway", user.value());
   }
 
-  void connect(UserId user) {
-    presence.connect(laptop(user));
+  void connect(List<UserId> userIds) {
+    userIds.forEach(user -> presence.connect(laptop(user)));
+    await()
+        .until(
+            () ->
+                presence.statuses(userIds).toCompletableFuture().join().stream()
+                    .allMatch(Status::online));
   }
 
   /** Disconnects all devices of these users. */
