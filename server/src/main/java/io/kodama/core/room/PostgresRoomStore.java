@@ -7,7 +7,6 @@ import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
-import io.kodama.core.user.ProfileStore;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
@@ -16,7 +15,6 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.PooledQuery;
-import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
@@ -43,7 +41,6 @@ public final class PostgresRoomStore implements RoomStore {
   private static final Sql COUNT_UNREAD = Sql.of("count_unread");
   private static final Sql LIST_CHANNELS = Sql.of("list_channels");
   private static final Sql SEARCH_CHANNELS = Sql.of("search_channels");
-  private static final Sql LIST_MEMBERS = Sql.of("list_members");
   private static final Sql FILTER_MEMBERS = Sql.of("filter_members");
   private static final int MAX_DEPARTURES = 10_000;
   private static final Sql LIST_DEPARTURES = Sql.of("list_departures");
@@ -55,11 +52,13 @@ public final class PostgresRoomStore implements RoomStore {
 
   private final ChatDatabase database;
   private final RoomPositionStore positions;
+  private final MemberPages memberPages;
   private final LiveEventAccessStore liveEvents;
 
   public PostgresRoomStore(ChatDatabase database) {
     this.database = database;
     this.positions = new RoomPositionStore(database);
+    this.memberPages = new MemberPages(database);
     this.liveEvents = new LiveEventAccessStore(database);
   }
 
@@ -152,31 +151,7 @@ public final class PostgresRoomStore implements RoomStore {
   public MemberPage listMemberPage(RoomId room, @Nullable String cursor, int limit) {
     long after =
         cursor == null ? 0 : UserId.parse(cursor).orElseThrow(UnknownCursorException::new).value();
-    record Row(Member member, boolean roomHasGuests, boolean usesGroups) {}
-    List<Row> rows =
-        database
-            .read(LIST_MEMBERS)
-            .set("room_id", room)
-            .set("after_user", after)
-            .set("limit", limit + 1)
-            .all(row -> new Row(readMember(row), row.getBoolean(19), row.getBoolean(20)));
-    boolean hasMore = rows.size() > limit;
-    List<Member> page = rows.stream().limit(limit).map(Row::member).toList();
-    return new MemberPage(
-        new Slice<>(page, hasMore ? page.getLast().userId().toString() : null),
-        !rows.isEmpty() && rows.getFirst().roomHasGuests(),
-        rows.stream().anyMatch(Row::usesGroups));
-  }
-
-  private static Member readMember(ResultSet row) throws SQLException {
-    return new Member(
-        new UserId(row.getLong(1)),
-        row.getString(14),
-        row.getString(15),
-        Rows.role(row.getString(16)),
-        SqlValues.instant(row, 17),
-        row.getLong(18),
-        ProfileStore.readProfile(row));
+    return memberPages.read(room, after, limit);
   }
 
   @Override

@@ -34,25 +34,6 @@ ORDER BY archived_at IS NOT NULL,
          CASE WHEN strpos(names, E'\n' || :part || E'\n') > 0 THEN 0 WHEN strpos(names, E'\n' || :part) > 0 THEN 1
               WHEN strpos(names, ' ' || :part) > 0 THEN 2 ELSE 3 END, name_key USING ~<~, room_id LIMIT :limit
 
--- name: list_members
--- :after_user comes from the last row of the previous page, or is 0. Each EXISTS runs once.
--- The search for a guest alternates between the next guest and the next member, so the smaller of the two sets bounds it.
-WITH RECURSIVE candidates (guest_id, member_id) AS (
-  SELECT -1::bigint, 0::bigint
-  UNION ALL
-  SELECT g.user_id, (SELECT user_id FROM room_members WHERE room_id = :room_id AND user_id >= g.user_id AND left_at IS NULL ORDER BY user_id LIMIT 1)
-  FROM candidates CROSS JOIN LATERAL (SELECT user_id FROM users WHERE is_guest AND NOT deactivated AND user_id >= member_id ORDER BY user_id LIMIT 1) g
-  WHERE guest_id < member_id)
-SELECT {profile},
-  u.username, u.display_name, m.role, m.joined_at, greatest(m.read_seq, m.furthest_seq),
-  EXISTS (SELECT FROM candidates WHERE guest_id = member_id),
-  m.via_group OR EXISTS (SELECT FROM group_rooms WHERE room_id = :room_id)
-FROM room_members m CROSS JOIN LATERAL (
-  SELECT user_id, username, display_name, is_bot, deactivated, former, is_guest FROM users WHERE user_id = m.user_id OFFSET 0) u
-LEFT JOIN LATERAL (SELECT * FROM profiles WHERE user_id = m.user_id OFFSET 0) p ON true
-WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.user_id > :after_user
-ORDER BY m.user_id LIMIT :limit
-
 -- name: filter_members
 SELECT user_id FROM room_members WHERE room_id = :room_id AND user_id = ANY (:user_ids) AND left_at IS NULL
 

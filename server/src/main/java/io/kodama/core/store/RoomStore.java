@@ -260,7 +260,13 @@ public interface RoomStore {
    *     numbers and revisions with other content.
    */
   record RoomVersion(
-      long lastSeq, long lastRev, long expiredSeq, long stateRev, Instant primaryStart) {}
+      long lastSeq, long lastRev, long expiredSeq, long stateRev, Instant primaryStart) {
+
+    /** Returns the part that changes with existing messages, but not with new ones. */
+    public RoomVersion ofChanges() {
+      return new RoomVersion(0, lastRev, expiredSeq, 0, primaryStart);
+    }
+  }
 
   /**
    * A user's membership in a room.
@@ -293,7 +299,12 @@ public interface RoomStore {
       Role role,
       Instant joinedAt,
       long readSeq,
-      Profile profile) {}
+      Profile profile) {
+
+    public Member withReadSeq(long seq) {
+      return new Member(userId, username, displayName, role, joinedAt, seq, profile);
+    }
+  }
 
   /**
    * A page of members.

@@ -138,3 +138,11 @@ EXISTS (SELECT FROM room_members own WHERE own.user_id = :viewer AND own.left_at
 -- name: vote_origin
 -- The columns of a VoteOrigin, for message_responses r. A bot has no scope, because administrators issue its tokens.
 r.credential, (SELECT v.vote_scope = r.vote_scope FROM users v WHERE v.user_id = r.user_id AND NOT v.is_bot) AS in_scope
+
+-- name: profile_epoch
+-- Changes whenever the transaction IDs in users.profile_xid can repeat: with another server, or a restored table.
+(extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint + pg_relation_filenode('users')::bigint
+
+-- name: changed_profiles
+-- The users whose profile changed in or after the transaction :xid. The upper bound skips the IDs that a restore brought from another cluster.
+SELECT user_id FROM users WHERE profile_xid >= :xid AND profile_xid < pg_snapshot_xmax(pg_current_snapshot())::text::bigint ORDER BY profile_xid

@@ -81,6 +81,9 @@ class ListCostIT {
 
     @Override
     public <T> T autocommit(String operation, Work<T> statement) {
+      if (Thread.currentThread().isVirtual()) {
+        return super.autocommit(operation, statement); // a shadow read
+      }
       return transact(
           operation,
           connection -> {
@@ -184,6 +187,15 @@ class ListCostIT {
           .as("%s", range)
           .isLessThan(130);
     }
+  }
+
+  @Test
+  void shouldNotLookUpTheProfilesOfACachedMemberPage() {
+    PostgresRoomStore rooms = new PostgresRoomStore(database);
+    Supplier<List<?>> page = () -> rooms.listMembers(EVERYONE, null, 100).items();
+
+    assertThat(countBuffers(100, page)).isGreaterThan(300);
+    assertThat(countBuffers(100, page)).isLessThan(130);
   }
 
   @Test
