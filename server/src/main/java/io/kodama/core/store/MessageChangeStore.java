@@ -337,7 +337,14 @@ public interface MessageChangeStore {
   /**
    * Reads those messages lazily, in the same order. Omits any that are unpinned in the meantime.
    */
-  Iterable<ReadBudget.Batch<Long, List<Message>>> readPinned(RoomId room, MessageFields fields);
+  default Iterable<ReadBudget.Batch<Long, List<Message>>> readPinned(
+      RoomId room, MessageFields fields) {
+    return readPinned(room, listPinned(room), fields);
+  }
+
+  /** Reads the messages that {@link #listPinned} has returned. */
+  Iterable<ReadBudget.Batch<Long, List<Message>>> readPinned(
+      RoomId room, List<Long> pinned, MessageFields fields);
 
   /**
    * Lists the users who reacted to a message, most recent first.

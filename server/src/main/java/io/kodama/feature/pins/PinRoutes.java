@@ -13,17 +13,33 @@ import io.kodama.core.rest.BatchedList;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.room.RoomCache;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageFields;
+import io.kodama.core.store.RoomStore.RoomVersion;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import java.util.List;
 
 /** Pins and unpins messages, and lists the pinned messages of a room. */
-record PinRoutes(MessageChangeStore store, MessageChangeService changes, RoomAccess access)
+record PinRoutes(
+    MessageChangeStore store,
+    MessageChangeService changes,
+    RoomAccess access,
+    RoomCache<List<Long>> pins)
     implements Routes {
   private static final String PATH = MessageChangeRoutes.MESSAGE_PATH + "/pin";
+  private static final int BYTES_PER_PIN = 20;
+
+  PinRoutes(MessageChangeStore store, MessageChangeService changes, RoomAccess access) {
+    this(
+        store,
+        changes,
+        access,
+        new RoomCache<>(
+            access.rooms(), RoomVersion::ofChanges, seqs -> seqs.size() * BYTES_PER_PIN));
+  }
 
   @Override
   public List<Endpoint> endpoints() {
@@ -51,10 +67,13 @@ record PinRoutes(MessageChangeStore store, MessageChangeService changes, RoomAcc
   }
 
   private ApiResponse listPins(ApiRequest request) {
-    RoomId room = access.requireMember(request.roomInPath(), request.userId()).room().roomId();
+    RoomId room = request.roomInPath();
+    List<Long> seqs =
+        pins.get(
+            access.requireMember(room, request.userId()), List.of(), () -> store.listPinned(room));
     BatchedList<Message> pinned =
         new BatchedList<>(
-            store.readPinned(room, MessageFields.CLIENT),
+            store.readPinned(room, seqs, MessageFields.CLIENT),
             batch -> store.withOwnReactions(request.viewer(), batch));
     return pinned.respond(new PinnedMessagesResponse(pinned));
   }

@@ -9,16 +9,28 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.room.RoomCache;
 import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.RoomVersion;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Lists a room's events: joins, leaves and renames. */
-record RoomEventRoutes(RoomStore rooms, RoomAccess access) implements Routes {
+record RoomEventRoutes(RoomStore rooms, RoomAccess access, RoomCache<List<RoomEvent>> cache)
+    implements Routes {
+  private static final int BYTES_PER_EVENT = 200;
+
+  RoomEventRoutes(RoomStore rooms, RoomAccess access) {
+    this(
+        rooms,
+        access,
+        new RoomCache<>(rooms, RoomVersion::stateRev, events -> events.size() * BYTES_PER_EVENT));
+  }
 
   @Override
   public List<Endpoint> endpoints() {
@@ -56,13 +68,14 @@ record RoomEventRoutes(RoomStore rooms, RoomAccess access) implements Routes {
 
   private ApiResponse list(ApiRequest request) {
     RoomId room = request.roomInPath();
-    Long from = request.queryNumber("from_seq");
-    Long to = request.queryNumber("to_seq");
+    long from = Objects.requireNonNullElse(request.queryNumber("from_seq"), 0L);
+    long to = Objects.requireNonNullElse(request.queryNumber("to_seq"), Long.MAX_VALUE);
     int limit = request.limit(RoomEvent.MAX_RETAINED, 100);
-    access.requireMember(room, request.userId());
     List<RoomEvent> newest =
-        rooms.listEvents(
-            room, from == null ? 0 : from, to == null ? Long.MAX_VALUE : to, limit + 1);
+        cache.get(
+            access.requireMember(room, request.userId()),
+            List.of(from, to, limit),
+            () -> rooms.listEvents(room, from, to, limit + 1));
     boolean hasMore = newest.size() > limit;
     List<EventView> events = newest.stream().limit(limit).map(EventView::of).toList().reversed();
     return ApiResponse.ok(new Page(events, hasMore));

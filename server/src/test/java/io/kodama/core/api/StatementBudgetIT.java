@@ -18,6 +18,7 @@ import io.kodama.core.store.postgres.PostgresMessageChangeStore;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
+import io.kodama.platform.db.Sql;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -109,12 +111,31 @@ class StatementBudgetIT {
   })
   void shouldRunTheBudgetedNumberOfStatements(String path, int budget) {
     String ids = users.stream().map(ApiUser::id).collect(Collectors.joining(","));
+    outdateCaches();
     STATEMENTS.clear();
 
     int status = reader.get(path.replace("ROOM", room.toString()).replace("USERS", ids)).status();
 
     assertThat(status).isEqualTo(200);
     assertThat(STATEMENTS).hasSize(budget);
+  }
+
+  private static void outdateCaches() {
+    ApiFixture.shared()
+        .database
+        .write(
+            Sql.parse(
+                "UPDATE rooms SET last_rev = last_rev + 1, state_rev = state_rev + 1 WHERE room_id = "
+                    + room))
+        .update();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/pins", "/events"})
+  void shouldCheckOnlyTheMembershipForACachedList(String list) {
+    statementsOf(reader, "/rooms/" + room + list);
+
+    assertThat(statementsOf(reader, "/rooms/" + room + list)).hasSize(1);
   }
 
   @ParameterizedTest(name = "GET messages?{0}")

@@ -1,5 +1,6 @@
 package io.kodama.core.api.history;
 
+import io.kodama.core.room.RoomCache;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
@@ -38,13 +39,16 @@ public final class HistoryPages {
 
   private final ReadCache<PageKey, EncodedPage> cache = new ReadCache<>(EncodedPage::sizeBytes);
   private final PageLoader loader;
+  private final PageLoader shadowLoader;
   private final RoomStore rooms;
   private final MessageChangeStore changes;
   private final Metrics metrics;
 
   public HistoryPages(
       RoomStore rooms, MessageStore messages, MessageChangeStore changes, Metrics metrics) {
-    this.loader = new PageLoader(messages, changes);
+    PageLoader.Reader store = PageLoader.readerOf(messages);
+    this.loader = new PageLoader(new RecentMessages(store, rooms), changes);
+    this.shadowLoader = new PageLoader(store, changes);
     this.rooms = rooms;
     this.changes = changes;
     this.metrics = metrics;
@@ -67,7 +71,9 @@ public final class HistoryPages {
     Supplier<EncodedPage> load = () -> loader.load(member, viewer, query, acceptsGzip);
     Lookup<EncodedPage> found = lookUp(PageKey.of(member, query, acceptsGzip), viewer, load);
     metrics.increment(found.isHit() ? CacheResult.HIT : CacheResult.MISS);
-    assert !found.isHit() || matchesStore(found.value(), member, load)
+    assert !found.isHit()
+            || matchesStore(
+                found.value(), member, () -> shadowLoader.load(member, viewer, query, acceptsGzip))
         : "stale cached response in room " + member.room().roomId() + " for " + query;
     return found.value();
   }
@@ -91,17 +97,8 @@ public final class HistoryPages {
         : new Lookup<>(load.get(), false);
   }
 
-  /** The shadow read, which detects writers that do not change the version. */
   private boolean matchesStore(EncodedPage cached, Membership member, Supplier<EncodedPage> load) {
-    return ReadCache.shadowRead(
-        () ->
-            Arrays.equals(load.get().body().bytes(), cached.body().bytes()) || hasChanged(member));
-  }
-
-  private boolean hasChanged(Membership member) {
-    return rooms
-        .findMembership(member.room().roomId(), member.userId())
-        .filter(current -> current.version().equals(member.version()))
-        .isEmpty();
+    return RoomCache.matchesStore(
+        rooms, member, () -> Arrays.equals(load.get().body().bytes(), cached.body().bytes()));
   }
 }

@@ -18,7 +18,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a page from the store and encodes it. */
-record PageLoader(MessageStore messages, MessageChangeStore changes) {
+record PageLoader(Reader messages, MessageChangeStore changes) {
+
+  /** Reads messages that are at least as new as the membership's version. */
+  interface Reader {
+    MessagePage read(
+        Membership member, @Nullable MessageSelection selection, PageRange range, int limit);
+  }
 
   /**
    * @param rev the room's message revision at the time of the read
@@ -88,18 +94,18 @@ record PageLoader(MessageStore messages, MessageChangeStore changes) {
   }
 
   private MessagePage read(PageSource source, PageRange range, int limit) {
-    Membership member = source.member();
-    MessagePage page =
-        messages.readPage(
-            member.room().roomId(),
-            source.selection(),
-            range,
-            limit,
-            member.head(),
-            MessageFields.CLIENT);
-    return range instanceof PageRange.Before || range instanceof PageRange.Newest
-        ? withoutExpired(page, member.version().expiredSeq())
-        : page;
+    return messages.read(source.member(), source.selection(), range, limit);
+  }
+
+  static Reader readerOf(MessageStore store) {
+    return (member, selection, range, limit) -> {
+      MessagePage page =
+          store.readPage(
+              member.room().roomId(), selection, range, limit, member.head(), MessageFields.CLIENT);
+      return range instanceof PageRange.Before || range instanceof PageRange.Newest
+          ? withoutExpired(page, member.version().expiredSeq())
+          : page;
+    };
   }
 
   /**

@@ -202,9 +202,9 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
 
   @Override
   public Iterable<ReadBudget.Batch<Long, List<Message>>> readPinned(
-      RoomId room, MessageFields fields) {
+      RoomId room, List<Long> pinned, MessageFields fields) {
     return ReadBudget.batches(
-        listPinned(room),
+        pinned,
         seqs ->
             database
                 .query(LIST_PINNED_MESSAGES)

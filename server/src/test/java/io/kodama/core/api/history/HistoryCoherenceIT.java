@@ -118,6 +118,18 @@ class HistoryCoherenceIT {
   }
 
   @Test
+  void shouldShowChangedPinsAndEvents() {
+    assertThat(reader.get(room + "/pins").body()).doesNotContain("secret");
+    assertThat(reader.get(room + "/events").body()).doesNotContain("New name");
+
+    succeed(api.client.call(owner.token(), "PUT", message + "/pin"));
+    succeed(owner.patch(room, Map.of("name", "New name")));
+
+    assertThat(reader.get(room + "/pins").body()).contains("secret");
+    assertThat(reader.get(room + "/events").body()).contains("New name");
+  }
+
+  @Test
   void shouldRejectARemovedMember() {
     succeed(owner.delete(room + "/members/" + reader.id()));
     assertTextIsGone(404);

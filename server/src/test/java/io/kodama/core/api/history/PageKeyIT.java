@@ -70,7 +70,8 @@ class PageKeyIT {
   }
 
   private static void observe(TestRoom room, Viewer viewer) {
-    PageLoader loader = new PageLoader(room.store().messages, room.store().changes);
+    PageLoader loader =
+        new PageLoader(PageLoader.readerOf(room.store().messages), room.store().changes);
     Membership member = room.membership();
     for (HistoryQuery query : QUERIES) {
       for (boolean gzip : List.of(false, true)) {
