@@ -6,6 +6,7 @@ import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Metrics;
+import io.kodama.platform.version.ClusterVersions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -58,6 +59,7 @@ public class Database implements AutoCloseable {
   private final RetryingDataSource dataSource;
   private final HikariDataSource pool;
   private final ReadinessProbe probe;
+  private final ClusterVersions versions = new ClusterVersions();
   private final CommitMonitor commitMonitor;
 
   private volatile @Nullable Standby standby;
@@ -178,6 +180,11 @@ public class Database implements AutoCloseable {
         };
     return retryOnRace(
         sql.name(), () -> inAutocommit(connection -> sql.on(connection).single(mapper)));
+  }
+
+  /** Returns the versions of the processes that share this database. */
+  public ClusterVersions versions() {
+    return versions;
   }
 
   public boolean isClosed() {

@@ -1,0 +1,23 @@
+package io.kodama.platform.version;
+
+/**
+ * The oldest release that runs in the cluster. On an embedded server, it is always the current one.
+ * Thread-safe and non-blocking. Do not cache a result: an old process can reappear.
+ */
+public final class ClusterVersions {
+
+  private volatile Release oldest = Release.CURRENT;
+
+  public Release oldest() {
+    return oldest;
+  }
+
+  public void setOldest(Release release) {
+    oldest = release;
+  }
+
+  /** Returns whether every process runs this release or a later one. */
+  public boolean isAtLeast(Release release) {
+    return oldest.compareTo(release) >= 0;
+  }
+}

@@ -1,0 +1,47 @@
+package io.kodama.platform.version;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The releases that version gating distinguishes, oldest first. */
+public enum Release {
+  V0_1_0,
+  V0_2_0,
+  V0_3_0,
+  V0_4_0;
+
+  /** The release that this process announces. */
+  public static final Release CURRENT = values()[values().length - 1];
+
+  private static final Pattern VERSION = Pattern.compile("(\\d{1,2})\\.(\\d{1,2})\\.(\\d{1,2})");
+
+  /** Returns the newest release up to a version. A text without a version means this build. */
+  public static Release of(String version) {
+    Release newest = V0_1_0;
+    for (Release release : values()) {
+      if (release.number() <= number(version)) {
+        newest = release;
+      }
+    }
+    return newest;
+  }
+
+  /** Returns major × 10,000 + minor × 100 + patch. */
+  public int number() {
+    return number(toString());
+  }
+
+  private static int number(String version) {
+    Matcher parts = VERSION.matcher(version);
+    return parts.find()
+        ? Integer.parseInt(parts.group(1)) * 10_000
+            + Integer.parseInt(parts.group(2)) * 100
+            + Integer.parseInt(parts.group(3))
+        : Integer.MAX_VALUE;
+  }
+
+  @Override
+  public String toString() {
+    return name().substring(1).replace('_', '.');
+  }
+}
