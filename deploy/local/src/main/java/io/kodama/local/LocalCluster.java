@@ -1,16 +1,12 @@
 package io.kodama.local;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,17 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalCluster implements AutoCloseable {
 
-  /** Push notifications are cheap enough to share the API process on one machine. */
-  private static final String API_ROLES = "api,push";
-
   private final Path folder;
   private final ServerProgram program;
   private final ClusterPlan plan;
   private final Epmd epmd;
   private final List<ClusterComponent> services = new ArrayList<>();
-  private final List<ClusterComponent> servers = new ArrayList<>();
+  private final List<KodamaProcess> servers;
   private final NginxServer nginx;
-  private final S3Server s3;
+  private final Path filesFolder;
   private final ServiceWiring wiring;
   private final @Nullable RedisGroup redisGroup;
   private final @Nullable PostgresGroup postgresGroup;
@@ -61,13 +54,13 @@ public final class LocalCluster implements AutoCloseable {
       postgresGroup = null;
     }
     services.addAll(CassandraNode.of(this.folder, plan.cassandra()));
-    s3 = new S3Server("s3", this.folder.resolve("s3"), plan.s3());
+    S3Server s3 = new S3Server("s3", this.folder.resolve("s3"), plan.s3());
     if (S3Server.isIncluded()) {
       services.add(s3);
     }
-    addServers("api", plan.apis());
-    addServers("worker", plan.workers());
-    addServers("gateway", plan.gateways());
+    ServerFactory factory = new ServerFactory(this.folder, program, plan, wiring, s3);
+    servers = factory.createAll();
+    filesFolder = factory.filesFolder();
     nginx =
         new NginxServer(
             "nginx",
@@ -147,72 +140,14 @@ public final class LocalCluster implements AutoCloseable {
     return new LocalCluster(folder, program, plan, ServiceWiring.DIRECT);
   }
 
-  private void addServers(String role, List<Integer> ports) {
-    for (int i = 0; i < ports.size(); i++) {
-      String name = role + "-" + (i + 1);
-      List<String> arguments =
-          new ArrayList<>(
-              List.of(
-                  "--config=" + folder.resolve("kodama.yaml"),
-                  "--roles=" + (role.equals("api") ? API_ROLES : role),
-                  "--server.name=" + name));
-      arguments.addAll(wiring.arguments(name, servicePorts()));
-      servers.add(
-          new KodamaProcess(
-              name,
-              role,
-              folder.resolve(name),
-              program,
-              ports.get(i),
-              "384m",
-              arguments,
-              environment(name)));
-    }
-  }
-
-  /**
-   * Configures shared file storage: S3, plus the directory of a cluster that predates it. Uses
-   * environment variables, because older servers would not recognize these keys in the
-   * configuration file.
-   */
-  private Map<String, String> environment(String name) {
-    Map<String, String> environment = new HashMap<>(wiring.environment(name));
-    Path files = sharedFiles();
-    if (S3Server.isIncluded()) {
-      s3.settings().forEach(environment::putIfAbsent);
-      environment.putIfAbsent(
-          "KODAMA_FILES_S3_DRAFTS", folder.resolve(name + "/drafts").toString());
-    }
-    if (usesFileDirectory() || Files.isDirectory(files)) {
-      environment.putIfAbsent("KODAMA_FILES_DIR", files.toString());
-    }
-    return environment;
-  }
-
-  private Path sharedFiles() {
-    return folder.resolve("shared/files");
-  }
-
-  private boolean usesFileDirectory() {
-    return !S3Server.isIncluded() || "folder".equals(plan.settings().get("files.place"));
-  }
-
   /** Returns the directory of uploaded files: the servers' directory or the S3 bucket. */
   public Path filesFolder() {
-    return usesFileDirectory() ? sharedFiles() : s3.bucketDirectory();
+    return filesFolder;
   }
 
   /** Deletes all uploaded files. No server may be running. */
   public void deleteFiles() {
     SystemPrograms.deleteRecursively(filesFolder());
-  }
-
-  private ServiceWiring.ServicePorts servicePorts() {
-    return new ServiceWiring.ServicePorts(
-        plan.redis(),
-        plan.postgres(),
-        plan.rabbit().stream().map(RabbitNode.Ports::amqp).toList(),
-        plan.cassandra().stream().map(CassandraNode.Ports::cql).toList());
   }
 
   /** Starts all stopped components and waits until they are ready. */
@@ -222,28 +157,15 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Starts all stopped components, reporting progress. */
   public void up(Consumer<String> progress) {
-    writeConfig();
+    ClusterConfigFile.write(folder, this, redisGroup);
     monitoring.ifPresent(prometheus -> prometheus.configure(plan));
     monitoringProcesses.forEach(ClusterComponent::launch);
     services.forEach(ClusterComponent::launch);
     migrate();
-    services.forEach(
-        component -> {
-          component.awaitReady();
-          progress.accept(component.name() + " is ready");
-        });
-    servers.forEach(ClusterComponent::launch);
-    servers.forEach(
-        component -> {
-          component.awaitReady();
-          progress.accept(component.name() + " is ready");
-        });
-    nginx.start();
-    progress.accept("nginx is ready");
-    for (ClusterComponent monitoringProcess : monitoringProcesses) {
-      monitoringProcess.awaitReady();
-      progress.accept(monitoringProcess.name() + " is ready");
-    }
+    Components.awaitReady(services, progress);
+    Components.start(servers, progress);
+    Components.start(List.of(nginx), progress);
+    Components.awaitReady(monitoringProcesses, progress);
   }
 
   /** Migrates the schema as its owner while RabbitMQ, the slowest service, is still starting. */
@@ -260,7 +182,7 @@ public final class LocalCluster implements AutoCloseable {
         program,
         Duration.ofMinutes(3),
         "migrate",
-        "--config=" + folder.resolve("kodama.yaml"),
+        ClusterConfigFile.flag(folder),
         "--db.user=" + database.user());
   }
 
@@ -272,7 +194,7 @@ public final class LocalCluster implements AutoCloseable {
         "history",
         "move",
         "--to=cassandra",
-        "--config=" + folder.resolve("kodama.yaml"));
+        ClusterConfigFile.flag(folder));
   }
 
   /** Stops all components, starting with the client-facing ones. Keeps the data. */
@@ -292,31 +214,7 @@ public final class LocalCluster implements AutoCloseable {
             order.subList(0, outside),
             order.subList(outside, outside + servers.size()),
             order.subList(outside + servers.size(), order.size()))) {
-      stop(group, progress);
-    }
-  }
-
-  private static void stop(List<ClusterComponent> group, Consumer<String> progress) {
-    List<Thread> threads =
-        group.stream()
-            .filter(ClusterComponent::isRunning)
-            .map(
-                component ->
-                    Thread.ofVirtual()
-                        .start(
-                            () -> {
-                              component.stop();
-                              progress.accept(component.name() + " stopped");
-                            }))
-            .toList();
-    threads.forEach(LocalCluster::join);
-  }
-
-  private static void join(Thread thread) {
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      Components.stop(group, progress);
     }
   }
 
@@ -329,22 +227,17 @@ public final class LocalCluster implements AutoCloseable {
   public LocalCluster scale(int gateways, int workers, int apis, Consumer<String> progress) {
     ClusterPlan next = plan.scaled(gateways, workers, apis);
     LocalCluster scaled = new LocalCluster(folder, program, next, wiring);
-    List<ClusterComponent> added =
+    List<KodamaProcess> added =
         scaled.servers.stream().filter(component -> !component.isRunning()).toList();
     List<String> remaining = scaled.servers.stream().map(ClusterComponent::name).toList();
-    List<ClusterComponent> removed =
+    List<KodamaProcess> removed =
         servers.stream().filter(component -> !remaining.contains(component.name())).toList();
     next.write(folder);
     scaled.monitoring.ifPresent(prometheus -> prometheus.configure(next));
-    added.forEach(ClusterComponent::launch);
-    added.forEach(
-        component -> {
-          component.awaitReady();
-          progress.accept(component.name() + " is ready");
-        });
+    Components.start(added, progress);
     scaled.nginx.reload();
     progress.accept("nginx was reloaded");
-    stop(removed, progress);
+    Components.stop(removed, progress);
     return scaled;
   }
 
@@ -455,53 +348,5 @@ public final class LocalCluster implements AutoCloseable {
   @Override
   public void close() {
     down();
-  }
-
-  private void writeConfig() {
-    Map<String, String> values = new TreeMap<>();
-    values.put("composition", "cluster");
-    values.put("data.dir", folder.resolve("shared").toString());
-    values.put("auth.key-file", folder.resolve("shared/keys.json").toString());
-    values.put("http.trusted-proxies", "127.0.0.1");
-    if (postgresGroup == null) {
-      values.put("db.url", postgres().jdbcUrl());
-    } else {
-      values.put("db.url", postgresGroup.jdbcUrl());
-      values.put("db.read-url", postgresGroup.standbyUrl());
-    }
-    values.put("db.user", PostgresServer.SERVER_ROLE);
-    values.put(
-        "redis.url", redisGroup == null ? "redis://127.0.0.1:" + plan.redis() : redisGroup.uri());
-    values.put(
-        "rabbit.urls", rabbits().stream().map(RabbitNode::uri).collect(Collectors.joining(",")));
-    if (!plan.cassandra().isEmpty()) {
-      values.put(
-          "cassandra.nodes",
-          plan.cassandra().stream()
-              .map(node -> "127.0.0.1:" + node.cql())
-              .collect(Collectors.joining(",")));
-    }
-    // Set separately from the URLs, because rerouted servers get addresses without credentials on
-    // their command line.
-    values.put("redis.user", "kodama");
-    values.put("redis.password", RedisServer.PASSWORD);
-    values.put("rabbit.user", "kodama");
-    values.put("rabbit.password", "kodama");
-    values.putAll(plan.settings());
-    // Flat keys are equivalent to nested ones, and YAML accepts JSON string escaping.
-    String yaml =
-        values.entrySet().stream()
-            .map(
-                e ->
-                    "%s: \"%s\"%n"
-                        .formatted(
-                            e.getKey(), e.getValue().replace("\\", "\\\\").replace("\"", "\\\"")))
-            .collect(Collectors.joining());
-    try {
-      Files.createDirectories(folder.resolve("shared"));
-      Files.writeString(folder.resolve("kodama.yaml"), yaml);
-    } catch (IOException e) {
-      throw new LocalClusterException("Failed to write the configuration to " + folder, e);
-    }
   }
 }
