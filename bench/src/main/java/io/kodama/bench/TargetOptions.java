@@ -1,5 +1,6 @@
 package io.kodama.bench;
 
+import io.kodama.bench.target.ProcessCpu;
 import io.kodama.bench.target.ServerUnderTest;
 import io.kodama.local.MessageStoreType;
 import io.kodama.local.ServerProgram;
@@ -87,7 +88,7 @@ final class TargetOptions {
       }
       return ServerUnderTest.at(address, key);
     }
-    ServerProgram program = ServerProgram.jar(jar);
+    ServerProgram program = ProcessCpu.withPermanentCompilerThreads(ServerProgram.jar(jar));
     if (!cluster) {
       if (nginx || gateways != null || store != null) {
         throw usageError("--nginx, --gateways and --store require --cluster.");

@@ -30,6 +30,9 @@ class WorkdayScenarioIT {
     assertThat(metric(result, "errors")).isZero();
     assertThat(metric(result, "actions_per_second")).isPositive();
     assertThat(metric(result, "cpu_per_action")).isPositive();
+    assertThat(metric(result, "cpu_per_action_without_jit"))
+        .isPositive()
+        .isLessThanOrEqualTo(metric(result, "cpu_per_action"));
     assertThat(result.tables().getFirst().rows())
         .anySatisfy(row -> assertThat(row).startsWith("read announcement", "200"));
     assertThat(result.reconciliation().history()).isEqualTo(result.reconciliation().sent());

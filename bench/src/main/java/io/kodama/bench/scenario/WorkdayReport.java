@@ -39,6 +39,9 @@ record WorkdayReport(
     long missed = bounded.stream().filter(action -> !isBoundMet(action)).count();
     Function<ResourceUsage, Usage> both = usage -> usage.server().plus(usage.postgres());
     double cpuMicros = cores(both) * duration.toNanos() / 1000;
+    double jitCores = cores(usage -> new Usage(usage.jitCpu(), 0));
+    double withoutJitMicros =
+        (cores(both) + cores(ResourceUsage::other) - jitCores) * duration.toNanos() / 1000;
     double generatorCores = cores(usage -> new Usage(usage.generatorCpu(), 0));
     return List.of(
         ResultMetric.maximized("users", "users", team.users().size(), ""),
@@ -59,7 +62,13 @@ record WorkdayReport(
             "frames_from_clients", "frames from clients", perSecond(measured.framesOut()), "/s"),
         ResultMetric.minimized(
             "cpu_per_action", "CPU per action", cpuMicros / Math.max(1, actions), "µs"),
+        ResultMetric.minimized(
+            "cpu_per_action_without_jit",
+            "CPU per action of all components without JIT",
+            withoutJitMicros / Math.max(1, actions),
+            "µs"),
         ResultMetric.minimized("server_cores", "server", cores(ResourceUsage::server), "cores"),
+        ResultMetric.minimized("jit_cores", "of which JIT", jitCores, "cores"),
         ResultMetric.minimized(
             "postgres_cores", "PostgreSQL", cores(ResourceUsage::postgres), "cores"),
         ResultMetric.minimized("generator_cores", "generator", generatorCores, "cores"),

@@ -94,6 +94,8 @@ public final class WorkdayScenario implements Scenario {
             + " Latency is measured from an action's scheduled start to its last response.",
         "The action rate and the CPU time per action count the action \"nothing\". They do not"
             + " count background requests, page loads or opening the announcement as actions.",
+        "CPU per action covers the Kodama processes and PostgreSQL. The figure without JIT omits the"
+            + " compiler threads (on Linux), and adds a cluster's other services.",
         "Memory is the proportional set size (PSS) of the server and PostgreSQL: the higher of the"
             + " values at the start and at the end of the measurement.",
         "A missed latency bound is reported, but only errors and lost messages fail the run.");

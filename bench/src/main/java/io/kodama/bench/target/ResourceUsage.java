@@ -2,12 +2,8 @@ package io.kodama.bench.target;
 
 import io.kodama.local.ClusterComponent;
 import io.kodama.local.KodamaProcess;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The cumulative CPU time and the current memory of a server's processes. Unlike {@link
@@ -15,15 +11,11 @@ import java.util.stream.Stream;
  *
  * @param server the Kodama processes
  * @param other the other components of a cluster: RabbitMQ, Redis, Nginx and Cassandra
+ * @param jitCpu the part of the Kodama processes' CPU time that JIT compilation took
  * @param generatorCpu the CPU time of this process
  */
-public record ResourceUsage(Usage server, Usage postgres, Usage other, Duration generatorCpu) {
-
-  /** The unit of times in {@code /proc/PID/stat}. */
-  private static final Duration CLOCK_TICK = Duration.ofMillis(10);
-
-  /** The index of {@code cutime} after the command name. {@code cstime} follows it. */
-  private static final int CHILD_TIME_FIELD = 13;
+public record ResourceUsage(
+    Usage server, Usage postgres, Usage other, Duration jitCpu, Duration generatorCpu) {
 
   /**
    * The usage of a group of processes.
@@ -43,53 +35,27 @@ public record ResourceUsage(Usage server, Usage postgres, Usage other, Duration 
     Usage server = Usage.NONE;
     Usage postgres = Usage.NONE;
     Usage other = Usage.NONE;
+    Duration jit = Duration.ZERO;
     for (ClusterComponent component : components) {
-      for (ProcessHandle process : processes(component)) {
-        Usage usage = new Usage(cpu(process).plus(exitedChildrenCpu(process)), pssBytes(process));
+      for (ProcessHandle process : ProcessCpu.processes(component)) {
+        Usage usage = new Usage(ProcessCpu.total(process), pssBytes(process));
         if (process.info().command().orElse("").endsWith("/postgres")) {
           postgres = postgres.plus(usage);
         } else if (component instanceof KodamaProcess) {
           server = server.plus(usage);
+          jit = jit.plus(ProcessCpu.jit(process));
         } else {
           other = other.plus(usage);
         }
       }
     }
-    return new ResourceUsage(server, postgres, other, cpu(ProcessHandle.current()));
-  }
-
-  private static List<ProcessHandle> processes(ClusterComponent component) {
-    return component.pid().flatMap(ProcessHandle::of).stream()
-        .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-        .toList();
-  }
-
-  private static Duration cpu(ProcessHandle process) {
-    return process.info().totalCpuDuration().orElse(Duration.ZERO);
-  }
-
-  private static Duration exitedChildrenCpu(ProcessHandle process) {
-    return CLOCK_TICK.multipliedBy(
-        procFile(process, "stat")
-            .map(line -> line.substring(line.lastIndexOf(')') + 2))
-            .flatMap(fields -> Stream.of(fields.split(" ")).skip(CHILD_TIME_FIELD).limit(2))
-            .mapToLong(Long::parseLong)
-            .sum());
+    return new ResourceUsage(server, postgres, other, jit, ProcessCpu.own(ProcessHandle.current()));
   }
 
   private static long pssBytes(ProcessHandle process) {
-    return procFile(process, "smaps_rollup")
+    return ProcessCpu.lines(ProcessCpu.directory(process.pid()).resolve("smaps_rollup"))
         .filter(line -> line.startsWith("Pss:"))
         .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
         .sum();
-  }
-
-  /** Returns no lines if the process has exited or the system has no {@code /proc}. */
-  private static Stream<String> procFile(ProcessHandle process, String name) {
-    try {
-      return Files.readAllLines(Path.of("/proc", String.valueOf(process.pid()), name)).stream();
-    } catch (IOException e) {
-      return Stream.empty();
-    }
   }
 }

@@ -115,6 +115,13 @@ public final class LocalCluster implements AutoCloseable {
     return temporary(folder, program, sizes, settings, wiring);
   }
 
+  /** Returns a test cluster with one process of each role. */
+  public static LocalCluster minimal(
+      Path folder, ServerProgram program, Map<String, String> settings, ServiceWiring wiring) {
+    ClusterPlan.Sizes sizes = new ClusterPlan.Sizes(1, 1, 1, 1, false, 0);
+    return temporary(folder, program, sizes, settings, wiring);
+  }
+
   /**
    * Returns a cluster that survives the loss of any service node: three brokers, two Redis and
    * three PostgreSQL servers, with two gateways, one worker and one API server.
