@@ -3,6 +3,8 @@ package io.kodama.bench.regression;
 import io.kodama.bench.report.BenchmarkResult;
 import io.kodama.bench.report.NumberFormats;
 import io.kodama.bench.scenario.ScenarioException;
+import io.kodama.local.Repository;
+import io.kodama.local.Subprocess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
@@ -117,11 +119,7 @@ public final class RegressionCommand implements Callable<Integer> {
         Repository.containing(Objects.requireNonNull(workingTreeJar.getParent()));
     String hash = repository.resolve(against == null ? repository.baseline() : against);
     String commit = hash.substring(0, 8);
-    Path baselineJar = repository.serverJar(hash);
-    if (!Files.exists(baselineJar)) {
-      commandLine().getErr().println("Building the server of " + commit + " …");
-      repository.buildServer(hash);
-    }
+    Path baselineJar = repository.serverJar(hash, commandLine().getErr()::println);
     if (buildOnly) {
       commandLine().getOut().println(baselineJar);
       return 0;

@@ -12,12 +12,12 @@ import io.kodama.client.http.UserToken;
 import io.kodama.local.ClusterComponent;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.LocalCluster;
+import io.kodama.local.Repository;
 import io.kodama.local.ServerProgram;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Requires({Program.NGINX, Program.POSTGRESQL, Program.RABBITMQ, Program.REDIS})
 class PreviousReleaseCoherenceIT {
 
-  private static final String RELEASE = "b73e210c";
   private static final String KEY = "kdm_" + "0123456789abcdef".repeat(2);
 
   @Test
@@ -114,11 +113,6 @@ class PreviousReleaseCoherenceIT {
   }
 
   private static ServerProgram release() throws IOException {
-    Repository repository = Repository.containing(Path.of("."));
-    String hash = repository.resolve(RELEASE);
-    if (!Files.exists(repository.serverJar(hash))) {
-      repository.buildServer(hash);
-    }
-    return new ServerProgram(List.of("-jar", repository.serverJar(hash).toString()));
+    return Repository.containing(Path.of(".")).release("0.3.0", _ -> {});
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class KodamaProcess extends ClusterComponent {
 
-  private final ServerProgram program;
+  private volatile ServerProgram program;
   private final int port;
   private final List<String> heap;
   private final List<String> arguments;
@@ -97,12 +97,19 @@ public final class KodamaProcess extends ClusterComponent {
    * Returns the environment variable of a setting. Settings may be secrets, which must not appear
    * on a command line.
    */
-  private static String toVariableName(String key) {
+  public static String toVariableName(String key) {
     return "KODAMA_" + key.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
 
   public int port() {
     return port;
+  }
+
+  /** Stops the process gracefully, and starts another program with the same configuration. */
+  public void upgrade(ServerProgram replacement) {
+    stop();
+    program = replacement;
+    start();
   }
 
   /** Runs another server command to completion. */

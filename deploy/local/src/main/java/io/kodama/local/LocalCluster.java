@@ -185,12 +185,17 @@ public final class LocalCluster implements AutoCloseable {
         .filter(PostgresServer.class::isInstance)
         .forEach(ClusterComponent::awaitReady);
     database.createServerRole();
+    migrate(program);
+  }
+
+  /** Migrates the schema to that of a program. The servers can keep running. */
+  public void migrate(ServerProgram target) {
     KodamaProcess.run(
-        program,
+        target,
         Duration.ofMinutes(3),
         "migrate",
         ClusterConfigFile.flag(folder),
-        "--db.user=" + database.user());
+        "--db.user=" + postgres().user());
   }
 
   /** Migrates the messages from PostgreSQL to Cassandra while the servers run. */
@@ -255,6 +260,11 @@ public final class LocalCluster implements AutoCloseable {
     components.add(nginx);
     components.addAll(monitoringProcesses);
     return components;
+  }
+
+  /** Returns the API servers, workers and gateways. */
+  public List<KodamaProcess> servers() {
+    return servers;
   }
 
   public ClusterComponent component(String name) {

@@ -1,6 +1,5 @@
-package io.kodama.bench.regression;
+package io.kodama.local;
 
-import io.kodama.bench.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,14 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs child processes, and terminates a running one if this process is terminated. */
-final class Subprocess {
+public final class Subprocess {
 
   private static final int LOG_TAIL_LINES = 10;
 
   private Subprocess() {}
 
   /** Runs a program with its output written to a log file, and returns its exit status. */
-  static int run(ProcessBuilder program, Path log) {
+  public static int run(ProcessBuilder program, Path log) {
     Process process = start(program.redirectErrorStream(true).redirectOutput(log.toFile()));
     Thread hook =
         new Thread(
@@ -28,7 +27,7 @@ final class Subprocess {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {
-      throw new ScenarioException("Interrupted.");
+      throw new LocalClusterException("Interrupted.");
     }
     return status;
   }
@@ -41,7 +40,7 @@ final class Subprocess {
   }
 
   /** Returns the path and the last lines of a log, without stack frames, for an error message. */
-  static String describeLog(Path log) throws IOException {
+  public static String describeLog(Path log) throws IOException {
     List<String> lines =
         new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
             .lines()
@@ -55,7 +54,7 @@ final class Subprocess {
     try {
       return program.start();
     } catch (IOException e) {
-      throw new ScenarioException(
+      throw new LocalClusterException(
           "Failed to start %s. Check that it is installed and on the PATH. %s"
               .formatted(program.command().getFirst(), e.getMessage()));
     }

@@ -1,62 +1,89 @@
-package io.kodama.bench.regression;
+package io.kodama.local;
 
-import io.kodama.bench.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** A Git checkout of Kodama, which can build the server of any commit in its history. */
-record Repository(Path root) {
+public record Repository(Path root) {
 
-  static final String BASELINE_FILE = "bench/baseline-commit";
+  public static final String BASELINE_FILE = "bench/baseline-commit";
+
+  private static final String VERSIONS_FILE = "docs/install/upgrade.md";
+
+  /** A row of the table of versions, which the release script maintains. */
+  private static final Pattern RELEASE =
+      Pattern.compile("(?m)^\\| (\\d+\\.\\d+\\.\\d+) \\| `([0-9a-f]+)` \\|");
 
   /** Returns the checkout that contains a directory. */
-  static Repository containing(Path directory) throws IOException {
+  public static Repository containing(Path directory) throws IOException {
     String root = new Repository(directory).git("rev-parse", "--show-toplevel");
     if (root.isEmpty()) {
-      throw new ScenarioException(
+      throw new LocalClusterException(
           directory + " is not in a Git checkout. Clone the repository with its full history.");
     }
     return new Repository(Path.of(root));
   }
 
   /** Returns the recorded baseline commit. */
-  String baseline() throws IOException {
+  public String baseline() throws IOException {
     Path file = root.resolve(BASELINE_FILE);
     if (!Files.exists(file)) {
-      throw new ScenarioException(file + " is missing. Restore it, or use --against COMMIT.");
+      throw new LocalClusterException(file + " is missing. Restore it, or use --against COMMIT.");
     }
     return Files.readString(file).strip();
   }
 
   /** Returns the full hash of a commit, branch or tag. */
-  String resolve(String revision) throws IOException {
+  public String resolve(String revision) throws IOException {
     String hash = git("rev-parse", "--verify", "--end-of-options", revision + "^{commit}");
     if (!hash.isEmpty()) {
       return hash;
     }
-    throw new ScenarioException(
+    throw new LocalClusterException(
         git("rev-parse", "--is-shallow-repository").equals("true")
             ? "Commit '%s' was not found in this shallow clone. Run: git fetch --unshallow"
                 .formatted(revision)
             : "Commit '%s' was not found. Check the name, or run: git fetch".formatted(revision));
   }
 
-  /** Returns the path of a commit's server JAR in the cache. It exists only after a full build. */
-  Path serverJar(String hash) {
-    return root.resolve("target/regression").resolve(hash).resolve("kodama.jar");
+  /** Returns the server of a release such as 0.3.0, and builds it if necessary. */
+  public ServerProgram release(String version, Consumer<String> progress) throws IOException {
+    Map<String, String> commits = new LinkedHashMap<>();
+    RELEASE
+        .matcher(Files.readString(root.resolve(VERSIONS_FILE)))
+        .results()
+        .forEach(row -> commits.put(row.group(1), row.group(2)));
+    String commit = commits.get(version);
+    if (commit == null) {
+      throw new LocalClusterException(
+          "Unknown release '%s'. The releases are: %s"
+              .formatted(version, String.join(", ", commits.keySet())));
+    }
+    return new ServerProgram(List.of("-jar", serverJar(resolve(commit), progress).toString()));
+  }
+
+  /** Returns the server JAR of a commit from the cache, and builds it if necessary. */
+  public Path serverJar(String hash, Consumer<String> progress) throws IOException {
+    Path jar = root.resolve("target/regression").resolve(hash).resolve("kodama.jar");
+    if (!Files.exists(jar)) {
+      progress.accept("Building the server of " + hash.substring(0, 8) + " …");
+      buildServer(hash, jar);
+    }
+    return jar;
   }
 
   /** Builds a commit's server without the web app, and keeps only the JAR and its libraries. */
-  void buildServer(String hash) throws IOException {
-    Path jar = serverJar(hash);
+  private void buildServer(String hash, Path jar) throws IOException {
     Path cache = Objects.requireNonNull(jar.getParent());
-    delete(cache); // the remains of a failed build
+    SystemPrograms.deleteRecursively(cache); // the remains of a failed build
     Path source = Files.createDirectories(cache.resolve("source"));
     Path log = cache.resolve("build.log");
     String archive = source.resolve("source.tar").toString();
@@ -69,13 +96,13 @@ record Repository(Path root) {
             command(source, "tar", "-xf", archive),
             maven)) {
       if (Subprocess.run(step, log) != 0) {
-        throw new ScenarioException(
+        throw new LocalClusterException(
             "Failed to build the server of %s. %s".formatted(hash, Subprocess.describeLog(log)));
       }
     }
     Files.move(source.resolve("server/target/lib"), cache.resolve("lib"));
     Files.move(source.resolve("server/target/kodama.jar"), jar, StandardCopyOption.ATOMIC_MOVE);
-    delete(source);
+    SystemPrograms.deleteRecursively(source);
   }
 
   private String git(String... arguments) throws IOException {
@@ -86,15 +113,5 @@ record Repository(Path root) {
 
   private static ProcessBuilder command(Path directory, String... command) {
     return new ProcessBuilder(command).directory(directory.toFile());
-  }
-
-  private static void delete(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> paths = Files.walk(directory)) {
-        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
-      }
-    }
   }
 }

@@ -1,4 +1,4 @@
-package io.kodama.bench.regression;
+package io.kodama.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -53,7 +53,14 @@ class RepositoryIT {
 
   @Test
   void shouldRecordBaselineAsFullHash() throws IOException {
-    assertThat(new Repository(Path.of("..")).baseline()).matches("[0-9a-f]{40}");
+    assertThat(new Repository(Path.of("../..")).baseline()).matches("[0-9a-f]{40}");
+  }
+
+  @Test
+  void shouldListReleasesForUnknownVersion() {
+    assertThatThrownBy(() -> new Repository(Path.of("../..")).release("0.3", _ -> {}))
+        .hasMessageStartingWith("Unknown release '0.3'. The releases are: ")
+        .hasMessageEndingWith("0.3.0, 0.2.0, 0.1.0");
   }
 
   private void git(String... arguments) {
