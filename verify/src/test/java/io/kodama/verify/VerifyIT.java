@@ -78,6 +78,32 @@ class VerifyIT {
   }
 
   @Test
+  @Tag("long")
+  void shouldHoldAllGuaranteesDuringRollingUpgrade() {
+    List<String> lines =
+        VerifyToolRunner.verify(
+            folder,
+            0,
+            "--upgrade-from=0.3.0",
+            "--seconds=24",
+            "--rate=30",
+            "--users=12",
+            "--seed=1");
+
+    assertThat(lines.getLast()).contains(" 7 faults, 23 guarantees held, 0 broken");
+    assertThat(lines)
+        .noneMatch(line -> line.contains(" 0 checked") || line.contains("gated: nothing"));
+  }
+
+  @Test
+  void shouldRejectUnsupportedUpgrade() {
+    VerifyToolRunner.verify(folder, 2, "--upgrade-from=0.1.0");
+    VerifyToolRunner.verify(folder, 2, "--upgrade-from=latest");
+    VerifyToolRunner.verify(folder, 2, "--upgrade-from=0.3.0", "--embedded");
+    VerifyToolRunner.verify(folder, 1, "--upgrade-from=0.2.99");
+  }
+
+  @Test
   void shouldRejectUnknownFault() {
     VerifyToolRunner.verify(folder, 2, "--faults", "kill-everything");
   }

@@ -15,6 +15,13 @@ public final class HistoryChecker {
 
   private HistoryChecker() {}
 
+  /** Returns the verdicts of the additional guarantees of a rolling upgrade. */
+  public static List<Verdict> checkUpgrade(Consumer<ObjLongConsumer<Event>> events) {
+    List<GuaranteeCheck> checks = List.of(new MessagePropertiesCheck(), new VersionGatingCheck());
+    events.accept((event, line) -> checks.forEach(check -> check.accept(event, line)));
+    return checks.stream().map(GuaranteeCheck::verdict).toList();
+  }
+
   /**
    * @param events passes every event and its line number, ascending from 1, to the given consumer
    */

@@ -109,7 +109,9 @@ public enum FaultKind {
       random -> networkFault(random, List.of(Service.CASSANDRA), NetworkFault.Kind.SLOW)),
 
   /** Applies only to an embedded server. */
-  KILL_EMBEDDED("kill -9 of the embedded server", random -> new KillFault("kodama"));
+  KILL_EMBEDDED("kill -9 of the embedded server", random -> new KillFault("kodama")),
+  /** Applies only to a rolling upgrade, which replaces the program in each restart. */
+  UPGRADE("schema migration, or upgrade of one server", random -> new RollingRestartFault());
 
   private final String description;
 
@@ -133,7 +135,7 @@ public enum FaultKind {
 
   private boolean appliesTo(int cassandraNodes) {
     return switch (this) {
-      case KILL_EMBEDDED -> false;
+      case KILL_EMBEDDED, UPGRADE -> false;
       case KILL_CASSANDRA, PAUSE_CASSANDRA, RESTART_CASSANDRA -> cassandraNodes > 0;
       // With several nodes, a server discovers their real addresses and bypasses the proxy.
       case CASSANDRA_CUT, CASSANDRA_SILENT, CASSANDRA_SLOW -> cassandraNodes == 1;

@@ -2,6 +2,7 @@ package io.kodama.verify.history;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 
@@ -48,6 +49,9 @@ import java.util.Map;
   @JsonSubTypes.Type(value = Event.Schedule.class, name = "schedule"),
   @JsonSubTypes.Type(value = Event.ScheduleResult.class, name = "schedule_result"),
   @JsonSubTypes.Type(value = Event.ScheduledSeen.class, name = "scheduled_seen"),
+  @JsonSubTypes.Type(value = Event.Expected.class, name = "expected"),
+  @JsonSubTypes.Type(value = Event.Observed.class, name = "observed"),
+  @JsonSubTypes.Type(value = Event.SampleResult.class, name = "sample_result"),
   @JsonSubTypes.Type(value = Event.Fault.class, name = "fault"),
   @JsonSubTypes.Type(value = Event.End.class, name = "end")
 })
@@ -61,6 +65,9 @@ public sealed interface Event {
 
   /** The number of a message that no client of this run created. */
   long FOREIGN = -1;
+
+  /** The name of the fault that replaces a server with the new version. */
+  String UPGRADE = "upgrade";
 
   long at();
 
@@ -268,6 +275,32 @@ public sealed interface Event {
 
   /** A scheduled message appeared in the history at a new {@code seq}. */
   record ScheduledSeen(long at, long n, boolean edited) implements Event {}
+
+  /**
+   * The server acknowledged properties of a sample message.
+   *
+   * @param key identifies the message
+   * @param fields replace the earlier expectations for these fields; {@code "*"} matches any value,
+   *     and null an absent or false one
+   */
+  record Expected(long at, String kind, String key, JsonNode fields) implements Event {}
+
+  /**
+   * The final state of a sample message.
+   *
+   * @param by the device to which it was delivered, or {@link #FRESH}
+   */
+  record Observed(long at, String by, String key, JsonNode message) implements Event {}
+
+  /**
+   * All requests of a sample succeeded, or one was rejected.
+   *
+   * @param key the sample's last message
+   * @param gated whether upgraded servers received it, and must reject it while an old one runs
+   * @param rejection the error code and text, or empty on success
+   */
+  record SampleResult(long at, String kind, String key, boolean gated, String rejection)
+      implements Event {}
 
   /** A fault starts or ends. */
   record Fault(long at, String fault, String target, boolean begins) implements Event {}

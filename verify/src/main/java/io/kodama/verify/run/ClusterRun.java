@@ -97,7 +97,7 @@ public final class ClusterRun {
     }
   }
 
-  private static PostgresTextScanner store(PostgresServer postgres) {
+  static PostgresTextScanner store(PostgresServer postgres) {
     return new PostgresTextScanner(postgres.jdbcUrl(), postgres.user(), "");
   }
 

@@ -3,6 +3,7 @@ package io.kodama.verify.run;
 import io.kodama.verify.check.Verdict;
 import io.kodama.verify.fault.FaultResult;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of a run.
@@ -26,6 +27,18 @@ public record RunResult(
 
   public boolean passed() {
     return problems.isEmpty() && verdicts.stream().allMatch(Verdict::passed);
+  }
+
+  RunResult with(List<Verdict> moreVerdicts, List<String> moreProblems) {
+    return new RunResult(
+        sent,
+        stored,
+        skipped,
+        lines,
+        seconds,
+        Stream.concat(verdicts.stream(), moreVerdicts.stream()).toList(),
+        outcomes,
+        Stream.concat(problems.stream(), moreProblems.stream()).toList());
   }
 
   /** Returns a one-line summary. */

@@ -1,8 +1,10 @@
 package io.kodama.verify.run;
 
 import io.kodama.local.MessageStoreType;
+import io.kodama.local.Repository;
 import io.kodama.local.ServerProgram;
 import io.kodama.verify.fault.FaultKind;
+import io.kodama.verify.workload.MessageKindWorkload;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -85,6 +88,14 @@ public final class VerifyCommand implements Callable<Integer> {
   private boolean embedded;
 
   @Option(
+      names = "--upgrade-from",
+      paramLabel = "VERSION",
+      description =
+          "Test a rolling upgrade from a release, such as 0.3.0, which is built from the Git"
+              + " history. Changes the defaults to --seconds 120 --rate 100.")
+  private @Nullable String upgradeFrom;
+
+  @Option(
       names = "--out",
       description = "Output directory for logs and results. Default: ${DEFAULT-VALUE}.")
   private Path out = Path.of("verify-results");
@@ -106,10 +117,7 @@ public final class VerifyCommand implements Callable<Integer> {
     }
     RunConfig plan = plan();
     try (RunDataDirectory data = RunDataDirectory.create(plan.out().resolve("servers"))) {
-      RunResult result =
-          embedded
-              ? new EmbeddedRun(plan, VerifyCommand::printProgress).run(data.path())
-              : new ClusterRun(plan, VerifyCommand::printProgress).run(data.path());
+      RunResult result = run(plan, data.path());
       new RunReport(plan, result)
           .write(plan.out().resolve("log.jsonl"), command(plan), machine())
           .forEach(writer::println);
@@ -118,7 +126,38 @@ public final class VerifyCommand implements Callable<Integer> {
     }
   }
 
+  private RunResult run(RunConfig plan, Path folder) throws IOException, InterruptedException {
+    Consumer<String> progress = VerifyCommand::printProgress;
+    String release = upgradeFrom;
+    if (release != null) {
+      Repository repository =
+          Repository.containing(Objects.requireNonNull(jar.toAbsolutePath().getParent()));
+      return new UpgradeRun(plan, release, repository.release(release, progress), progress)
+          .run(folder);
+    }
+    return embedded
+        ? new EmbeddedRun(plan, progress).run(folder)
+        : new ClusterRun(plan, progress).run(folder);
+  }
+
+  private void applyUpgradeOptions(String release) {
+    if (embedded || !faults.isEmpty() || store != MessageStoreType.POSTGRES) {
+      throw usage("--upgrade-from cannot be used with --embedded, --faults or --store cassandra.");
+    }
+    if (!release.matches("\\d+\\.\\d+\\.\\d+") || !MessageKindWorkload.supports(release)) {
+      throw usage(
+          "--upgrade-from must be %s or a later release, not %s"
+              .formatted(MessageKindWorkload.OLDEST_RELEASE, release));
+    }
+    var given = Objects.requireNonNull(spec).commandLine().getParseResult();
+    seconds = given.matchedOptionValue("--seconds", 120);
+    rate = given.matchedOptionValue("--rate", 100.0);
+  }
+
   private RunConfig plan() {
+    if (upgradeFrom != null) {
+      applyUpgradeOptions(upgradeFrom);
+    }
     requireInRange("--seconds", seconds, 1, 1_000_000);
     requireInRange("--users", users, 8, 2_000);
     if (rate <= 0 || rate > 100_000) {
@@ -149,6 +188,9 @@ public final class VerifyCommand implements Callable<Integer> {
   }
 
   private List<FaultKind> faultKinds() {
+    if (upgradeFrom != null) {
+      return List.of(FaultKind.UPGRADE);
+    }
     if (embedded) {
       if (store != MessageStoreType.POSTGRES) {
         throw usage("--store cannot be used with --embedded.");
@@ -169,7 +211,7 @@ public final class VerifyCommand implements Callable<Integer> {
   }
 
   private String command(RunConfig plan) {
-    return "./kodama verify --seconds %d --rate %.0f --users %d --seed %d%s%s%s"
+    return "./kodama verify --seconds %d --rate %.0f --users %d --seed %d%s%s%s%s"
         .formatted(
             plan.seconds(),
             plan.rate(),
@@ -179,7 +221,8 @@ public final class VerifyCommand implements Callable<Integer> {
                 ? " --store cassandra --cassandra-nodes " + cassandraNodeCount()
                 : "",
             faults.isEmpty() ? "" : " --faults " + String.join(",", faults),
-            embedded ? " --embedded" : "");
+            embedded ? " --embedded" : "",
+            upgradeFrom == null ? "" : " --upgrade-from " + upgradeFrom);
   }
 
   private static String machine() {

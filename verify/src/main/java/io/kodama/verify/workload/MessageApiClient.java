@@ -93,6 +93,19 @@ final class MessageApiClient implements AutoCloseable {
     return call(user, "GET", room, "?limit=200&after_seq=" + afterSeq, Map.of());
   }
 
+  /** Reads the rest of a room into a replica. */
+  void readPages(SimulatedUser person, RoomReplica into) throws IOException {
+    boolean more = true;
+    while (more) {
+      Response page = page(person, into.room(), into.seq());
+      if (!page.isSuccess()) {
+        throw new IOException("a history request was rejected: " + page);
+      }
+      into.applyPage(page.body());
+      more = page.body().path("has_more").asBoolean();
+    }
+  }
+
   /** Returns the newest messages of the room. */
   Response newest(SimulatedUser user, String room) throws IOException {
     return call(user, "GET", room, "?limit=30", Map.of());
@@ -107,16 +120,25 @@ final class MessageApiClient implements AutoCloseable {
   /** Sends a request to a path below {@code /api/v1}. */
   Response call(SimulatedUser user, String method, String path, Map<String, Object> body)
       throws IOException {
+    return exchange(
+        user.token(),
+        method,
+        "/api/v1" + path,
+        body.isEmpty() ? "" : JSON.writeValueAsString(body));
+  }
+
+  /** Sends a request to any path, with a body that is JSON or empty. */
+  Response exchange(String token, String method, String path, String body) throws IOException {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(server.resolve("/api/v1" + path))
+        HttpRequest.newBuilder(server.resolve(path))
             .timeout(REQUEST_TIMEOUT)
-            .header("Authorization", "Bearer " + user.token());
+            .header("Authorization", "Bearer " + token);
     if (body.isEmpty()) {
       request.method(method, BodyPublishers.noBody());
     } else {
       request
           .header("Content-Type", "application/json")
-          .method(method, BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)));
+          .method(method, BodyPublishers.ofString(body));
     }
     try {
       var response = http.send(request.build(), BodyHandlers.ofByteArray());

@@ -8,7 +8,6 @@ import io.kodama.client.http.User;
 import io.kodama.client.http.UserToken;
 import io.kodama.verify.history.Event;
 import io.kodama.verify.history.MessageState;
-import io.kodama.verify.workload.MessageApiClient.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -120,7 +119,7 @@ public final class MessageChangeWorkload implements AutoCloseable {
   private boolean replicasCaughtUp() {
     try {
       RoomReplica now = new RoomReplica(room);
-      readPages(devices.getFirst().person(), now);
+      calls.readPages(devices.getFirst().person(), now);
       return devices.stream().allMatch(one -> one.replica().isAt(now.seq(), now.rev()));
     } catch (IOException e) {
       return false;
@@ -131,25 +130,13 @@ public final class MessageChangeWorkload implements AutoCloseable {
     while (System.nanoTime() < deadline) {
       try {
         RoomReplica fresh = new RoomReplica(room);
-        readPages(person, fresh);
+        calls.readPages(person, fresh);
         return fresh;
       } catch (IOException e) {
         LockSupport.parkNanos(POLL_NANOS);
       }
     }
     throw new IllegalStateException("Failed to read the final state of the room");
-  }
-
-  private void readPages(SimulatedUser person, RoomReplica into) throws IOException {
-    boolean more = true;
-    while (more) {
-      Response page = calls.page(person, room, into.seq());
-      if (!page.isSuccess()) {
-        throw new IOException("a history request was rejected: " + page);
-      }
-      into.applyPage(page.body());
-      more = page.body().path("has_more").asBoolean();
-    }
   }
 
   private void recordReplica(SimulatedUser person, String by, RoomReplica copy) {

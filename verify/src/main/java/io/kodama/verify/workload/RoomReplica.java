@@ -132,6 +132,14 @@ final class RoomReplica {
         .toList();
   }
 
+  /** Returns the message with a client ID, or null if it has not arrived. Do not modify it. */
+  synchronized @Nullable ObjectNode find(String clientId) {
+    return messages.descendingMap().values().stream()
+        .filter(message -> message.path("client_id").asText().equals(clientId))
+        .findFirst()
+        .orElse(null);
+  }
+
   synchronized List<MessageState> states(MessageNumbers numbers, MarkedTexts wordings) {
     return messages.headMap(seq, true).values().stream()
         .map(message -> state(message, numbers, wordings))
