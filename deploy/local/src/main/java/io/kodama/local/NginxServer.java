@@ -63,7 +63,11 @@ public final class NginxServer extends ClusterComponent {
     Files.writeString(
         siteDirectory.resolve("upstreams.conf"),
         upstream("gateways", "least_conn;", gateways, "max_fails=0")
-            + upstream("apis", "keepalive 64;", apis, "max_fails=1 fail_timeout=1s"));
+            + upstream(
+                "apis",
+                "hash $room_affinity consistent; keepalive 64;",
+                apis,
+                "max_fails=1 fail_timeout=1s"));
     return SystemPrograms.extractResource("nginx/nginx.conf", folder());
   }
 
