@@ -105,7 +105,7 @@ spec:
       volumes:
         {{- include "kodama.volumes" .context | nindent 8 }}
         {{- if eq .role "api" }}
-        # The search index. Each new pod builds its own.
+        # The search index. A pod builds one when it becomes a search replica.
         - {name: search, emptyDir: {}}
         {{- end }}
         {{- if $storage.claim }}

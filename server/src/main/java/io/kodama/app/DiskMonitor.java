@@ -86,7 +86,7 @@ public final class DiskMonitor {
     Map<Path, DiskSpace> disks = new LinkedHashMap<>();
     if (config.roles().contains(ServerRole.API)) {
       disks.put(config.dataDir(), dataDisk);
-      Stream.concat(config.filesDir().stream(), Stream.of(config.get(SearchSettings.GROUP)))
+      Stream.concat(config.filesDir().stream(), Stream.of(config.get(SearchSettings.GROUP).dir()))
           .filter(other -> !other.startsWith(config.dataDir()))
           .forEach(other -> disks.put(other, DiskSpace.of(other)));
     }

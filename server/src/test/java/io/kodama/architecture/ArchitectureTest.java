@@ -67,7 +67,11 @@ class ArchitectureTest {
           entry("io.lettuce..", Set.of("platform.redis", "*.*.redis")),
           entry(
               "com.rabbitmq..",
-              Set.of("platform.rabbit", "core.ingest.rabbit", "feature.notifications.push.rabbit")),
+              Set.of(
+                  "platform.rabbit",
+                  "core.ingest.rabbit",
+                  "feature.notifications.push.rabbit",
+                  "feature.search.relay")),
           entry("jakarta.mail..", Set.of("platform.mail.smtp")),
           entry("org.eclipse.angus..", Set.of("platform.mail.smtp")),
           entry("javax.sql..", Set.of("platform.db")),

@@ -62,7 +62,7 @@ final class SearchCommand implements Runnable {
         awaitConfirmation(store, generation);
       } else {
         failure =
-            WritableDirectory.findProblem(config.get(SearchSettings.GROUP))
+            WritableDirectory.findProblem(config.get(SearchSettings.GROUP).dir())
                 .map(problem -> "search.dir: " + problem);
       }
       Optional<Confirmation> confirmation = store.findConfirmation(generation);

@@ -10,6 +10,15 @@ record IndexGeneration(long number, SearchIndex index, SearchIndexer indexer) {
 
   private static final Logger LOG = LoggerFactory.getLogger(IndexGeneration.class);
 
+  /** Returns whether the index has the format of an earlier release. */
+  boolean isOutdated() {
+    return number < 0;
+  }
+
+  boolean isComplete() {
+    return !isOutdated() && isWritable() && indexer.hasCaughtUp();
+  }
+
   boolean isWritable() {
     return index.writeFailure().isEmpty();
   }

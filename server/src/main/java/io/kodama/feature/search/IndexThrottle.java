@@ -67,10 +67,14 @@ final class IndexThrottle {
    */
   void pauseAfterWork(long workNanos, BooleanSupplier isPrioritized) {
     long startNanos = nanoTime.getAsLong();
-    if (!busy && startNanos - nextMeasurementNanos < 0) {
+    // Reading the load parses several files, which costs as much as indexing a small batch.
+    boolean isMeasuring = startNanos - nextMeasurementNanos >= 0;
+    if (!busy && !isMeasuring) {
       return;
     }
-    var _ = load.getAsDouble(); // starts the measurement
+    if (isMeasuring) {
+      var _ = load.getAsDouble(); // starts the measurement
+    }
     long pausedNanos;
     do {
       parkNanos.accept(PAUSE.toNanos());
@@ -79,7 +83,9 @@ final class IndexThrottle {
         && pausedNanos
             < workNanos
                 * ((isPrioritized.getAsBoolean() ? PRIORITY_SLOWDOWN : BACKGROUND_SLOWDOWN) - 1));
-    busy = load.getAsDouble() > BUSY_LOAD;
-    nextMeasurementNanos = nanoTime.getAsLong() + MEASUREMENT_INTERVAL.toNanos();
+    if (isMeasuring) {
+      busy = load.getAsDouble() > BUSY_LOAD;
+      nextMeasurementNanos = nanoTime.getAsLong() + MEASUREMENT_INTERVAL.toNanos();
+    }
   }
 }

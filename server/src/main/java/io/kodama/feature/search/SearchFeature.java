@@ -4,11 +4,21 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
+import io.kodama.feature.search.relay.SearchRelay;
+import io.kodama.platform.config.Composition;
+import io.kodama.platform.config.Config;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.ScheduledJob;
+import io.kodama.platform.runtime.InstanceName;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Full-text search. Each API process keeps a Lucene index of all messages. */
+/**
+ * Full-text search. Up to {@code search.replicas} API servers keep a Lucene index of all messages,
+ * and the others query theirs.
+ */
 public final class SearchFeature implements Feature {
 
   private final CoreServices core;
@@ -41,13 +51,37 @@ public final class SearchFeature implements Feature {
     return Optional.ofNullable(indexes).flatMap(SearchIndexManager::problem);
   }
 
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(ReplicaStore.DELETE_EXPIRED);
+  }
+
   private SearchService open() {
     SearchStore store = new PostgresSearchStore(core.database());
-    var directory = new LuceneIndexDirectory(core.config().get(SearchSettings.GROUP));
+    var directory = new LuceneIndexDirectory(core.config().get(SearchSettings.GROUP).dir());
     var manager = new SearchIndexManager(directory, store, core.metrics(), core.clock());
     core.lifecycle().onStop("the search index", manager::close);
-    manager.start(core.jobs());
     indexes = manager;
+    if (core.config().composition() == Composition.CLUSTER) {
+      return new SearchService(store, joinCluster(manager));
+    }
+    manager.start(core.jobs());
     return new SearchService(store, manager);
+  }
+
+  private ClusterIndexes joinCluster(SearchIndexManager local) {
+    Config config = core.config();
+    String instance = InstanceName.of(config.serverName());
+    var replicas =
+        new ReplicaStore(core.database(), instance, config.get(SearchSettings.GROUP).replicas());
+    var relay = new SearchRelay(config.rabbitUrls(), instance, SearchRelay.TIMEOUT);
+    var cluster = new ClusterIndexes(local, replicas, relay);
+    var lease = new ReplicaLease(replicas, local);
+    core.lifecycle().onStop("the search relay", relay::close);
+    core.lifecycle().onStop("the search lease", lease::release);
+    List<ScheduledJob> jobs =
+        List.of(relay.start(core.jobs(), cluster::runLocally), lease.start(core.jobs()));
+    core.lifecycle().onStop("the search jobs", () -> jobs.forEach(ScheduledJob::close));
+    return cluster;
   }
 }

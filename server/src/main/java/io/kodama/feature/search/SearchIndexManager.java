@@ -1,6 +1,8 @@
 package io.kodama.feature.search;
 
 import io.kodama.feature.search.index.DamagedIndexException;
+import io.kodama.feature.search.index.HitQuery;
+import io.kodama.feature.search.index.HitSource;
 import io.kodama.feature.search.index.IndexDirectory;
 import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.platform.jobs.Job;
@@ -52,6 +54,9 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
       new Meter.Gauge("kodama.search.messages", "Number of messages in the search index");
   private static final Meter.Gauge BYTES =
       new Meter.Gauge("kodama.search.bytes", "Size of the search index on disk, in bytes");
+  private static final Meter.Gauge REPLICA =
+      new Meter.Gauge(
+          "kodama.search.replica", "1 if this server keeps a search index, otherwise 0");
   private static final Logger LOG = LoggerFactory.getLogger(SearchIndexManager.class);
 
   private enum Purpose {
@@ -64,7 +69,12 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
    * @param isComplete false until it has caught up with the store for the first time, while it
    *     cannot be written, and while it has the format of an earlier release
    */
-  public record ActiveIndex(SearchIndex index, boolean isComplete) {}
+  public record ActiveIndex(SearchIndex index, boolean isComplete) implements HitSource {
+    @Override
+    public List<SearchIndex.Hit> find(HitQuery query) throws IOException {
+      return query.runOn(index);
+    }
+  }
 
   private final IndexDirectory directory;
   private final SearchStore store;
@@ -83,6 +93,8 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
   private volatile @Nullable IndexGeneration active;
   private volatile @Nullable IndexGeneration next;
   private volatile @Nullable String problem;
+  private volatile boolean isEnabled = true;
+  private boolean isDiscarding;
   private @Nullable IndexGeneration replaced;
   private Instant nextFullCheck = Instant.MIN;
   private Instant nextReopen = Instant.MIN;
@@ -99,6 +111,7 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
             MAINTENANCE.name(), metrics.registerJobFailures(MAINTENANCE.failureLabel()));
     metrics.registerConsumerLag(
         Purpose.SEARCH, this, _ -> measure(each -> each.indexer().backlog()));
+    metrics.register(REPLICA, () -> isEnabled ? 1 : 0);
     metrics.register(MESSAGES, () -> measure(each -> each.index().messageCount()));
     metrics.register(BYTES, () -> measure(each -> each.index().sizeInBytes()));
   }
@@ -111,7 +124,9 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
   /** Opens the index and starts the jobs. If it cannot be opened, the maintenance job retries. */
   public void start(JobRunner runner) {
     try {
-      openGenerations(requests.latest());
+      if (isEnabled) {
+        openGenerations(requests.latest());
+      }
     } catch (IOException e) {
       reportUnusable(e);
     }
@@ -119,6 +134,44 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
         List.of(
             runner.poll(INDEXING, store.changes(), this::index),
             runner.schedule(MAINTENANCE, this::maintain));
+  }
+
+  /** Returns false if the directory is usable and has no index. Call it before {@link #start}. */
+  boolean mayHaveFiles() {
+    try {
+      return !directory.listGenerations().isEmpty();
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  boolean isEnabled() {
+    return isEnabled;
+  }
+
+  /** Sets whether this server keeps an index. The maintenance job then builds or deletes it. */
+  void setEnabled(boolean enabled) {
+    isEnabled = enabled;
+    jobs.forEach(ScheduledJob::wake);
+  }
+
+  /** An open index has its lock, so its files cannot belong to another process. */
+  boolean isOpen() {
+    return active != null;
+  }
+
+  /** Keeps building for a while even if the machine is busy. */
+  void prioritize() {
+    generations().forEach(each -> each.indexer().prioritize());
+  }
+
+  ReplicaState state() {
+    IndexGeneration current = active;
+    if (current != null && current.isComplete()) {
+      return ReplicaState.COMPLETE;
+    }
+    boolean hasFailed = current == null ? problem != null : !current.isWritable();
+    return hasFailed ? ReplicaState.FAILED : ReplicaState.BUILDING;
   }
 
   /** See {@link SearchFeature#problem}. */
@@ -133,13 +186,11 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
     if (current == null) {
       throw new IOException("The search index is not open");
     }
-    boolean isOutdated = current.number() < 0;
-    if (isOutdated && upcoming != null) {
+    if (current.isOutdated() && upcoming != null) {
       upcoming.indexer().prioritize();
     }
     current.indexer().onSearch();
-    return new ActiveIndex(
-        current.index(), !isOutdated && current.isWritable() && current.indexer().hasCaughtUp());
+    return new ActiveIndex(current.index(), current.isComplete());
   }
 
   @Override
@@ -162,6 +213,10 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
 
   /** One run of {@link #MAINTENANCE}. */
   void maintain() {
+    if (!isEnabled) {
+      discard();
+      return;
+    }
     long requested = requests.latest();
     try {
       verifyGenerations();
@@ -178,6 +233,25 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
     } catch (IOException e) {
       reportUnusable(e);
       requests.confirm(requested, problem);
+    }
+  }
+
+  /** An index that is no longer updated would keep the words of deleted messages. */
+  private synchronized void discard() {
+    isDiscarding |= isOpen();
+    if (isClosed || !isDiscarding) {
+      return;
+    }
+    generations().forEach(this::closeGeneration);
+    try {
+      deleteReplaced();
+      for (long number : directory.listGenerations()) {
+        directory.delete(number);
+      }
+      isDiscarding = false;
+      problem = null;
+    } catch (IOException e) {
+      reportUnusable(e);
     }
   }
 
@@ -226,12 +300,7 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
     if (isClosed) {
       return;
     }
-    IndexGeneration old = replaced;
-    if (old != null) {
-      replaced = null;
-      old.close();
-      directory.delete(old.number());
-    }
+    deleteReplaced();
     IndexGeneration current = active;
     IndexGeneration upcoming = next;
     if (upcoming != null && (current == null || upcoming.number() != requested)) {
@@ -252,6 +321,15 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
       if (number != current.number() && number != requested) {
         directory.delete(number);
       }
+    }
+  }
+
+  private void deleteReplaced() throws IOException {
+    IndexGeneration old = replaced;
+    if (old != null) {
+      replaced = null;
+      old.close();
+      directory.delete(old.number());
     }
   }
 

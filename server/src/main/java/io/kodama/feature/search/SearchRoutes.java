@@ -69,7 +69,7 @@ record SearchRoutes(SearchService service, MessageChangeStore changes, InstantSo
                   request.queryText("cursor"),
                   request.limit(200, 50))));
     } catch (IOException e) {
-      // SearchIndexManager logs the cause.
+      // SearchIndexManager or ClusterIndexes logs the cause.
       throw unavailable();
     }
   }

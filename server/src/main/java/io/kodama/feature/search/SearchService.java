@@ -4,10 +4,10 @@ import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.MessageSize;
 import io.kodama.feature.search.SearchFilterResolver.Interpretation;
-import io.kodama.feature.search.SearchIndexManager.ActiveIndex;
+import io.kodama.feature.search.index.HitQuery;
+import io.kodama.feature.search.index.HitSource;
 import io.kodama.feature.search.index.Phrase;
 import io.kodama.feature.search.index.Phrase.SearchableText;
-import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.feature.search.index.SearchIndex.Criteria;
 import io.kodama.feature.search.index.SearchIndex.Hit;
 import io.kodama.feature.search.index.SearchQuery;
@@ -35,7 +35,7 @@ public record SearchService(SearchStore store, Indexes indexes) {
 
   /** Supplies the index to query. */
   public interface Indexes {
-    ActiveIndex activeIndex() throws IOException;
+    HitSource activeIndex() throws IOException;
 
     default void onReadFailure(IOException failure) {}
   }
@@ -79,19 +79,17 @@ public record SearchService(SearchStore store, Indexes indexes) {
       return new Page(List.of(), null, true);
     }
     List<Criteria> selections = interpretations.stream().map(Interpretation::selection).toList();
-    ActiveIndex active = indexes.activeIndex();
+    HitSource active = indexes.activeIndex();
     HitPager pager =
         order == Order.NEWEST
-            ? new NewestFirstPager(active.index(), selections, cursor)
-            : new RelevancePager(active.index(), selections, cursor);
+            ? new NewestFirstPager(active, selections, cursor)
+            : new RelevancePager(active, selections, cursor);
     Map<MessageId, SearchResult> results = new LinkedHashMap<>();
     String last = null;
     int bytes = 0;
     for (int round = 0; round < MAX_ROUNDS; round++) {
       List<Hit> hits = readHits(pager, limit + EXTRA_CANDIDATES);
-      if (hits.isEmpty()) {
-        return new Page(List.copyOf(results.values()), null, active.isComplete());
-      }
+
       Map<MessageId, String> cursors = new HashMap<>();
       for (Hit hit : hits) {
         last = pager.cursorAfter(hit);
@@ -114,6 +112,9 @@ public record SearchService(SearchStore store, Indexes indexes) {
           }
           results.put(message.messageId(), new SearchResult(message, after, spans.get()));
         }
+      }
+      if (hits.size() < limit + EXTRA_CANDIDATES) {
+        return new Page(List.copyOf(results.values()), null, active.isComplete());
       }
     }
     return new Page(List.copyOf(results.values()), last, active.isComplete());
@@ -200,11 +201,11 @@ public record SearchService(SearchStore store, Indexes indexes) {
   }
 
   private static final class NewestFirstPager implements HitPager {
-    private final SearchIndex index;
+    private final HitSource index;
     private final List<Criteria> selections;
     private MessageId before;
 
-    NewestFirstPager(SearchIndex index, List<Criteria> selections, @Nullable String cursor) {
+    NewestFirstPager(HitSource index, List<Criteria> selections, @Nullable String cursor) {
       this.index = index;
       this.selections = selections;
       this.before = cursor == null ? new MessageId(Long.MAX_VALUE) : parseMessageId(cursor);
@@ -212,7 +213,7 @@ public record SearchService(SearchStore store, Indexes indexes) {
 
     @Override
     public List<Hit> next(int count) throws IOException {
-      List<Hit> hits = index.searchNewest(selections, before, count);
+      List<Hit> hits = index.find(HitQuery.newest(selections, before, count));
       if (!hits.isEmpty()) {
         before = hits.getLast().messageId();
       }
@@ -231,13 +232,13 @@ public record SearchService(SearchStore store, Indexes indexes) {
   private static final class RelevancePager implements HitPager {
     private static final char SEPARATOR = '-';
 
-    private final SearchIndex index;
+    private final HitSource index;
     private final List<Criteria> selections;
     private @Nullable MessageId upTo;
     private int skip;
     private int examined;
 
-    RelevancePager(SearchIndex index, List<Criteria> selections, @Nullable String cursor) {
+    RelevancePager(HitSource index, List<Criteria> selections, @Nullable String cursor) {
       this.index = index;
       this.selections = selections;
       if (cursor != null) {
@@ -255,14 +256,15 @@ public record SearchService(SearchStore store, Indexes indexes) {
     public List<Hit> next(int count) throws IOException {
       MessageId end = upTo;
       if (end == null) {
-        List<Hit> newest = index.searchNewest(selections, new MessageId(Long.MAX_VALUE), 1);
+        List<Hit> newest =
+            index.find(HitQuery.newest(selections, new MessageId(Long.MAX_VALUE), 1));
         if (newest.isEmpty()) {
           return List.of();
         }
         end = newest.getFirst().messageId();
         upTo = end;
       }
-      List<Hit> hits = index.searchByRelevance(selections, end, skip, count);
+      List<Hit> hits = index.find(HitQuery.best(selections, end, skip, count));
       skip += hits.size();
       return hits;
     }

@@ -1,5 +1,6 @@
 package io.kodama.feature.search;
 
+import static io.kodama.platform.config.SettingType.integer;
 import static io.kodama.platform.config.SettingType.path;
 
 import io.kodama.platform.config.ProcessSettings;
@@ -9,10 +10,10 @@ import io.kodama.platform.config.SettingsGroup;
 import java.nio.file.Path;
 
 /** Settings for full-text search. */
-public final class SearchSettings {
+public record SearchSettings(Path dir, int replicas) {
 
-  /** The folder of this process's search index, which must not be shared. */
-  public static final SettingsGroup<Path> GROUP = new SettingsGroup<>(SearchSettings::read);
+  public static final SettingsGroup<SearchSettings> GROUP =
+      new SettingsGroup<>(SearchSettings::read);
 
   private static final Setting<Path> DIR =
       GROUP.add(
@@ -24,11 +25,19 @@ public final class SearchSettings {
               + " `search` in `data.dir`. It needs no backup: a missing index is rebuilt from the"
               + " database.");
 
-  private SearchSettings() {}
+  private static final Setting<Integer> REPLICAS =
+      GROUP.add(
+          "search.replicas",
+          "2",
+          integer(1, 1_000),
+          "Number of API servers in a cluster that keep a search index. The others pass their"
+              + " queries to these. Use the same value on all API servers.");
 
   /** The default includes the server name, because cluster nodes may share the data folder. */
-  private static Path read(SettingValues v) {
-    return v.findPath(DIR)
-        .orElse(v.dataDir().resolve("search").resolve(v.get(ProcessSettings.SERVER_NAME)));
+  private static SearchSettings read(SettingValues v) {
+    return new SearchSettings(
+        v.findPath(DIR)
+            .orElse(v.dataDir().resolve("search").resolve(v.get(ProcessSettings.SERVER_NAME))),
+        v.get(REPLICAS));
   }
 }

@@ -30,6 +30,23 @@ class IndexThrottleTest {
   }
 
   @Test
+  void shouldMeasureOncePerIntervalWhileBusy() {
+    AtomicLong readings = new AtomicLong();
+    var throttle =
+        new IndexThrottle(
+            () -> readings.incrementAndGet() <= 2 ? 0.9 : 0.1, nanos::get, nanos::addAndGet);
+    searchWaiting.set(true);
+    for (int i = 0; i < 10; i++) {
+      assertThat(pauseMillis(throttle)).isPositive();
+    }
+    assertThat(readings).hasValue(2);
+
+    nanos.addAndGet(Duration.ofSeconds(2).toNanos());
+    pauseMillis(throttle);
+    assertThat(throttle.isBusy()).isFalse();
+  }
+
+  @Test
   void shouldPauseLongWhenLoadIsHigh() {
     IndexThrottle throttle = new IndexThrottle(() -> 0.9, nanos::get, nanos::addAndGet);
     pauseMillis(throttle);

@@ -34,6 +34,9 @@ final class MemorySearchStore implements SearchStore {
   /** The number of candidates that searches have loaded. */
   int loaded;
 
+  /** The number of new messages that indexers have read. */
+  int indexed;
+
   synchronized void append(RoomId room, String text) {
     TreeMap<Long, Message> roomMessages = rooms.computeIfAbsent(room, _ -> new TreeMap<>());
     long seq = roomMessages.isEmpty() ? 1 : roomMessages.lastKey() + 1;
@@ -101,6 +104,7 @@ final class MemorySearchStore implements SearchStore {
     for (Range range : ranges) {
       found.addAll(room(range.roomId()).subMap(range.after(), false, range.upTo(), true).values());
     }
+    indexed += found.size();
     return found;
   }
 

@@ -1,0 +1,206 @@
+package io.kodama.feature.search.relay;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.BuiltinExchangeType;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Delivery;
+import com.rabbitmq.client.ShutdownSignalException;
+import io.kodama.feature.search.index.HitQuery;
+import io.kodama.feature.search.index.SearchIndex.Hit;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
+import io.kodama.platform.rabbit.RabbitConnection;
+import io.kodama.platform.rabbit.RabbitConnector;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Request and reply over the direct exchange {@code kodama.search}. Each API server binds one
+ * exclusive queue with its instance name. RabbitMQ deletes the queue with its connection, so a
+ * query for a crashed server fails at once. Messages are transient. Thread-safe.
+ */
+public final class SearchRelay implements AutoCloseable {
+
+  /** Longer than a throttled index may take to catch up before a search. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Job CONNECTION = Job.delayed("search-connection", Duration.ofSeconds(1));
+  private static final String EXCHANGE = "kodama.search";
+
+  /** Further queries are dropped, and their senders try another server after the timeout. */
+  private static final int MAX_CONCURRENT_QUERIES = 256;
+
+  private static final Logger LOG = LoggerFactory.getLogger(SearchRelay.class);
+
+  /** The hits of a query, and whether their index was complete. */
+  public record Reply(List<Hit> hits, boolean complete) {}
+
+  /** Runs a query on one index. Blocks. */
+  public interface Handler {
+    Reply run(HitQuery query) throws IOException;
+  }
+
+  private final RabbitConnector connector;
+  private final String instance;
+  private final Duration timeout;
+  private final Semaphore permits = new Semaphore(MAX_CONCURRENT_QUERIES);
+  private final AtomicLong lastId = new AtomicLong();
+
+  /** One entry for each waiting request thread. An empty body reports a failure. */
+  private final Map<String, CompletableFuture<byte[]>> pending = new ConcurrentHashMap<>();
+
+  private volatile @Nullable RabbitConnection connection;
+  private volatile @Nullable Channel channel;
+  private volatile boolean blocked;
+
+  public SearchRelay(List<String> urls, String instance, Duration timeout) {
+    this.connector = new RabbitConnector(urls, instance);
+    this.instance = instance;
+    this.timeout = timeout;
+  }
+
+  /** Connects and serves the queries of other servers. Returns the job that reconnects. */
+  public ScheduledJob start(JobRunner jobs, Handler handler) {
+    ScheduledJob job = jobs.schedule(CONNECTION, () -> keepConnected(handler));
+    job.runNow();
+    return job;
+  }
+
+  private void keepConnected(Handler handler) throws IOException {
+    Channel current = channel;
+    if (current != null && current.isOpen()) {
+      return;
+    }
+    close();
+    RabbitConnection opened = connector.connect("search");
+    connection = opened;
+    blocked = false;
+    opened.connection().addBlockedListener(_ -> blocked = true, () -> blocked = false);
+    Channel fresh = opened.openChannel();
+    fresh.addReturnListener(
+        returned -> {
+          if (isQuery(returned.getProperties())) {
+            complete(returned.getProperties(), new byte[0]);
+          }
+        });
+    // The broker may still have the queue of the previous connection.
+    String queue = EXCHANGE + "." + UUID.randomUUID();
+    fresh.exchangeDeclare(EXCHANGE, BuiltinExchangeType.DIRECT, true);
+    fresh.queueDeclare(queue, false, true, false, Map.of("x-queue-type", "classic"));
+    fresh.queueBind(queue, EXCHANGE, instance);
+    fresh.basicConsume(
+        queue, true, (_, message) -> receive(message, handler), _ -> opened.forceClose());
+    channel = fresh;
+  }
+
+  /**
+   * Runs a query on another server, and waits for the reply.
+   *
+   * @throws IOException if RabbitMQ, that server or its index is unavailable
+   */
+  public Reply query(String server, HitQuery query) throws IOException {
+    String id = Long.toString(lastId.incrementAndGet());
+    var reply = new CompletableFuture<byte[]>();
+    pending.put(id, reply);
+    try {
+      publish(server, properties(id).replyTo(instance).build(), RelayCodec.encode(query));
+      byte[] body = reply.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      if (body.length == 0) {
+        throw new IOException(server + " is disconnected or cannot read its index");
+      }
+      return RelayCodec.decode(body, Reply.class);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException(server + " did not reply", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("Interrupted while waiting for " + server, e);
+    } finally {
+      pending.remove(id);
+    }
+  }
+
+  /** Runs on the connection's reading thread, and must not block. */
+  private void receive(Delivery message, Handler handler) {
+    if (!isQuery(message.getProperties())) {
+      complete(message.getProperties(), message.getBody());
+    } else if (permits.tryAcquire()) {
+      Thread.ofVirtual().name("search-relay").start(() -> reply(message, handler));
+    }
+  }
+
+  private static boolean isQuery(AMQP.BasicProperties message) {
+    return message.getReplyTo() != null;
+  }
+
+  private void complete(AMQP.BasicProperties message, byte[] body) {
+    CompletableFuture<byte[]> reply = pending.get(String.valueOf(message.getCorrelationId()));
+    if (reply != null) {
+      reply.complete(body);
+    }
+  }
+
+  private void reply(Delivery query, Handler handler) {
+    AMQP.BasicProperties sender = query.getProperties();
+    try {
+      publish(
+          sender.getReplyTo(),
+          properties(sender.getCorrelationId()).build(),
+          run(query.getBody(), handler));
+    } catch (IOException e) {
+      LOG.debug("Failed to reply to a relayed search", e);
+    } finally {
+      permits.release();
+    }
+  }
+
+  private static byte[] run(byte[] query, Handler handler) {
+    try {
+      return RelayCodec.encode(handler.run(RelayCodec.decode(query, HitQuery.class)));
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("Failed to run a relayed search", e);
+      return new byte[0];
+    }
+  }
+
+  private AMQP.BasicProperties.Builder properties(String id) {
+    return new AMQP.BasicProperties.Builder()
+        .correlationId(id)
+        .expiration(Long.toString(timeout.toMillis()));
+  }
+
+  private void publish(String server, AMQP.BasicProperties properties, byte[] body)
+      throws IOException {
+    Channel current = channel;
+    if (current == null || blocked) {
+      throw new IOException("RabbitMQ is unreachable, or low on memory or disk space");
+    }
+    try {
+      current.basicPublish(EXCHANGE, server, true, properties, body);
+    } catch (ShutdownSignalException e) {
+      throw new IOException("The RabbitMQ connection was lost", e);
+    }
+  }
+
+  /** Disconnects. Stop the job first. */
+  @Override
+  public void close() {
+    RabbitConnection current = connection;
+    if (current != null) {
+      current.close();
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.kodama.feature.search.relay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.feature.search.index.HitQuery;
+import io.kodama.feature.search.index.Phrase;
+import io.kodama.feature.search.index.SearchIndex.Criteria;
+import io.kodama.feature.search.index.SearchIndex.Hit;
+import io.kodama.feature.search.index.SearchQuery.Kind;
+import io.kodama.model.MessageId;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.runtime.Json;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Pins the format that servers of different versions exchange. */
+class RelayCodecTest {
+
+  @Test
+  void shouldKeepQueryFormat() throws IOException {
+    var criteria =
+        new Criteria(
+            Set.of(new RoomId(1)),
+            List.of(new Phrase("花見", true)),
+            List.of(),
+            null,
+            Set.of(new UserId(2)),
+            Instant.EPOCH,
+            null,
+            Set.of(Kind.LINK),
+            Set.of());
+    assertFormat(
+        HitQuery.best(List.of(criteria), new MessageId(Long.MAX_VALUE), 3, 4),
+        """
+        {"selections": [{"rooms": [{"value": 1}], "phrases": [{"text": "花見", "mode": "QUOTED"}],
+          "excluded": [], "from": null, "not_from": [{"value": 2}], "start": "1970-01-01T00:00:00Z",
+          "end": null, "has": ["LINK"], "has_not": []}],
+         "by_relevance": true, "bound": {"value": 9223372036854775807}, "skip": 3, "limit": 4}
+        """);
+  }
+
+  @Test
+  void shouldKeepReplyFormat() throws IOException {
+    assertFormat(
+        new SearchRelay.Reply(List.of(new Hit(new RoomId(1), 2, new MessageId(3))), true),
+        """
+        {"hits": [{"room_id": {"value": 1}, "seq": 2, "message_id": {"value": 3}}], "complete": true}
+        """);
+  }
+
+  private static void assertFormat(Record message, String json) throws IOException {
+    byte[] encoded = RelayCodec.encode(message);
+    Record decoded = RelayCodec.decode(encoded, message.getClass());
+    assertThat(Json.JSON.readTree(encoded)).isEqualTo(Json.JSON.readTree(json));
+    assertThat(decoded).isEqualTo(message);
+  }
+}
