@@ -40,7 +40,7 @@ info:
     | 401 | `wrong_credentials` | The username or password is incorrect. The response does not reveal which. |
     | 401 | `second_step_required` | A two-factor code is required. Send it with `ticket` to `POST /auth/two-factor/sign-in`. |
     | 401 | `invalid_refresh_token` | The refresh token is invalid. Sign in again. |
-    | 403 | `not_allowed` | The caller can see the resource but lacks permission for this action. |
+    | 403 | `not_allowed` | The caller can see the resource but lacks permission for this action, or the feature is off until all servers are upgraded. |
     | 403 | `wrong_password` | The current password is incorrect. |
     | 403 | `wrong_code` | The two-factor code is incorrect. Enter the current code from the authenticator app. |
     | 403 | `passkey_refused` | The passkey was rejected. Start again or use another sign-in method. |

@@ -84,6 +84,12 @@ public final class Installation implements AutoCloseable {
                   schema -> PreUpgradeBackup.write(config, schema))
               : DatabaseStartup.open(database, Duration.ZERO, DatabaseStartup.NO_IDS);
       lifecycle.onStop("the database pool", stores::close);
+      if (config.composition() == Composition.CLUSTER) {
+        stores
+            .database()
+            .versions()
+            .setOldest(OldProcess.oldest(OldProcess.fromSessions(stores.database())));
+      }
       RemoteStoreConnector.open(config, stores, Duration.ZERO, new Metrics());
       return new Installation(lifecycle, stores, database, isServerRunning.get());
     } catch (StartupException e) {

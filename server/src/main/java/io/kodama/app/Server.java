@@ -106,6 +106,9 @@ public final class Server implements AutoCloseable {
       StartupTasks startupTasks = new StartupTasks(config, clock, lifecycle);
       ServerPorts ports = openPorts();
       lifecycle.onStop("the adapters", ports::close);
+      if (config.composition() == Composition.CLUSTER) {
+        VersionMonitor.start(ports.stores().database(), ports.sampleBoard(), jobs, metrics);
+      }
       if (hasRole(ServerRole.API) || hasRole(ServerRole.GATEWAY)) {
         prepareDemo(mode, ports.stores(), startupTasks.revocations());
         ports.stores().sendingRules().start(jobs);

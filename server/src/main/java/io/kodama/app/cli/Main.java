@@ -9,6 +9,7 @@ import io.kodama.platform.runtime.CarrierThreads;
 import io.kodama.platform.runtime.HostResolver;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.Version;
+import io.kodama.platform.version.UpgradePendingException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
@@ -143,6 +144,7 @@ public final class Main implements Runnable {
     List<String> messages =
         switch (failure) {
           case StartupException known -> List.of(String.valueOf(known.getMessage()));
+          case UpgradePendingException pending -> List.of(String.valueOf(pending.getMessage()));
           case ConfigException settings -> settings.problems();
           default -> List.of();
         };

@@ -1,5 +1,6 @@
 package io.kodama.app.doctor;
 
+import io.kodama.app.OldProcess;
 import io.kodama.core.feature.ExternalService;
 import io.kodama.core.ingest.rabbit.RabbitProbe;
 import io.kodama.platform.config.Config;
@@ -10,12 +11,13 @@ import io.kodama.platform.runtime.StartupException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Checks a cluster's RabbitMQ nodes, Redis and processes. */
 record ClusterDiagnosis(Config config, InstantSource clock, Diagnosis diagnosis) {
 
   /** Returns whether any process is running. */
-  boolean run() {
+  boolean run(Consumer<List<OldProcess>> oldProcesses) {
     List<String> errors =
         config.rabbitUrls().stream().flatMap(url -> RabbitProbe.test(url).stream()).toList();
     if (errors.isEmpty()) {
@@ -38,6 +40,7 @@ record ClusterDiagnosis(Config config, InstantSource clock, Diagnosis diagnosis)
       diagnosis.ok("redis", "");
       processes.forEach(this::checkReadiness);
       checkRoles(processes);
+      oldProcesses.accept(OldProcess.fromSamples(processes));
       return !processes.isEmpty();
     } catch (StartupException | RuntimeException e) {
       diagnosis.problem(

@@ -4,6 +4,7 @@ import io.kodama.app.BackupMonitor;
 import io.kodama.app.ConfigFileValidator;
 import io.kodama.app.DiskMonitor;
 import io.kodama.app.Installation;
+import io.kodama.app.OldProcess;
 import io.kodama.app.backup.BackupConfig;
 import io.kodama.app.backup.BackupSettings;
 import io.kodama.app.backup.NightlyBackups;
@@ -50,6 +51,7 @@ public final class Doctor {
   private final Diagnosis diagnosis;
   private final Map<HealthCheck, HealthProbe> probes = new EnumMap<>(HealthCheck.class);
   private List<Finding> findings = List.of();
+  private final List<OldProcess> oldProcesses = new ArrayList<>();
   private boolean serverRunning;
 
   public Doctor(Config config, InstantSource clock, Diagnosis diagnosis) {
@@ -62,7 +64,10 @@ public final class Doctor {
     checkReferencedFiles();
     boolean hasDatabase = checkDatabase();
     if (config.composition() == Composition.CLUSTER) {
-      serverRunning = new ClusterDiagnosis(config, clock, diagnosis).run();
+      serverRunning = new ClusterDiagnosis(config, clock, diagnosis).run(oldProcesses::addAll);
+      if (!oldProcesses.isEmpty()) {
+        diagnosis.note("versions", OldProcess.describe(oldProcesses));
+      }
     } else if (hasDatabase && !serverRunning) {
       diagnosis.note("server", "Not running.");
     }
@@ -125,6 +130,7 @@ public final class Doctor {
       ChatDatabase database = installation.stores().database();
       serverRunning = installation.isServerRunning();
       findings = new FindingStore(database).list();
+      oldProcesses.addAll(OldProcess.fromSessions(database));
       diagnosis.attach("database.txt", new DatabaseDiagnosis(database).describe());
       if (config.get(BackupSettings.GROUP).s3().isPresent()) {
         addS3BackupProbe(database);

@@ -95,7 +95,12 @@ public record ApiContext(
     MembershipNotifier membershipNotifier =
         new MembershipNotifier(rooms::find, roomChanges::publish, executor, Thread::sleep);
     return new ApiContext(
-        new Api(settings, authentication, executor, core.adapters().ingest()::isDiskFull),
+        new Api(
+            settings,
+            authentication,
+            executor,
+            core.adapters().ingest()::isDiskFull,
+            core.database().versions()),
         features,
         settings,
         status,

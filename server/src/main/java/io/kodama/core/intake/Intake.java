@@ -104,7 +104,7 @@ public final class Intake {
     if (outdated != null) {
       return validator.rejectUnlessRetry(message, new Rejected(outdated));
     }
-    if (rules.isUpgrading() && submission.needsUpgradedServers()) {
+    if (!DraftField.areSupported(submission, rules.versions())) {
       return rejectByRule(message, new Rejected(Reason.UPGRADING));
     }
     // PostgreSQL stops when it cannot write its WAL, which would also end reading.

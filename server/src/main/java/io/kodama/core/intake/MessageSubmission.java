@@ -76,19 +76,6 @@ public record MessageSubmission(
         : MessageText.checkLong(content);
   }
 
-  /**
-   * Returns true if a worker of the previous release would reject the message or change its
-   * meaning.
-   */
-  boolean needsUpgradedServers() {
-    return options.poll() != null
-        || options.confirm()
-        || options.forward() != null
-        || options.preset().streaming()
-        || (options.preset().source() != null
-            && MessageText.check(messageType, content) == MessageText.Check.TOO_LONG);
-  }
-
   /** Returns true if the message has files and no text. */
   boolean isFilesOnly() {
     return !fileIds.isEmpty()

@@ -49,8 +49,7 @@ public sealed interface SubmissionOutcome {
     NOT_MEMBER("You are not a member of this room."),
 
     UPGRADING(
-        "Polls, confirmation requests, forwards, streamed answers and long messages are"
-            + " unavailable until all servers are upgraded. Try again later."),
+        "This kind of message is unavailable until all servers are upgraded. Try again later."),
 
     EMPTY("content must contain visible characters"),
     TOO_LONG(

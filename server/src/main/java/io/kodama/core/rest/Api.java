@@ -4,6 +4,7 @@ import io.kodama.core.audit.AuditDeclaration;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.EndpointTable.Match;
 import io.kodama.platform.http.ClientAddress;
+import io.kodama.platform.version.ClusterVersions;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -45,6 +46,7 @@ public final class Api {
   private final Map<String, Handler<RoutingContext>> mounts = new LinkedHashMap<>();
   private final RequestDispatcher front;
   private final PartRegistry parts;
+  private final ClusterVersions versions;
   private final CorsHandler crossOrigin;
   private final Buffer description = Buffer.buffer(description());
 
@@ -58,7 +60,9 @@ public final class Api {
       ApiSettings settings,
       RequestAuthenticator authentication,
       Executor executor,
-      BooleanSupplier diskFull) {
+      BooleanSupplier diskFull,
+      ClusterVersions versions) {
+    this.versions = versions;
     this.front =
         new RequestDispatcher(
             authentication,
@@ -75,7 +79,7 @@ public final class Api {
    * The order of calls does not matter: a literal path segment takes precedence over a parameter.
    */
   public void add(Routes routes) {
-    declared(routes).forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
+    declared("", routes).forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
     parts.add(routes);
   }
 
@@ -90,8 +94,7 @@ public final class Api {
    */
   public void mount(String base, UnaryOperator<ApiResponse> format, Routes... routes) {
     EndpointTable table =
-        new EndpointTable(
-            base, Stream.of(routes).flatMap(some -> declared(some).stream()).toList());
+        new EndpointTable(base, Stream.of(routes).flatMap(some -> declared(base, some)).toList());
     mountHandler(base, routing -> dispatch(routing, table, format));
   }
 
@@ -143,9 +146,9 @@ public final class Api {
     return router;
   }
 
-  private List<Endpoint> declared(Routes routes) {
+  private Stream<Endpoint> declared(String base, Routes routes) {
     routes.auditDeclarations().forEach(auditDeclarations::putIfAbsent);
-    return routes.endpoints();
+    return routes.endpoints().stream().map(endpoint -> GatedRoutes.guard(base, endpoint, versions));
   }
 
   /** Returns the audit declarations of all protocols, by operation. */

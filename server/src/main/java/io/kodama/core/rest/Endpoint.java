@@ -65,6 +65,10 @@ public record Endpoint(
     return declaring(reason);
   }
 
+  Endpoint withHandler(Handler other) {
+    return new Endpoint(method, path, permission, maxBody, other, deprecatedPath, audit);
+  }
+
   private Endpoint declaring(AuditDeclaration declaration) {
     return new Endpoint(method, path, permission, maxBody, handler, deprecatedPath, declaration);
   }

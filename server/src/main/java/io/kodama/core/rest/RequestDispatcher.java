@@ -11,6 +11,7 @@ import io.kodama.platform.db.UnstorableException;
 import io.kodama.platform.http.ClientAddress;
 import io.kodama.platform.http.RequestBodyGate;
 import io.kodama.platform.runtime.DiskSpace;
+import io.kodama.platform.version.UpgradePendingException;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -275,6 +276,8 @@ final class RequestDispatcher {
         LOG.atInfo().setCause(unstorable).log("The database rejected the data of a request");
         yield ApiException.invalid("The request contains data that cannot be stored.").toResponse();
       }
+      case UpgradePendingException pending ->
+          ApiException.notAllowed(String.valueOf(pending.getMessage())).toResponse();
       case RevokedCredentialException _ -> RequestAuthenticator.unauthenticated().toResponse();
       case UnknownCursorException unknown ->
           ApiException.invalid("cursor must be the next_cursor of a previous page").toResponse();

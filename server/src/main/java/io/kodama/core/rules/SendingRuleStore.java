@@ -12,6 +12,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.version.GatedFeature;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 public record SendingRuleStore(Database database) {
   public static final Sql ERASE_USER = Sql.of("erase_user");
   private static final Sql FIND_RULES_VERSION = Sql.of("find_rules_version");
-  private static final Sql IS_EARLIER_RELEASE_CONNECTED = Sql.of("is_earlier_release_connected");
   private static final Sql LIST_CHANGED_RULES = Sql.of("list_changed_rules");
   private static final Sql LIST_SLOW_MODE_POSTS = Sql.of("list_slow_mode_posts");
   private static final Sql FIND_SENDER = Sql.of("find_sender");
@@ -56,10 +56,6 @@ public record SendingRuleStore(Database database) {
                     SqlValues.instant(row, 2),
                     row.getLong(3),
                     List.of((String[]) row.getArray(4).getArray())));
-  }
-
-  boolean isEarlierReleaseConnected() {
-    return database.query(IS_EARLIER_RELEASE_CONNECTED).single(row -> row.getBoolean(1));
   }
 
   Map<RoomId, RoomRules> listChangedAfter(long version) {
@@ -129,8 +125,17 @@ public record SendingRuleStore(Database database) {
         .orElse(List.of());
   }
 
+  /** Throws if an older process would not enforce the words. Removing words is always possible. */
+  public void requireEnforceable(List<String> words) {
+    if (!database.versions().allows(GatedFeature.MODERATION)
+        && !findBlockedWords().containsAll(words)) {
+      database.versions().require(GatedFeature.MODERATION);
+    }
+  }
+
   /** Replaces the blocked words with a result of {@link BlockedWords#validate}. */
   public void setBlockedWords(List<String> words, Actor by, Instant now) {
+    requireEnforceable(words);
     database.transact(
         "set the blocked words",
         connection -> {

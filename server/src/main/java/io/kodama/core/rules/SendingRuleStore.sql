@@ -3,11 +3,6 @@ SELECT coalesce(max(version), 0), now(), coalesce((SELECT version FROM sending_r
   ARRAY(SELECT handle_key FROM user_groups WHERE is_large)
 FROM sending_rule_changes
 
--- name: is_earlier_release_connected
--- Only the releases without polls, confirmations and forwards use this name. The time limit is for other programs that use it.
-SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'kodama')
-  AND EXISTS (SELECT FROM flyway_schema_history WHERE version = '61' AND installed_on > now() - interval '2 days')
-
 -- name: list_changed_rules
 -- A deleted room has no rules.
 SELECT c.room_id, is_blocked_pair(r.direct_low, r.direct_high), r.slow_mode_s,

@@ -12,6 +12,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.version.ClusterVersions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,12 +36,6 @@ public final class SendingRules {
   /** Covers the time between writing a slow mode post and committing it. */
   private static final Duration POST_OVERLAP = Duration.ofSeconds(3);
 
-  /**
-   * How many polls keep checking for an earlier release after it was last seen. It can reconnect,
-   * but it cannot start on this schema.
-   */
-  private static final int UPGRADE_CHECKS = 120;
-
   private final SendingRuleStore store;
   private final Map<RoomId, RoomRules> rooms = new ConcurrentHashMap<>();
   private final SlowModeTracker slowMode = new SlowModeTracker();
@@ -48,12 +43,10 @@ public final class SendingRules {
   private volatile BlockedWords words = BlockedWords.NONE;
   private volatile List<String> largeGroups = List.of();
   private volatile boolean storeAvailable = true;
-  private volatile boolean upgrading;
 
   // Guarded by this.
   private Version loaded = new Version(0, Instant.EPOCH, 0, List.of());
   private boolean slowModeUsed;
-  private int upgradeChecksLeft = 1;
   private @Nullable Instant postsReadAt;
 
   public SendingRules(SendingRuleStore store) {
@@ -63,7 +56,7 @@ public final class SendingRules {
   /** Loads the rules and starts polling. Call before this process accepts messages. */
   public void start(JobRunner jobs) {
     poll();
-    jobs.poll(JOB, store.database().commits(), this::poll);
+    jobs.onChange(JOB, store.database().commits(), this::poll);
   }
 
   private RoomRules of(RoomId room) {
@@ -131,12 +124,8 @@ public final class SendingRules {
     return store;
   }
 
-  /**
-   * Returns true while a server of an earlier release runs. It would store a poll, a confirmation
-   * request or a forward as plain text, and delete shared blobs.
-   */
-  public boolean isUpgrading() {
-    return upgrading;
+  public ClusterVersions versions() {
+    return store.database().versions();
   }
 
   /** Returns false if the last poll failed. */
@@ -174,8 +163,7 @@ public final class SendingRules {
         : rooms.containsKey(change.roomId());
   }
 
-  /** Returns whether the next poll is needed even without a commit. */
-  private synchronized boolean poll() {
+  private synchronized void poll() {
     try {
       Version current = store.findVersion();
       if (current.rules() != loaded.rules()) {
@@ -190,12 +178,7 @@ public final class SendingRules {
       if (slowModeUsed) {
         loadPosts(current.readAt());
       }
-      if (upgradeChecksLeft > 0) {
-        upgrading = store.isEarlierReleaseConnected();
-        upgradeChecksLeft = upgrading ? UPGRADE_CHECKS : upgradeChecksLeft - 1;
-      }
       storeAvailable = true;
-      return upgradeChecksLeft > 0;
     } catch (StoreUnavailableException e) {
       storeAvailable = false;
       throw e;

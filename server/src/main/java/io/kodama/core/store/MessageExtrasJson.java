@@ -19,6 +19,9 @@ import io.kodama.model.UserId;
 import io.kodama.platform.runtime.Json;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The stored form of {@link MessageExtras}. Names and positions may be added but never changed. */
@@ -121,20 +124,45 @@ public final class MessageExtrasJson {
     if (text == null) {
       return MessageExtras.NONE;
     }
+    JsonNode json = parse(text);
+    return new MessageExtras(
+        json.path("groups").valueStream().map(MessageExtrasJson::groupMention).toList(),
+        json.has("poll") ? poll(json.path("poll")) : null,
+        json.has("confirmations")
+            ? new Confirmations(json.path("confirmations").longValue(), null)
+            : null,
+        json.has("forwarded") ? forwarded(json.path("forwarded")) : null,
+        json.path("links").valueStream().map(MessageExtrasJson::link).toList(),
+        json.path("links_removed").booleanValue(),
+        json.has("call") ? call(json.path("call")) : null,
+        stream(json),
+        json.path("source").textValue());
+  }
+
+  /** Returns empty if reading would drop a value, at any depth, that a later release wrote. */
+  public static Optional<MessageExtras> readCompletely(String text) {
+    MessageExtras extras = read(text);
+    String known = Objects.requireNonNullElse(write(extras), "{}");
+    return known.equals(text) || covers(parse(known), parse(text))
+        ? Optional.of(extras)
+        : Optional.empty();
+  }
+
+  private static boolean covers(JsonNode known, JsonNode given) {
+    if (given.isObject()) {
+      return known.isObject()
+          && given
+              .propertyStream()
+              .allMatch(field -> covers(known.path(field.getKey()), field.getValue()));
+    }
+    return given.isArray()
+        ? IntStream.range(0, given.size()).allMatch(i -> covers(known.path(i), given.get(i)))
+        : given.isNull() || given.equals(known);
+  }
+
+  private static JsonNode parse(String text) {
     try {
-      JsonNode json = Json.JSON.readTree(text);
-      return new MessageExtras(
-          json.path("groups").valueStream().map(MessageExtrasJson::groupMention).toList(),
-          json.has("poll") ? poll(json.path("poll")) : null,
-          json.has("confirmations")
-              ? new Confirmations(json.path("confirmations").longValue(), null)
-              : null,
-          json.has("forwarded") ? forwarded(json.path("forwarded")) : null,
-          json.path("links").valueStream().map(MessageExtrasJson::link).toList(),
-          json.path("links_removed").booleanValue(),
-          json.has("call") ? call(json.path("call")) : null,
-          stream(json),
-          json.path("source").textValue());
+      return Json.JSON.readTree(text);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("The stored extras of a message are not valid JSON", e);
     }

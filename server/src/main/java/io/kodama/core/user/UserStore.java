@@ -13,6 +13,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.version.GatedFeature;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -101,6 +102,9 @@ public record UserStore(ChatDatabase database) {
    */
   public ProvisioningResult provision(
       List<ProvisioningResult.Request> requests, boolean rejectExisting, Actor by, Instant now) {
+    if (requests.stream().anyMatch(request -> request.access().guest())) {
+      database.versions().require(GatedFeature.GUESTS);
+    }
     return database.transact(
         "provision " + requests.size() + " users",
         connection ->

@@ -135,6 +135,10 @@ public record ServerSettingsRoutes(
       throw ApiException.invalid(
           "audit_retention_days must be between 0 and " + TeamConfig.MAX_RETENTION_DAYS);
     }
+    store.requireEnforceable(choices);
+    if (words != null) {
+      rules.store().requireEnforceable(words);
+    }
     if (template != null) {
       store.setMeetingUrlTemplate(parseTemplate(template), request.actor(), clock.instant());
     }

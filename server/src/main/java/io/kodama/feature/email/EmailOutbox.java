@@ -12,6 +12,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.jobs.Backlog;
+import io.kodama.platform.version.GatedFeature;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -110,6 +111,9 @@ public record EmailOutbox(ChatDatabase database) {
    */
   public EnqueueResult enqueueInvitations(
       List<Invite> invites, String language, boolean limited, Actor by) {
+    if (invites.stream().anyMatch(invite -> invite.guestTerms().guest())) {
+      database.versions().require(GatedFeature.GUESTS);
+    }
     return database.transact(
         "add email invitations",
         connection -> {

@@ -20,6 +20,8 @@ import io.kodama.model.EventPublishers;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
+import io.kodama.platform.version.ClusterVersions;
+import io.kodama.platform.version.GatedFeature;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,13 @@ public record RoomSettingsRoutes(
     String topic = body.topic() == null ? null : RequestFields.topic(body.topic());
     PostsFrom postsFrom = body.postsFrom() == null ? null : parsePostsFrom(body.postsFrom());
     authorize(membership, body, name, topic);
+    ClusterVersions versions = access.guard().rules().versions();
+    if (slowMode != null && slowMode > 0) {
+      versions.require(GatedFeature.MODERATION);
+    }
+    if (postsFrom == PostsFrom.ADMINS) {
+      versions.require(GatedFeature.ANNOUNCEMENT_ROOMS);
+    }
     if (slowMode != null) {
       roomAdmin.setSlowMode(id, slowMode.intValue());
     }

@@ -45,7 +45,10 @@ record IntakeCheck(CoreStores stores, InstantSource clock, MessageTracer traces)
   /** The error that an HTTP request to send the message would get. */
   record Rejected(ApiException error) implements Result {}
 
-  /** A store did not respond, or a message with the same client id was already accepted. */
+  /**
+   * A store did not respond, the message must wait for an upgrade, or a message with the same
+   * client id was already accepted.
+   */
   record Undecided() implements Result {}
 
   /** Checks a message that is due. */
@@ -83,7 +86,9 @@ record IntakeCheck(CoreStores stores, InstantSource clock, MessageTracer traces)
   private static Result toResult(SubmissionOutcome outcome) {
     return switch (outcome) {
       case SubmissionOutcome.Rejected(var reason) ->
-          new Rejected(MessageSubmitter.toProblem(reason));
+          reason == SubmissionOutcome.Reason.UPGRADING
+              ? new Undecided()
+              : new Rejected(MessageSubmitter.toProblem(reason));
       case SubmissionOutcome.Forbidden(var rule) -> new Rejected(RoomGuard.toProblem(rule));
       case SubmissionOutcome.SlowMode slow ->
           new Rejected(ApiException.rateLimited(slow.text(), slow.retryAfter()));

@@ -22,6 +22,7 @@ import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
+import io.kodama.platform.version.GatedFeature;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -89,6 +90,9 @@ public record UserAdminStore(ChatDatabase database) {
    * revokes the credentials that the user issued.
    */
   public UpdateResult update(UserId user, Update change, Actor by, Instant now) {
+    if (change.guest().orElse(false)) {
+      database.versions().require(GatedFeature.GUESTS);
+    }
     return database.transact(
         "change user " + user, connection -> update(connection, user, change, by, now));
   }

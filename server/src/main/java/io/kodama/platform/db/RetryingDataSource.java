@@ -4,6 +4,7 @@ import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.runtime.Backoff;
 import io.kodama.platform.runtime.HostResolver;
+import io.kodama.platform.version.Release;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -48,8 +49,8 @@ final class RetryingDataSource extends PGSimpleDataSource {
     setSocketTimeout((int) (config.timeout().toSeconds() * 3 / 2));
     setConnectTimeout(5);
     setTcpKeepAlive(true);
-    // The name "kodama" identifies an earlier release during a rolling upgrade.
-    setApplicationName("kodama-server");
+    // Announces the release to the version gating of other processes.
+    setApplicationName("kodama/" + Release.CURRENT);
     // Otherwise a row that violates a constraint would appear in the exception and in the logs.
     setLogServerErrorDetail(false);
   }

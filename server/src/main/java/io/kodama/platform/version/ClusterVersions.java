@@ -1,5 +1,8 @@
 package io.kodama.platform.version;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * The oldest release that runs in the cluster. On an embedded server, it is always the current one.
  * Thread-safe and non-blocking. Do not cache a result: an old process can reappear.
@@ -19,5 +22,24 @@ public final class ClusterVersions {
   /** Returns whether every process runs this release or a later one. */
   public boolean isAtLeast(Release release) {
     return oldest.compareTo(release) >= 0;
+  }
+
+  public boolean allows(GatedFeature feature) {
+    return isAtLeast(feature.since());
+  }
+
+  /** Throws {@link UpgradePendingException} unless the feature is on. */
+  public void require(GatedFeature feature) {
+    if (!allows(feature)) {
+      throw new UpgradePendingException(feature);
+    }
+  }
+
+  /** Returns the IDs of the features that are off. */
+  public List<String> waitingFeatures() {
+    return Stream.of(GatedFeature.values())
+        .filter(feature -> !allows(feature))
+        .map(GatedFeature::id)
+        .toList();
   }
 }

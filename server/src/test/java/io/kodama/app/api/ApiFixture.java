@@ -502,7 +502,7 @@ public final class ApiFixture {
     return new AttachmentServices(
         new FileStore(database),
         new StorageUsageStore(database),
-        new FileLinkSigner(FileLinkSigner.newKey(), CLOCK),
+        new FileLinkSigner(FileLinkSigner.newKey(), CLOCK, _ -> false),
         Optional.of(AttachmentServices.Storage.on(core, blobs, parts, previews)));
   }
 

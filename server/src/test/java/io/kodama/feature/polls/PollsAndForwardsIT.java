@@ -6,12 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
-import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.core.store.postgres.PostgresMessageChangeStore;
-import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.model.RoomId;
-import io.kodama.platform.db.Sql;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -190,37 +186,6 @@ class PollsAndForwardsIT {
     } finally {
       api.admin().patch("/admin/settings", Map.of("blocked_words", List.of()));
     }
-  }
-
-  @Test
-  void shouldAcceptOnlyPlainMessagesWhileEarlierReleaseIsConnected() {
-    ValidatingApiClient node = api.serveWith(_ -> {});
-    Runnable refreshRules =
-        () ->
-            expect(
-                200,
-                api.admin()
-                    .withClient(node)
-                    .patch("/admin/settings", Map.of("blocked_words", List.of())));
-    ApiUser sender = ann.withClient(node);
-    Map<String, Object> poll = Map.of("client_id", UUID.randomUUID(), "content", "?", "poll", POLL);
-    api.database.transact(
-        "connect as an earlier release",
-        connection -> {
-          StoreFixture.setIdleTimeout(connection, Duration.ZERO);
-          Sql.parse("SET LOCAL application_name = 'kodama'").on(connection).run();
-          refreshRules.run();
-          return true;
-        });
-
-    expect(202, sender.post(messages, ApiFixture.newMessage("plain")));
-    assertThat(expect(403, sender.post(messages, poll)).body()).contains("upgraded");
-    expect(
-        403,
-        sender.post(messages, Map.of("client_id", UUID.randomUUID(), "forward", source(room, 1))));
-
-    refreshRules.run();
-    expect(202, sender.post(messages, poll));
   }
 
   @Test

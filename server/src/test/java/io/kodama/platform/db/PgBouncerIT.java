@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.app.OldProcess;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.store.postgres.WriteNumberAllocator;
@@ -11,6 +12,7 @@ import io.kodama.local.PgBouncerServer;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.telemetry.Metrics;
+import io.kodama.platform.version.Release;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.net.URI;
@@ -93,6 +95,22 @@ class PgBouncerIT {
 
         assertThat(query(database, SETTINGS)).isEqualTo(EXPECTED);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "application_name_add_host = 1"})
+  void shouldSeeAnOldProcessOnlyWhileItIsConnected(String settings) throws SQLException {
+    start(settings);
+    try (ChatDatabase database = new ChatDatabase(pooled)) {
+      database.query(Sql.parse("CREATE TABLE installation ()")).update();
+      try (Connection old = NamedSession.open("kodama-server", pooled)) {
+        assertThat(old.isValid(0)).isTrue();
+        assertThat(OldProcess.fromSessions(database))
+            .extracting(OldProcess::release)
+            .containsExactly(Release.V0_3_0);
+      }
+      await().until(() -> OldProcess.fromSessions(database).isEmpty());
     }
   }
 

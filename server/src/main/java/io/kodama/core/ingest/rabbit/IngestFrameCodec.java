@@ -4,6 +4,7 @@ import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
 import io.kodama.model.FileId;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -38,15 +39,19 @@ import org.jspecify.annotations.Nullable;
  * 1-based position in the enum, or 0 for none.
  *
  * <p>Numbers are big-endian, and {@code acceptedAt} is in epoch milliseconds. A varint has seven
- * bits per byte, least significant first, with the high bit set in all bytes but the last. Bytes
- * after the placement within a draft's length are ignored, so a field that older readers can safely
- * ignore may be added there under the same version. Any other change needs a new version, whose
- * readers must be deployed before its writers: a frame with an unknown version is dead-lettered.
+ * bits per byte, least significant first, with the high bit set in all bytes but the last.
+ *
+ * <p>A release can add a field after the placement, in the extras, or with a new version. An
+ * earlier reader reports each of these as {@link Decoded.Newer}. Releases up to 0.3.0 do not, so
+ * the field must also be gated in {@code DraftField}.
  */
 public final class IngestFrameCodec {
 
   /** The format version that is written. */
   static final byte VERSION = 1;
+
+  /** A frame with a higher version is not from Kodama, and must not block its partition. */
+  private static final byte MAX_VERSION = 15;
 
   private static final int HAS_QUOTE = 1;
   private static final int HAS_THREAD = 2;
@@ -66,7 +71,10 @@ public final class IngestFrameCodec {
     /** One or more drafts, in order. */
     record Drafts(List<Draft> drafts) implements Decoded {}
 
-    /** The frame is malformed or has an unknown version. */
+    /** The frame has a version or a field that only a later release can store. */
+    record Newer() implements Decoded {}
+
+    /** The frame is malformed. */
     record Unreadable(String reason) implements Decoded {}
   }
 
@@ -195,6 +203,9 @@ public final class IngestFrameCodec {
     if (frame.length < 2) {
       return new Decoded.Unreadable("no drafts in the frame");
     }
+    if (frame[0] > VERSION && frame[0] <= MAX_VERSION) {
+      return new Decoded.Newer();
+    }
     if (frame[0] != VERSION) {
       return new Decoded.Unreadable("unknown version " + Byte.toUnsignedInt(frame[0]));
     }
@@ -202,14 +213,28 @@ public final class IngestFrameCodec {
     List<Draft> drafts = new ArrayList<>();
     try {
       while (in.hasRemaining()) {
-        drafts.add(getDraft(getSlice(in)));
+        ByteBuffer draft = getSlice(in);
+        drafts.add(getDraft(draft));
+        requireKnown(!draft.hasRemaining());
       }
+    } catch (UnknownFieldException e) {
+      return new Decoded.Newer();
     } catch (BufferUnderflowException e) {
       return new Decoded.Unreadable("truncated in draft " + drafts.size());
     } catch (IllegalArgumentException | CharacterCodingException e) {
       return new Decoded.Unreadable("malformed draft " + drafts.size() + ": " + e.getMessage());
     }
     return new Decoded.Drafts(List.copyOf(drafts));
+  }
+
+  private static final class UnknownFieldException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private static void requireKnown(boolean isKnown) {
+    if (!isKnown) {
+      throw new UnknownFieldException();
+    }
   }
 
   private static Draft getDraft(ByteBuffer in) throws CharacterCodingException {
@@ -233,7 +258,9 @@ public final class IngestFrameCodec {
         placement,
         (flags & HAS_FILES) == 0 ? List.of() : getFiles(in),
         (flags & HAS_BUTTONS) == 0 ? List.of() : getButtons(in),
-        MessageExtrasJson.read((flags & HAS_EXTRAS) == 0 ? null : getText(in)),
+        (flags & HAS_EXTRAS) == 0
+            ? MessageExtras.NONE
+            : MessageExtrasJson.readCompletely(getText(in)).orElseThrow(UnknownFieldException::new),
         false,
         (flags & KEEPS_THREAD_UNREAD) != 0);
   }
@@ -241,7 +268,9 @@ public final class IngestFrameCodec {
   private static List<Button> getButtons(ByteBuffer in) throws CharacterCodingException {
     List<Button> buttons = new ArrayList<>();
     for (int left = in.get(); left > 0; left--) {
-      Button.Style style = Button.Style.of(in.get());
+      byte number = in.get();
+      Button.Style style = Button.Style.of(number);
+      requireKnown(number == 0 || style != null);
       String id = getText(in);
       String label = getText(in);
       buttons.add(new Button(id, label, style));

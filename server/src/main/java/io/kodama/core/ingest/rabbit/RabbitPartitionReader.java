@@ -80,6 +80,9 @@ public final class RabbitPartitionReader implements PartitionReader {
   private int settledFrames;
   private long settledSinceNanos;
 
+  /** Whether the next frame needs a later release. Confined to the reader's thread. */
+  private boolean blocked;
+
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile @Nullable ReaderClosedException failure;
 
@@ -135,7 +138,7 @@ public final class RabbitPartitionReader implements PartitionReader {
     List<Draft> drafts = new ArrayList<>();
     int frames = 0;
     long lastTag = 0;
-    while (drafts.size() < maxDrafts) {
+    while (!blocked && drafts.size() < maxDrafts) {
       requireOpen();
       Delivery next = drafts.isEmpty() ? await(deadline) : deliveries.poll();
       requireOpen();
@@ -149,13 +152,31 @@ public final class RabbitPartitionReader implements PartitionReader {
           lastTag = next.tag;
         }
         case IngestFrameCodec.Decoded.Unreadable(String reason) -> deadLetter(next, reason);
+        case IngestFrameCodec.Decoded.Newer() -> blocked = true;
       }
+    }
+    if (blocked && drafts.isEmpty()) {
+      releaseWhenSettled(wait);
     }
     Batch batch = new Batch(List.copyOf(drafts), frames, lastTag);
     if (!drafts.isEmpty()) {
       unsettled.addLast(batch);
     }
     return batch;
+  }
+
+  /**
+   * Gives up the partition once the earlier frames are settled. Closing the reader then returns the
+   * blocking frame and all later ones to the queue, in order.
+   */
+  private void releaseWhenSettled(Duration wait) throws InterruptedException {
+    requireOpen();
+    if (unsettled.isEmpty()) {
+      acknowledge();
+      throw fail(
+          "the next message needs a newer worker and stays queued. Upgrade this worker", null);
+    }
+    Thread.sleep(wait);
   }
 
   /** Waits for the next frame, sending any acknowledgement that falls due during the wait. */

@@ -18,6 +18,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.version.GatedFeature;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -55,6 +56,9 @@ public record BotStore(ChatDatabase database) {
 
   /** Creates a bot with the names of the given account. Returns false if the username is taken. */
   public boolean create(NewUser account, Update bot, NewToken token, Actor by) {
+    if (bot.protocol() == BotProtocol.SLACK) {
+      database.versions().require(GatedFeature.SLACK_BOTS);
+    }
     UserId user = account.userId();
     return database.transact(
         "add a bot",
@@ -164,6 +168,9 @@ public record BotStore(ChatDatabase database) {
 
   /** Updates a bot. Returns false if it does not exist. */
   public boolean update(UserId user, Update change, Actor by, Instant now) {
+    if (change.protocol() == BotProtocol.SLACK) {
+      database.versions().require(GatedFeature.SLACK_BOTS);
+    }
     return database.transact(
         "change a bot",
         connection -> {

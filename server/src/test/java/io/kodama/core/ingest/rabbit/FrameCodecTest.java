@@ -19,6 +19,8 @@ import io.kodama.model.Placement;
 import io.kodama.model.RandomExtras;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -96,11 +98,10 @@ class FrameCodecTest {
   }
 
   @Test
-  void shouldRejectOtherVersion() {
+  void shouldLeaveNextVersionToNewerWorker() {
     byte[] frame = frame(TestDrafts.drafts(ROOM, 0, 3));
     frame[0] = 2;
-    assertThat(IngestFrameCodec.decode(frame))
-        .isEqualTo(new Decoded.Unreadable("unknown version 2"));
+    assertThat(IngestFrameCodec.decode(frame)).isEqualTo(new Decoded.Newer());
   }
 
   /** Servers of other versions and frames already in the queues depend on these exact bytes. */
@@ -157,15 +158,43 @@ class FrameCodecTest {
   }
 
   @Test
-  void shouldIgnoreFieldsAddedByNewerVersion() {
+  void shouldLeaveAppendedFieldsToNewerWorker() {
     byte[] draft = IngestFrameCodec.encode(draft(ROOM, 1));
     byte[] extended = Arrays.copyOf(draft, draft.length + 3);
     extended[0] = (byte) (draft[0] + 3);
     byte[] frame =
         IngestFrameCodec.frame(List.of(extended, IngestFrameCodec.encode(draft(ROOM, 2))));
 
-    assertThat(IngestFrameCodec.decode(frame))
-        .isEqualTo(new Decoded.Drafts(List.of(draft(ROOM, 1), draft(ROOM, 2))));
+    assertThat(IngestFrameCodec.decode(frame)).isEqualTo(new Decoded.Newer());
+  }
+
+  @Test
+  void shouldLeaveUnknownExtrasAndStylesToNewerWorker() {
+    assertThat(decodeWithExtras("{ \"confirmations\": 0 }")).isInstanceOf(Decoded.Drafts.class);
+    assertThat(
+            List.of(
+                decodeWithExtras("{\"expires\":5}"),
+                decodeWithExtras("{\"poll\":{\"quiz\":true}}"),
+                decodeWithExtras("{\"groups\":[[1,2,3,4]]}"),
+                decodeWithPlacement(HexFormat.of().parseHex("20" + "01" + "09" + "0161" + "0161"))))
+        .containsOnly(new Decoded.Newer());
+  }
+
+  private static Decoded decodeWithExtras(String json) {
+    return decodeWithPlacement(
+        ByteBuffer.allocate(2 + json.length())
+            .put((byte) 64)
+            .put((byte) json.length())
+            .put(json.getBytes(StandardCharsets.UTF_8))
+            .array());
+  }
+
+  private static Decoded decodeWithPlacement(byte[] added) {
+    byte[] plain = IngestFrameCodec.encode(draft(ROOM, 1));
+    byte[] extended =
+        ByteBuffer.allocate(plain.length + added.length).put(plain).put(added).array();
+    extended[0] = (byte) (plain[0] + added.length);
+    return IngestFrameCodec.decode(IngestFrameCodec.frame(List.of(extended)));
   }
 
   /** A server without button support reads only the fields before them. */

@@ -14,6 +14,7 @@ import io.kodama.core.ingest.IngestContractTest;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.ingest.PartitionReader;
+import io.kodama.core.ingest.ReaderClosedException;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.ingest.TestDrafts;
 import io.kodama.model.Draft;
@@ -156,9 +157,9 @@ class RabbitIngestIT extends IngestContractTest {
 
   @Test
   void shouldDeadLetterUnreadableFrameAndContinue() throws Exception {
-    byte[] newerVersionFrame = {99, 1, 2, 3};
+    byte[] foreignFrame = {99, 1, 2, 3};
     append(drafts(ROOM, 0, 1)).forEach(IngestContractTest::join);
-    broker.publish("kodama.ingest.0", newerVersionFrame);
+    broker.publish("kodama.ingest.0", foreignFrame);
     append(drafts(ROOM, 1, 2)).forEach(IngestContractTest::join);
 
     try (PartitionReader reader = log.open(0)) {
@@ -168,11 +169,33 @@ class RabbitIngestIT extends IngestContractTest {
         .singleElement()
         .satisfies(
             dead -> {
-              assertThat(dead.getBody()).isEqualTo(newerVersionFrame);
+              assertThat(dead.getBody()).isEqualTo(foreignFrame);
               assertThat(header(dead, "reason")).isEqualTo("UNREADABLE");
               assertThat(header(dead, "detail")).isEqualTo("unknown version 99");
             });
     assertNothingLeft();
+  }
+
+  @Test
+  void shouldKeepNewerFrameAndItsSuccessorsQueuedInOrder() throws Exception {
+    byte[] newer = {IngestFrameCodec.VERSION + 1, 1, 2, 3};
+    append(drafts(ROOM, 0, 1)).forEach(IngestContractTest::join);
+    broker.publish("kodama.ingest.0", newer);
+    append(drafts(ROOM, 1, 2)).forEach(IngestContractTest::join);
+
+    for (List<Draft> readable : List.of(drafts(ROOM, 0, 1), List.<Draft>of())) {
+      try (PartitionReader reader = log.open(0)) {
+        assertThat(takeAndSettle(reader, readable.size())).isEqualTo(readable);
+        assertThatThrownBy(() -> takeBatch(reader, 10))
+            .isInstanceOf(ReaderClosedException.class)
+            .hasMessageContaining("newer worker");
+      }
+    }
+
+    assertThat(broker.deadLetters()).isEmpty();
+    assertThat(broker.peek("kodama.ingest.0", 2))
+        .containsExactly(
+            newer, IngestFrameCodec.frame(List.of(IngestFrameCodec.encode(draft(ROOM, 1)))));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.kodama.core.ingest.rabbit;
 
+import static org.awaitility.Awaitility.await;
+
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Order;
 
 /**
@@ -122,6 +125,19 @@ public final class TestBroker {
           channel.confirmSelect();
           channel.basicPublish("", queue, null, body);
           return channel.waitForConfirms(60_000);
+        });
+  }
+
+  /** Returns the first messages of a queue, and leaves them queued. */
+  List<byte[]> peek(String queue, int count) throws Exception {
+    return call(
+        channel -> {
+          List<byte[]> bodies = new CopyOnWriteArrayList<>();
+          channel.basicQos(count);
+          channel.basicConsume(
+              queue, false, (_, message) -> bodies.add(message.getBody()), _ -> {});
+          await().until(() -> bodies.size() == count);
+          return bodies;
         });
   }
 

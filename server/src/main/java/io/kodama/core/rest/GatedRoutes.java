@@ -1,0 +1,43 @@
+package io.kodama.core.rest;
+
+import io.kodama.platform.version.ClusterVersions;
+import io.kodama.platform.version.GatedFeature;
+import java.util.Map;
+
+/** The operations that are rejected as a whole until all processes are upgraded. */
+public final class GatedRoutes {
+
+  /** The key is {@link Endpoint#name}. The path of a mounted protocol includes its base. */
+  public static final Map<String, GatedFeature> FEATURES =
+      Map.ofEntries(
+          Map.entry("POST /rooms/:room_id/streams", GatedFeature.STREAMS),
+          Map.entry("POST /scheduled", GatedFeature.SCHEDULED_MESSAGES),
+          Map.entry("POST /rooms/:room_id/call", GatedFeature.CALLS),
+          Map.entry("GET /slack/api/:method", GatedFeature.SLACK_BOTS),
+          Map.entry("POST /slack/api/:method", GatedFeature.SLACK_BOTS),
+          Map.entry("POST /auth/consents/:request", GatedFeature.OAUTH),
+          Map.entry("PUT /blocks/:user_id", GatedFeature.MODERATION),
+          Map.entry("PUT /rooms/:room_id/bans/:user_id", GatedFeature.MODERATION),
+          Map.entry(
+              "DELETE /admin/users/:user_id/credentials/:credential_id",
+              GatedFeature.CREDENTIAL_REVOCATION),
+          Map.entry("POST /admin/exports", GatedFeature.EXPORTS),
+          Map.entry("PUT /rooms/:room_id/direct-members/:user_id", GatedFeature.MEMBERSHIP_SOURCES),
+          Map.entry(
+              "DELETE /rooms/:room_id/direct-members/:user_id", GatedFeature.MEMBERSHIP_SOURCES),
+          Map.entry("DELETE /admin/holds/:hold_id", GatedFeature.HOLD_RELEASE),
+          Map.entry("POST /admin/imports", GatedFeature.IMPORTS));
+
+  private GatedRoutes() {}
+
+  static Endpoint guard(String base, Endpoint endpoint, ClusterVersions versions) {
+    GatedFeature feature = FEATURES.get(endpoint.method() + " " + base + endpoint.path());
+    return feature == null
+        ? endpoint
+        : endpoint.withHandler(
+            request -> {
+              versions.require(feature);
+              return endpoint.handler().handle(request);
+            });
+  }
+}
