@@ -5,6 +5,7 @@ import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.balance.redis.RedisWorkerRegistry;
 import io.kodama.core.call.CallBus;
 import io.kodama.core.call.redis.RedisCallBus;
+import io.kodama.core.delivery.ChangedMessage;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.redis.RedisDelivery;
@@ -130,7 +131,12 @@ final class ClusterComposition implements ServerPorts {
   private RedisDelivery openDelivery() throws StartupException {
     RedisDelivery opened =
         ExternalService.connect(
-            "Redis", config.redisUrl(), "redis.url", () -> new RedisDelivery(redis));
+            "Redis",
+            config.redisUrl(),
+            "redis.url",
+            () ->
+                new RedisDelivery(
+                    redis, (room, rev) -> ChangedMessage.read(stores.changes(), room, rev)));
     lifecycle.onStop("delivery", opened::close);
     return opened;
   }
@@ -139,6 +145,7 @@ final class ClusterComposition implements ServerPorts {
     RedisDeliveryInbox opened =
         ExternalService.connect(
             "Redis", config.redisUrl(), "redis.url", () -> new RedisDeliveryInbox(redis, instance));
+    delivery.get().setLocalInbox(opened);
     lifecycle.onStop("the delivery inbox", opened::close);
     readiness.add("delivery", opened::isReady);
     return opened;

@@ -23,6 +23,15 @@ public interface Delivery extends AutoCloseable {
   CompletionStage<Void> publishSignal(RoomSignal signal);
 
   /**
+   * Publishes read and typing signals of this process's gateway, which receives them at once. Other
+   * gateways may receive them half a second later, after later hints of other kinds. Failures are
+   * ignored.
+   */
+  default void publishActivity(List<RoomSignal> signals) {
+    signals.forEach(this::publishSignal);
+  }
+
+  /**
    * Publishes a change of rooms or members to every live gateway. Completes when all have applied
    * it, so that a removed member can no longer send or receive, or after two seconds if one does
    * not respond. A gateway that is gone never causes a failure.

@@ -2,6 +2,7 @@ package io.kodama.core.delivery;
 
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import org.jspecify.annotations.Nullable;
 
 /** An ephemeral event in a room, published to its members. */
 public sealed interface RoomSignal {
@@ -34,8 +35,18 @@ public sealed interface RoomSignal {
   record MarkedUnread(RoomId roomId, UserId userId, long readSeq, long unread)
       implements RoomSignal {}
 
-  /** Messages changed. Their current state must be read from the store. */
-  record MessagesChanged(RoomId roomId, long rev) implements RoomSignal {}
+  /**
+   * Messages changed.
+   *
+   * @param change the change with exactly this revision, or null. All others must be read from the
+   *     store.
+   */
+  record MessagesChanged(RoomId roomId, long rev, @Nullable ChangedMessage change)
+      implements RoomSignal {
+    public MessagesChanged(RoomId roomId, long rev) {
+      this(roomId, rev, null);
+    }
+  }
 
   /**
    * A bot's message for one member's connections. Never stored.

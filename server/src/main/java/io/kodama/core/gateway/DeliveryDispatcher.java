@@ -67,12 +67,10 @@ public final class DeliveryDispatcher implements Receiver {
         ReadMarker marker = new ReadMarker(room, user, seq);
         boolean essential =
             feeds.findMarkers(room).map(markers -> markers.onRead(marker)).orElse(true);
-        ActivityFrame frame = ActivityFrame.read(room, user, seq, essential);
-        feeds.broadcast(frame);
-        sendToUser(room, user, _ -> true, frame.bytes());
+        feeds.broadcast(room, essential, () -> ActivityFrame.read(room, user, seq, essential));
+        sendRead(room, user, seq);
       }
-      case RoomSignal.ReadAgain(var room, var user, long seq) ->
-          sendToUser(room, user, _ -> true, ServerFrames.read(room, user, seq));
+      case RoomSignal.ReadAgain(var room, var user, long seq) -> sendRead(room, user, seq);
       case RoomSignal.MarkedUnread(var room, var user, long readSeq, long unread) ->
           sendToUser(
               room,
@@ -80,14 +78,21 @@ public final class DeliveryDispatcher implements Receiver {
               GatewayConnection::wantsChanges,
               ServerFrames.unread(room, readSeq, unread));
       case RoomSignal.Typing(var room, var user, boolean isTyping) ->
-          feeds.broadcast(ActivityFrame.typing(room, user, isTyping));
+          feeds.broadcast(room, true, () -> ActivityFrame.typing(room, user, isTyping));
       case RoomSignal.Ephemeral(var room, var user, String frame) ->
           sendToUser(
               room,
               user,
               connection -> connection.features().contains(ProtocolFeature.EPHEMERAL),
               frame.getBytes(StandardCharsets.UTF_8));
-      case RoomSignal.MessagesChanged(var room, long rev) -> revisions.onRevision(room, rev);
+      case RoomSignal.MessagesChanged(var room, long rev, var change) ->
+          revisions.onRevision(room, rev, change);
+    }
+  }
+
+  private void sendRead(RoomId room, UserId user, long seq) {
+    if (!connections.ofUser(user).isEmpty()) {
+      sendToUser(room, user, _ -> true, ServerFrames.read(room, user, seq));
     }
   }
 

@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /**
  * The gateway state owned by one event loop: its connections, their room subscriptions, and the
  * connections to flush at the end of the current loop iteration. Confined to that loop, except for
- * {@link #execute} and the statistics.
+ * {@link #execute}, {@link #hasObservers} and the statistics.
  */
 public final class LoopShard implements CallConnection.Shard {
 
@@ -47,7 +47,7 @@ public final class LoopShard implements CallConnection.Shard {
   private final InstantSource clock;
   private final Metrics metrics;
   private final ScheduledFuture<?> tickTask;
-  private final Map<RoomId, RoomSubscribers> rooms = new HashMap<>();
+  private final Map<RoomId, RoomSubscribers> rooms = new ConcurrentHashMap<>();
   private final ActivityFanOut activity = new ActivityFanOut();
   private final ChangeFanOut changes = new ChangeFanOut(this);
   private final List<GatewayConnection> connections = new ArrayList<>();
@@ -102,6 +102,12 @@ public final class LoopShard implements CallConnection.Shard {
   /** Returns the bytes in all write queues as of the last tick. */
   long outboxBytes() {
     return outboxBytes;
+  }
+
+  /** See {@link RoomSubscribers#hasObservers}. */
+  boolean hasObservers(RoomId room, boolean essential) {
+    RoomSubscribers subscribers = rooms.get(room);
+    return subscribers != null && subscribers.hasObservers(essential);
   }
 
   void stop() {

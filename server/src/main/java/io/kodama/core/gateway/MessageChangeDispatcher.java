@@ -1,5 +1,6 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.delivery.ChangedMessage;
 import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.store.ChangePage;
@@ -16,14 +17,15 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers message changes to the connections that requested them. The gateway is only notified
- * that a room has a newer revision. It reads the changes from the store once for all local
- * subscribers and delivers them after the messages they apply to. Thread-safe; each room is read on
- * its own virtual thread.
+ * Delivers message changes to the connections that requested them. Unless a hint has the only
+ * missing change, the gateway reads the changes from the store once for all local subscribers and
+ * delivers them after the messages they apply to. Thread-safe; each room is read on its own virtual
+ * thread.
  */
 final class MessageChangeDispatcher {
 
@@ -59,15 +61,34 @@ final class MessageChangeDispatcher {
 
   /** Checks the room heads read from the store for undelivered changes. */
   void compare(Map<RoomId, RoomHead> stored) {
-    stored.forEach((room, head) -> onRevision(room, head.rev()));
+    stored.forEach((room, head) -> onRevision(room, head.rev(), null));
   }
 
   /** Records that a room has reached this revision and starts delivery if needed. */
-  void onRevision(RoomId room, long rev) {
+  void onRevision(RoomId room, long rev, @Nullable ChangedMessage change) {
     RoomFeed feed = feeds.find(room);
-    if (feed != null && feed.revs().announce(rev)) {
-      virtualThreads.execute(() -> deliverAll(feed));
+    if (feed == null || !feed.revs().announce(rev)) {
+      return;
     }
+    boolean done = false;
+    try {
+      done = change != null && deliverFromHint(feed, rev, change);
+    } finally {
+      if (!done) {
+        virtualThreads.execute(() -> deliverAll(feed));
+      }
+    }
+  }
+
+  /** Delivers a change if everything before it was delivered. Returns true if nothing is left. */
+  private boolean deliverFromHint(RoomFeed feed, long rev, ChangedMessage change) {
+    if (feed.revs().completeUpTo() != rev - 1
+        || !feeds.isDispatched(feed, change.message().seq())) {
+      return false;
+    }
+    dispatchToShards(
+        feed, frame(feed.roomId(), rev - 1, rev, List.of(change.message()), change.reactions()));
+    return feed.revs().markDelivered(rev, true);
   }
 
   /** Delivers changes until the room has caught up. Runs on a virtual thread. */

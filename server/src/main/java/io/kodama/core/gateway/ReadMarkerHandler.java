@@ -48,7 +48,9 @@ final class ReadMarkerHandler {
   private static final int BATCH_SIZE = 1_000;
 
   /**
-   * The time for the next batch to fill. A commit costs about as much for one marker as for ten.
+   * The time for a batch to fill. It precedes the batch, so that the head and the marker of an
+   * opened room share one even on a quiet gateway. A commit costs about as much for one marker as
+   * for ten.
    */
   private static final Duration BATCH_PAUSE = Duration.ofMillis(20);
 
@@ -133,15 +135,16 @@ final class ReadMarkerHandler {
   private void store() {
     Backoff backoff =
         new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5), RandomGenerator.getDefault());
+    boolean wasFull = false;
     try {
       while (hasPending()) {
         try {
-          boolean wasFull = runBatch();
-          backoff.reset();
-          logThrottle.reset();
           if (!wasFull) {
             Thread.sleep(BATCH_PAUSE);
           }
+          wasFull = runBatch();
+          backoff.reset();
+          logThrottle.reset();
         } catch (RuntimeException e) {
           if (logThrottle.isDue()) {
             LOG.atWarn()
@@ -178,10 +181,10 @@ final class ReadMarkerHandler {
       ReadBatch batch =
           rooms.advanceAndFindStates(
               marks, requests.stream().map(HeadSender.Request::member).toList());
-      batch
-          .advanced()
-          .forEach(
-              m -> publish(RoomSignal.read(m.roomId(), m.userId(), m.seq(), m.shouldPublish())));
+      delivery.publishActivity(
+          batch.advanced().stream()
+              .map(m -> RoomSignal.read(m.roomId(), m.userId(), m.seq(), m.shouldPublish()))
+              .toList());
       heads.send(requests, batch.states());
     } catch (RuntimeException e) {
       pendingHeads.addAll(requests);
@@ -202,16 +205,5 @@ final class ReadMarkerHandler {
       }
     }
     return marks;
-  }
-
-  /** Publishes a signal, best effort. Signals are ephemeral, so losing one is harmless. */
-  private void publish(RoomSignal signal) {
-    delivery
-        .publishSignal(signal)
-        .exceptionally(
-            failure -> {
-              LOG.atDebug().setCause(failure).log("Failed to publish a signal");
-              return null;
-            });
   }
 }

@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -210,11 +211,20 @@ public final class RoomFeeds {
     }
   }
 
-  /** Sends a {@code read} or {@code typing} frame to the local observers of a room. */
-  void broadcast(ActivityFrame frame) {
-    RoomFeed feed = feeds.get(frame.roomId());
-    if (feed != null) {
-      for (LoopShard shard : feed.shards()) {
+  /**
+   * Sends a {@code read} or {@code typing} frame to the local observers of a room. Most have no
+   * recipient, and are dropped without encoding them or waking an event loop.
+   */
+  void broadcast(RoomId room, boolean essential, Supplier<ActivityFrame> encoder) {
+    RoomFeed feed = feeds.get(room);
+    if (feed == null) {
+      return;
+    }
+    ActivityFrame encoded = null;
+    for (LoopShard shard : feed.shards()) {
+      if (shard.hasObservers(room, essential)) {
+        ActivityFrame frame = encoded == null ? encoder.get() : encoded;
+        encoded = frame;
         shard.execute(() -> shard.deliver(frame));
       }
     }
@@ -241,6 +251,16 @@ public final class RoomFeeds {
       } else {
         Thread.sleep(POLL_INTERVAL); // another thread is filling the gap
       }
+    }
+  }
+
+  /** Returns whether a message has been passed to the event loops. */
+  boolean isDispatched(RoomFeed feed, long seq) {
+    orderingLock.lock();
+    try {
+      return feed.position() >= seq;
+    } finally {
+      orderingLock.unlock();
     }
   }
 

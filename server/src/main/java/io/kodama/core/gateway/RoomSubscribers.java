@@ -19,6 +19,14 @@ final class RoomSubscribers {
   private final List<RoomSubscription> observers = new ArrayList<>(0);
 
   private int deferring;
+  private int observersWithoutHead;
+  private volatile boolean observed;
+  private volatile boolean observedWithoutHead;
+
+  /** Returns whether an {@link ActivityFrame} of this kind can have a recipient. Thread-safe. */
+  boolean hasObservers(boolean essential) {
+    return essential ? observed : observedWithoutHead;
+  }
 
   /** Returns the number of subscriptions that defer changes. They come first in {@link #all}. */
   int deferring() {
@@ -60,6 +68,7 @@ final class RoomSubscribers {
 
   void setObserving(RoomSubscription subscription, boolean observing) {
     int index = subscription.observerIndex();
+    int before = observers.size();
     if (observing && index == RoomSubscription.NOT_OBSERVING) {
       subscription.setObserverIndex(observers.size());
       observers.add(subscription);
@@ -71,6 +80,11 @@ final class RoomSubscribers {
       }
       subscription.setObserverIndex(RoomSubscription.NOT_OBSERVING);
     }
+    if (!subscription.connection().usesHead()) {
+      observersWithoutHead += observers.size() - before;
+    }
+    observed = !observers.isEmpty();
+    observedWithoutHead = observersWithoutHead > 0;
   }
 
   /** Returns whether more than {@code count} different users are subscribed. */

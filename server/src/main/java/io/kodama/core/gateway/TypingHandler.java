@@ -10,6 +10,7 @@ import io.kodama.core.rules.RoomFacts;
 import io.kodama.core.rules.RoomPolicy;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.model.RoomId;
+import java.util.List;
 
 /** Forwards typing indicators. They are ephemeral, so a failure to publish one is ignored. */
 record TypingHandler(Delivery delivery, SendingRules rules, ArchivedRooms archive) {
@@ -22,7 +23,8 @@ record TypingHandler(Delivery delivery, SendingRules rules, ArchivedRooms archiv
     }
     RoomFacts facts = rules.factsForSending(room, identity.userId(), archive.contains(room), false);
     if (RoomPolicy.allows(new RoomAction.Typing(), facts)) {
-      delivery.publishSignal(new RoomSignal.Typing(room, identity.userId(), typing.isTyping()));
+      delivery.publishActivity(
+          List.of(new RoomSignal.Typing(room, identity.userId(), typing.isTyping())));
     }
   }
 }

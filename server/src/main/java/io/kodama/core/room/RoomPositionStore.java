@@ -29,8 +29,9 @@ record RoomPositionStore(ChatDatabase database) {
   private static final Sql LIST_USER_POSITIONS = Sql.of("list_user_positions");
   private static final Sql FIND_POSITIONS_IN_ROOMS = Sql.of("find_positions_in_rooms");
   private static final Sql ADVANCE_READ_MARKERS = Sql.of("advance_read_markers");
+  private static final Sql FIND_OPENED_ROOMS = Sql.of("find_opened_rooms");
   private static final Sql ADVANCE_AND_FIND_STATES =
-      Sql.combine(ADVANCE_READ_MARKERS, Sql.of("find_opened_rooms"));
+      Sql.combine(ADVANCE_READ_MARKERS, FIND_OPENED_ROOMS);
   private static final Sql FIND_HIGHEST_READ_MARKERS = Sql.of("find_highest_read_markers");
   private static final Sql MARK_UNREAD = Sql.of("mark_unread");
 
@@ -74,15 +75,19 @@ record RoomPositionStore(ChatDatabase database) {
     if (members.isEmpty()) {
       return new ReadBatch(advanceReadMarkers(marks), Map.of());
     }
+    if (marks.isEmpty()) {
+      Map<RoomUser, OpenedRoom> opened = new HashMap<>();
+      bindMembers(database.query(FIND_OPENED_ROOMS), members)
+          .all(RoomPositionStore::readState)
+          .forEach(state -> opened.put(state.getKey(), state.getValue()));
+      return new ReadBatch(List.of(), opened);
+    }
     return database.autocommit(
         ADVANCE_AND_FIND_STATES.name(),
         connection -> {
           List<AdvancedMarker> advanced = new ArrayList<>();
           Map<RoomUser, OpenedRoom> states = new HashMap<>();
-          bind(ADVANCE_AND_FIND_STATES.on(connection), marks)
-              .setLongs("opened_rooms", members, member -> member.roomId().value())
-              .setLongs("members", members, member -> member.userId().value())
-              .set("max_markers", OpenedRoom.MAX_READ_MARKERS)
+          bindMembers(bind(ADVANCE_AND_FIND_STATES.on(connection), marks), members)
               .results(
                   results -> {
                     advanced.addAll(results.next(RoomPositionStore::readAdvanced));
@@ -92,6 +97,13 @@ record RoomPositionStore(ChatDatabase database) {
                   });
           return new ReadBatch(advanced, states);
         });
+  }
+
+  private static <Q extends SqlParameters<Q>> Q bindMembers(Q query, Collection<RoomUser> members) {
+    return query
+        .setLongs("opened_rooms", members, member -> member.roomId().value())
+        .setLongs("members", members, member -> member.userId().value())
+        .set("max_markers", OpenedRoom.MAX_READ_MARKERS);
   }
 
   /** Binds each member's furthest marker, in primary key order so that batches cannot deadlock. */

@@ -24,9 +24,7 @@ import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.protocol.RedisCommand;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.resource.ClientResources;
-import io.lettuce.core.resource.Delay;
 import io.lettuce.core.resource.EpollProvider;
-import io.lettuce.core.resource.NettyCustomizer;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
@@ -141,15 +139,11 @@ public final class RedisClients implements AutoCloseable {
     }
     FailoverSockets sockets = new FailoverSockets(!uri.getSentinels().isEmpty(), timing.nanoTime());
     ClientResources resources =
-        ClientResources.builder()
-            .nettyCustomizer(sockets)
-            .addressResolverGroup(RedisDnsResolver.create())
-            .ioThreadPoolSize(2)
-            .computationThreadPoolSize(2)
-            .reconnectDelay(
-                Delay.fullJitter(
-                    Duration.ofMillis(50), Duration.ofSeconds(1), 50, TimeUnit.MILLISECONDS))
-            .build();
+        RedisResources.create(
+            channel -> {
+              sockets.add(channel);
+              timing.onConnection(channel.eventLoop());
+            });
     RedisClient client = RedisClient.create(resources, uri);
     client.setOptions(
         ClientOptions.builder()
@@ -164,7 +158,7 @@ public final class RedisClients implements AutoCloseable {
     } catch (RuntimeException e) {
       timing.close();
       client.shutdown();
-      resources.shutdown();
+      RedisResources.shutdown(resources, COMMAND_TIMEOUT);
       throw e;
     }
   }
@@ -286,8 +280,8 @@ public final class RedisClients implements AutoCloseable {
   }
 
   /**
-   * Runs a task periodically on the single timer thread, which it must not block. Exceptions are
-   * logged and do not cancel it.
+   * Runs a task periodically on the I/O thread, which it must not block. The first run is within
+   * one period. Exceptions are logged and do not cancel it.
    *
    * @return a future to cancel the task
    */
@@ -321,9 +315,7 @@ public final class RedisClients implements AutoCloseable {
     closed = true;
     timing.close();
     client.shutdown(Duration.ZERO, COMMAND_TIMEOUT);
-    resources
-        .shutdown(0, COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .awaitUninterruptibly(COMMAND_TIMEOUT.toMillis());
+    RedisResources.shutdown(resources, COMMAND_TIMEOUT);
   }
 
   /** Decodes a bulk string reply. */
@@ -339,7 +331,7 @@ public final class RedisClients implements AutoCloseable {
   }
 
   /** Tracks the open sockets to a Redis that a failover may replace while they stay open. */
-  private static final class FailoverSockets implements NettyCustomizer {
+  private static final class FailoverSockets {
     private final boolean replaceable;
     private final ChannelGroup open = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
     private long lastReconnectNanos;
@@ -349,8 +341,7 @@ public final class RedisClients implements AutoCloseable {
       this.lastReconnectNanos = nowNanos;
     }
 
-    @Override
-    public void afterChannelInitialized(Channel channel) {
+    void add(Channel channel) {
       if (replaceable) {
         open.add(channel);
       }
@@ -358,7 +349,7 @@ public final class RedisClients implements AutoCloseable {
 
     /**
      * Closes all connections so that they reconnect to the current primary, unless a previous
-     * reconnect may still be in progress. Runs on the timer thread.
+     * reconnect may still be in progress. Runs on the I/O thread.
      */
     void reconnectAll(long nowNanos) {
       if (!open.isEmpty() && nowNanos - lastReconnectNanos > FAILOVER_TIMEOUT.toNanos()) {

@@ -2,6 +2,7 @@ package io.kodama.platform.redis;
 
 import java.time.Duration;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * The clock, scheduler and command timeout of one {@link RedisClients} and of the adapters that use
@@ -11,6 +12,9 @@ interface RedisTiming extends AutoCloseable {
 
   /** Returns the monotonic time, like {@link System#nanoTime}. */
   long nanoTime();
+
+  /** Receives the I/O thread of each new connection. The first call precedes {@link #every}. */
+  default void onConnection(ScheduledExecutorService ioThread) {}
 
   /** Runs a task periodically until the returned future is cancelled. Tasks never overlap. */
   Future<?> every(Duration period, Runnable task);

@@ -1,19 +1,24 @@
 package io.kodama.platform.redis;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** The system clock, one timer thread, and {@link RedisClients#COMMAND_TIMEOUT}. */
+/**
+ * The system clock and {@link RedisClients#COMMAND_TIMEOUT}. Tasks run on the I/O thread at
+ * multiples of their period, so that those which are due together share a wake-up and a round trip.
+ */
 final class SystemRedisTiming implements RedisTiming {
+  private final long originNanos = System.nanoTime();
+  private volatile @Nullable ScheduledExecutorService timer;
+  private volatile boolean closed;
 
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("kodama-redis-timer").factory());
-
-  SystemRedisTiming() {
-    timer.setRemoveOnCancelPolicy(true);
+  @Override
+  public void onConnection(ScheduledExecutorService ioThread) {
+    timer = ioThread;
   }
 
   @Override
@@ -23,8 +28,17 @@ final class SystemRedisTiming implements RedisTiming {
 
   @Override
   public Future<?> every(Duration period, Runnable task) {
-    long millis = period.toMillis();
-    return timer.scheduleAtFixedRate(task, millis, millis, TimeUnit.MILLISECONDS);
+    long nanos = period.toNanos();
+    return Objects.requireNonNull(timer)
+        .scheduleAtFixedRate(
+            () -> {
+              if (!closed) {
+                task.run();
+              }
+            },
+            nanos - (nanoTime() - originNanos) % nanos,
+            nanos,
+            TimeUnit.NANOSECONDS);
   }
 
   @Override
@@ -34,6 +48,6 @@ final class SystemRedisTiming implements RedisTiming {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    closed = true;
   }
 }

@@ -111,6 +111,29 @@ class HeadIT {
   }
 
   @Test
+  void shouldWakeOnlyEventLoopsWithARecipientForActivity() throws IOException {
+    HeadClient client = connect(0);
+    assertThat(observingLoops(true)).isZero();
+
+    client.open(room);
+    assertThat(observingLoops(true)).isOne();
+    assertThat(observingLoops(false)).isZero();
+
+    HeadClient legacy = connectWith(1);
+    assertThat(observingLoops(false)).isOne();
+
+    legacy.socket().close();
+    client.focus(createRoom(2));
+    await().until(() -> observingLoops(true) + observingLoops(false) == 0);
+  }
+
+  private long observingLoops(boolean essential) {
+    return FIXTURE.gateway.shards().stream()
+        .filter(shard -> shard.hasObservers(room, essential))
+        .count();
+  }
+
+  @Test
   void shouldBatchHeadsWithReadMarkers() throws IOException {
     List<HeadClient> readers = List.of(connect(1), connect(2), connect(3));
     FIXTURE.gatewayRooms.block(BATCH);

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
+import io.kodama.core.delivery.ChangedMessage;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.store.MessageChangeStore;
@@ -266,6 +267,48 @@ class MessageChangeDispatcherIT {
             .formatted(FIXTURE.token(user)));
     connection.await(ServerFrame.Welcome.class, TIMEOUT);
     return connection;
+  }
+
+  private void changeAndAttach(long seq, UserId user, Change change) {
+    long rev = change(seq, user, change);
+    FIXTURE.delivery.publishSignal(
+        new RoomSignal.MessagesChanged(
+            room, rev, ChangedMessage.read(CHANGES, room, rev).orElseThrow()));
+  }
+
+  @Test
+  void shouldReadTheStoreOnlyIfAHintLacksAChange() throws IOException {
+    try (RawConnection connection = connectWithChanges(bob)) {
+      send(connection, "one");
+      send(connection, "two");
+      int before = FIXTURE.gatewayChanges.calls("listChangesAfter");
+
+      changeAndAttach(1, bob, new Change.React("👍", true));
+      assertThat(
+              awaitFrame(connection, "changes", 1)
+                  .at("/messages/0/reactions/0/mine")
+                  .booleanValue())
+          .isTrue();
+      assertThat(FIXTURE.gatewayChanges.calls("listChangesAfter")).isEqualTo(before);
+
+      long lost = change(1, bob, new Change.Edit("eins", null));
+      changeAndAttach(2, bob, new Change.Edit("zwei", null));
+      assertThat(awaitFrame(connection, "changes", 2).findValuesAsText("content"))
+          .containsExactly("eins", "zwei");
+      assertThat(ChangedMessage.read(CHANGES, room, lost)).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldNotSendTheChangeOfAHintBeforeItsMessage() throws IOException {
+    try (RawConnection connection = connectWithChanges(ann)) {
+      append("one");
+      changeAndAttach(1, bob, new Change.Edit("eins", null));
+
+      awaitFrame(connection, "changes", 1);
+      assertThat(frames(connection).map(frame -> frame.get("type").textValue()))
+          .containsSubsequence("message", "changes");
+    }
   }
 
   @Test

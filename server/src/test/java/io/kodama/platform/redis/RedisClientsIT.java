@@ -109,6 +109,23 @@ class RedisClientsIT {
   }
 
   @Test
+  void shouldRunPeriodicTasksOnTheIoThreadAndStopIt() throws Exception {
+    CompletableFuture<Thread> timer = new CompletableFuture<>();
+    CompletableFuture<Thread> io = new CompletableFuture<>();
+    try (RedisClients real = RedisClients.connect(server.uri())) {
+      real.every(
+          Duration.ofMillis(10),
+          () -> {
+            timer.complete(Thread.currentThread());
+            real.send(commands -> commands.ping())
+                .thenRun(() -> io.complete(Thread.currentThread()));
+          });
+      assertThat(io.get(60, TimeUnit.SECONDS)).isSameAs(timer.join());
+    }
+    await().until(() -> !io.join().isAlive());
+  }
+
+  @Test
   void shouldCompleteAfterClose() {
     redis.close();
 

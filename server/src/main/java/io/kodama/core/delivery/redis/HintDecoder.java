@@ -37,7 +37,9 @@ final class HintDecoder {
       case EPHEMERAL ->
           new ReceivedHint.Signal(new RoomSignal.Ephemeral(room(in), user(in), in.text()));
       case MESSAGES_CHANGED ->
-          new ReceivedHint.Signal(new RoomSignal.MessagesChanged(room(in), in.varint()));
+          new ReceivedHint.Signal(
+              new RoomSignal.MessagesChanged(
+                  room(in), in.varint(), in.hasMore() ? ChangedMessageCodec.read(in) : null));
       case MEMBERS_ADDED -> new ReceivedHint.Changed(in.fixed(), membersAdded(in));
       case MEMBERS_REMOVED ->
           new ReceivedHint.Changed(in.fixed(), new RoomChange.MembersRemoved(room(in), users(in)));
@@ -67,6 +69,11 @@ final class HintDecoder {
 
   private static ReceivedHint committed(WireReader in) {
     Instant at = Instant.ofEpochMilli(in.fixed());
+    return new ReceivedHint.Committed(messages(in), at);
+  }
+
+  /** Reads runs of messages to the end of the input. */
+  static List<Message> messages(WireReader in) {
     List<Message> messages = new ArrayList<>();
     List<Message> run = new ArrayList<>();
     MessageExtensionCodec extension = new MessageExtensionCodec();
@@ -85,7 +92,7 @@ final class HintDecoder {
       }
     }
     messages.addAll(extension.applyTo(run));
-    return new ReceivedHint.Committed(messages, at);
+    return messages;
   }
 
   private static Message message(RoomId room, WireReader in) {
@@ -147,11 +154,7 @@ final class HintDecoder {
     return new UserId(in.fixed());
   }
 
-  private static List<UserId> users(WireReader in) {
-    List<UserId> users = new ArrayList<>();
-    for (long remaining = in.varint(); remaining > 0; remaining--) {
-      users.add(user(in));
-    }
-    return users;
+  static List<UserId> users(WireReader in) {
+    return in.list(() -> user(in));
   }
 }

@@ -110,8 +110,12 @@ final class HintEncoder {
           item(HintType.TYPING, body.fixed(user.value()).octet(isTyping ? 1 : 0));
       case RoomSignal.Ephemeral(var _, UserId user, String frame) ->
           item(HintType.EPHEMERAL, body.fixed(user.value()).text(frame));
-      case RoomSignal.MessagesChanged(var _, long rev) ->
-          item(HintType.MESSAGES_CHANGED, body.varint(rev));
+      case RoomSignal.MessagesChanged(var _, long rev, var change) -> {
+        body.varint(rev);
+        yield item(
+            HintType.MESSAGES_CHANGED,
+            change == null ? body : ChangedMessageCodec.write(body, change));
+      }
     };
   }
 
@@ -190,9 +194,8 @@ final class HintEncoder {
         .octet(room.postsFrom() == PostsFrom.ADMINS ? 1 : 0);
   }
 
-  private static void write(WireWriter out, List<UserId> users) {
-    out.varint(users.size());
-    users.forEach(user -> out.fixed(user.value()));
+  static void write(WireWriter out, List<UserId> users) {
+    out.list(users, user -> out.fixed(user.value()));
   }
 
   private static EncodedBytes item(HintType kind, WireWriter body) {

@@ -23,7 +23,7 @@ sealed interface ReceivedHint {
 
   /** Returns the part of the hint that concerns the rooms that a gateway holds. */
   default Optional<ReceivedHint> filter(Predicate<RoomId> held) {
-    return Optional.of(this).filter(hint -> hint.rooms().stream().allMatch(held));
+    return Optional.of(this);
   }
 
   record Committed(List<Message> messages, Instant at) implements ReceivedHint {
@@ -43,6 +43,11 @@ sealed interface ReceivedHint {
     @Override
     public Set<RoomId> rooms() {
       return Set.of(signal.roomId());
+    }
+
+    @Override
+    public Optional<ReceivedHint> filter(Predicate<RoomId> held) {
+      return held.test(signal.roomId()) ? Optional.of(this) : Optional.empty();
     }
   }
 

@@ -1,20 +1,25 @@
 package io.kodama.core.delivery.redis;
 
+import io.kodama.core.delivery.ChangedMessage;
 import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.model.Message;
+import io.kodama.model.RoomId;
 import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The publishing side of delivery over Redis pub/sub; {@link RedisDeliveryInbox} is the receiving
@@ -41,7 +46,7 @@ import java.util.random.RandomGenerator;
  * per gateway</td></tr>
  * <tr><td>{@code to:<address>}</td><td>a gateway's channel: {@link HintEnvelope}s of up to about 1
  * MiB</td> <td>not stored</td> <td>about 60 bytes per message, plus its content</td></tr>
- * <tr><td>{@code to:0}</td><td>the broadcast channel, used while there are few gateways</td>
+ * <tr><td>{@code to:0}</td><td>the broadcast channel</td>
  * <td>not stored</td> <td>the same</td></tr>
  * <tr><td>{@code re:<publisher>}</td><td>a publisher's channel for acknowledgements of changes</td>
  * <td>not stored</td> <td>16 bytes</td></tr>
@@ -59,14 +64,19 @@ public final class RedisDelivery implements Delivery {
   private final ChangeAckTracker ackTracker;
   private final RedisChannelSubscription replies;
   private final Future<?> tickTask;
+  private final ChangeAttacher changes;
+  private volatile @Nullable RedisDeliveryInbox localInbox;
 
   /**
    * Blocks until the connection for acknowledgements is established, like {@link
    * RedisClients#connect}.
    *
    * @param redis not closed by this class
+   * @param changeReader reads the change with a revision, like {@link ChangedMessage#read}
    */
-  public RedisDelivery(RedisClients redis) {
+  public RedisDelivery(
+      RedisClients redis, BiFunction<RoomId, Long, Optional<ChangedMessage>> changeReader) {
+    this.changes = new ChangeAttacher(changeReader);
     long id = RandomGenerator.getDefault().nextLong();
     this.ackTracker = new ChangeAckTracker(redis::nanoTime);
     this.publisher = new RedisHintPublisher(redis, id, ackTracker::onLiveGateways);
@@ -98,8 +108,29 @@ public final class RedisDelivery implements Delivery {
                 committedAt, HintEncoder.runs(messages), new CompletableFuture<>()));
   }
 
+  /** Sets the inbox of this process's gateway, which then takes over {@link #publishActivity}. */
+  public void setLocalInbox(RedisDeliveryInbox inbox) {
+    localInbox = inbox;
+  }
+
+  @Override
+  public void publishActivity(List<RoomSignal> signals) {
+    RedisDeliveryInbox inbox = localInbox;
+    if (inbox == null) {
+      Delivery.super.publishActivity(signals);
+    } else if (!signals.isEmpty()) {
+      inbox.onLocalActivity(signals);
+    }
+  }
+
   @Override
   public CompletionStage<Void> publishSignal(RoomSignal signal) {
+    return signal instanceof RoomSignal.MessagesChanged changed && publisher.gatewayCount() > 1
+        ? changes.attach(changed).thenCompose(this::sendSignal)
+        : sendSignal(signal);
+  }
+
+  private CompletionStage<Void> sendSignal(RoomSignal signal) {
     return send(
         new OutgoingHint.ToRoom(
             signal.roomId(), HintEncoder.signal(signal), new CompletableFuture<>()));

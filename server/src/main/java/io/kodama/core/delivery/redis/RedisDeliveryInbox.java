@@ -2,6 +2,7 @@ package io.kodama.core.delivery.redis;
 
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.HintQueue;
+import io.kodama.core.delivery.RoomSignal;
 import io.kodama.model.RoomId;
 import io.kodama.platform.redis.LuaScript;
 import io.kodama.platform.redis.RedisChannelSubscription;
@@ -52,9 +53,13 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   private static final long MAX_BYTES = 32L << 20;
 
   /** Decoding an envelope up to this size is cheaper than waking the queue's thread. */
-  private static final int MAX_INLINE_BYTES = 4 << 10;
+  private static final int MAX_INLINE_BYTES = 32 << 10;
+
+  /** The approximate size of a queued signal. */
+  private static final long SIGNAL_BYTES = 100;
 
   private final RedisClients redis;
+  private final ActivityBatcher activity;
   private final String gatewayId;
   private final Duration lease;
   private final GatewayAddress address;
@@ -79,6 +84,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   RedisDeliveryInbox(RedisClients redis, String gatewayId, Duration lease) {
     this.redis = redis;
     this.lease = lease;
+    this.activity = new ActivityBatcher(redis);
     this.gatewayId = gatewayId;
     this.address = GatewayAddress.of(gatewayId);
     this.registration = new RedisRoomRegistration(redis, address, this::reportLoss);
@@ -153,6 +159,16 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
     }
   }
 
+  /** Delivers this gateway's own signals without Redis, and batches them for the other gateways. */
+  void onLocalActivity(List<RoomSignal> signals) {
+    activity.add(signals);
+    HintQueue queue = hintQueue;
+    HintQueue.Hint hint = receiver -> signals.forEach(receiver::onSignal);
+    if (queue != null && !queue.deliverIfIdle(hint)) {
+      queue.offer(hint, SIGNAL_BYTES * signals.size());
+    }
+  }
+
   @Override
   public CompletionStage<Void> subscribe(Collection<RoomId> rooms) {
     return registration.add(List.copyOf(rooms)).copy();
@@ -181,6 +197,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
     sendHeartbeat();
     registration.refresh();
     registration.expire();
+    activity.tick();
   }
 
   /**
@@ -246,6 +263,9 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
       reportLoss();
       return;
     }
+    if (activity.isOwn(envelope)) {
+      return;
+    }
     boolean isConsecutive =
         gapDetector.recordAndCheck(envelope.publisher(), envelope.number(), isBroadcast);
     if (!isConsecutive || !envelope.isComplete()) {
@@ -272,7 +292,12 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
   private void dispatch(long publisher, ReceivedHint hint, Receiver receiver) {
     switch (hint) {
       case ReceivedHint.Committed(var messages, var at) -> receiver.onMessages(messages, at);
-      case ReceivedHint.Signal(var signal) -> receiver.onSignal(signal);
+      case ReceivedHint.Signal(var signal) -> {
+        if (signal instanceof RoomSignal.MarkedUnread unread) {
+          activity.onMarkedUnread(unread);
+        }
+        receiver.onSignal(signal);
+      }
       case ReceivedHint.Changed(long id, var change) ->
           treatFailureAsLoss(receiver.onChange(change))
               .thenRun(() -> ChangeAckTracker.acknowledge(redis, publisher, id, address));
@@ -321,6 +346,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
     if (queue != null) {
       queue.close();
     }
+    activity.close();
     registration.close();
     deregister();
   }

@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * Publishes hints in sequential rounds. Each round takes the queued hints, asks Redis once which
  * gateways hold their rooms, and publishes each gateway's hints in arrival order. While there are
  * few gateways, room hints are broadcast without the lookup, because most gateways would receive
- * them anyway and it saves a round trip.
+ * them anyway and it saves a round trip. Hints for every gateway that need no reply are always
+ * broadcast.
  *
  * <p>The next round fills while one is in flight, so rounds grow under load and nothing waits for a
  * timer. A single connection keeps envelopes in order. Thread-safe; rounds run on the Redis I/O
@@ -53,8 +54,15 @@ public final class RedisHintPublisher implements AutoCloseable {
 
   private record Round(List<OutgoingHint> hints, SequencedSet<RoomId> rooms) {
 
-    boolean isForRooms() {
-      return !hints.isEmpty() && hints.stream().noneMatch(hint -> hint.rooms().isEmpty());
+    boolean canBroadcast(long gateways) {
+      for (OutgoingHint hint : hints) {
+        if (hint instanceof OutgoingHint.ToAll || hint instanceof OutgoingHint.ToOne) {
+          return false;
+        }
+      }
+      return !hints.isEmpty()
+          && gateways > 0
+          && (rooms.isEmpty() || gateways <= MAX_BROADCAST_GATEWAYS);
     }
   }
 
@@ -77,10 +85,10 @@ public final class RedisHintPublisher implements AutoCloseable {
       };
 
   /**
-   * The number of live gateways, or of those that received the last broadcast. Accessed only within
+   * The number of live gateways, or of those that received the last broadcast. Written only within
    * a round.
    */
-  private long gatewayCount;
+  private volatile long gatewayCount;
 
   /**
    * @param id unique per start
@@ -90,6 +98,11 @@ public final class RedisHintPublisher implements AutoCloseable {
     this.redis = redis;
     this.id = id;
     this.onLiveGateways = onLiveGateways;
+  }
+
+  /** Returns the number of gateways as of the last round. */
+  long gatewayCount() {
+    return gatewayCount;
   }
 
   /** Queues or rejects a hint. */
@@ -179,8 +192,7 @@ public final class RedisHintPublisher implements AutoCloseable {
 
   /** Runs one round. Never fails, because the next round is chained to it. */
   private CompletableFuture<Void> runRound(Round round) {
-    boolean canBroadcast = gatewayCount > 0 && gatewayCount <= MAX_BROADCAST_GATEWAYS;
-    if (!canBroadcast || !round.isForRooms() || isLossPending()) {
+    if (!round.canBroadcast(gatewayCount) || isLossPending()) {
       return routeAndPublish(round);
     }
     return CompletableFuture.completedFuture(round)

@@ -49,6 +49,9 @@ public final class RedisRoomRegistration {
   /** Each room is refreshed once in this many calls of {@link #refresh}. */
   private static final int REFRESH_CYCLE_CALLS = 1_200;
 
+  /** This many calls share one command. */
+  private static final int CALLS_PER_REFRESH = 10;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** A call that waits until the queue has been processed up to a ticket. */
@@ -76,6 +79,7 @@ public final class RedisRoomRegistration {
 
   private final List<Waiter> waiters = new ArrayList<>();
   private long lastTicket;
+  private int callsSinceRefresh;
 
   /** Incremented on each invalidation. Replies to commands of an earlier generation are ignored. */
   private long generation;
@@ -200,14 +204,19 @@ public final class RedisRoomRegistration {
   /** Refreshes the next few rooms. Called twice a second. */
   void refresh() {
     synchronized (this) {
-      if (invalidated || !queue.isEmpty() || held.isEmpty()) {
+      callsSinceRefresh++;
+      if (callsSinceRefresh < CALLS_PER_REFRESH
+          || invalidated
+          || !queue.isEmpty()
+          || held.isEmpty()) {
         return;
       }
+      callsSinceRefresh = 0;
       if (!refreshCursor.hasNext()) {
         refreshCursor = held.iterator();
       }
       List<RoomId> due = new ArrayList<>();
-      for (int left = Math.ceilDiv(held.size(), REFRESH_CYCLE_CALLS);
+      for (int left = Math.ceilDiv(held.size(), REFRESH_CYCLE_CALLS / CALLS_PER_REFRESH);
           left > 0 && refreshCursor.hasNext();
           left--) {
         due.add(refreshCursor.next());

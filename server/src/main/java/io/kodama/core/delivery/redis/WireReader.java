@@ -2,7 +2,11 @@ package io.kodama.core.delivery.redis;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads data written by {@link WireWriter}. Throws {@link java.nio.BufferUnderflowException} or
@@ -54,6 +58,18 @@ final class WireReader {
         new String(in.array(), in.arrayOffset() + in.position(), length, StandardCharsets.UTF_8);
     in.position(in.position() + length);
     return text;
+  }
+
+  <T> List<T> list(Supplier<T> read) {
+    List<T> values = new ArrayList<>();
+    for (long remaining = varint(); remaining > 0; remaining--) {
+      values.add(read.get());
+    }
+    return values;
+  }
+
+  <T> @Nullable T optional(Supplier<T> read) {
+    return octet() == 0 ? null : read.get();
   }
 
   /** Reads a length prefix and returns a separate reader for that many bytes. */

@@ -3,7 +3,10 @@ package io.kodama.core.delivery.redis;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the fields of an envelope, which {@link WireReader} reads. Not thread-safe. */
 final class WireWriter {
@@ -57,6 +60,18 @@ final class WireWriter {
   WireWriter text(String value) {
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
     return varint(utf8.length).raw(utf8);
+  }
+
+  <T> void list(List<T> values, Consumer<T> write) {
+    varint(values.size());
+    values.forEach(write);
+  }
+
+  <T> void optional(@Nullable T value, Consumer<T> write) {
+    octet(value == null ? 0 : 1);
+    if (value != null) {
+      write.accept(value);
+    }
   }
 
   WireWriter raw(byte[] value) {

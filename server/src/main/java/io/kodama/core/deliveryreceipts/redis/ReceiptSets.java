@@ -1,12 +1,13 @@
 package io.kodama.core.deliveryreceipts.redis;
 
 import io.kodama.model.RoomId;
+import io.kodama.platform.redis.LuaScript;
 import io.kodama.platform.redis.RedisClients;
-import io.lettuce.core.ScoredValue;
-import io.lettuce.core.ZAddArgs;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +16,15 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * One sorted set per room, with {@code seq} as scores. Receipts are buffered and written with one
- * command per room. At most 100,000 are buffered; beyond that, and while Redis is unavailable, they
- * are dropped. Thread-safe.
+ * script call per 500. At most 100,000 are buffered; beyond that, and while Redis is unavailable,
+ * they are dropped. Thread-safe.
  *
  * @param <M> a member of a set, stored as its {@code toString}
  */
 final class ReceiptSets<M> {
   private static final int MAX_PENDING = 100_000;
+  private static final int BATCH_SIZE = 500;
+  private static final LuaScript ADD = LuaScript.load("receipts_add");
 
   private record Key<M>(RoomId room, M member) {}
 
@@ -44,23 +47,35 @@ final class ReceiptSets<M> {
   }
 
   void flush(String prefix) {
-    Map<RoomId, List<ScoredValue<byte[]>>> rooms = new HashMap<>();
-    for (Key<M> key : List.copyOf(pending.keySet())) {
-      Long seq = pending.remove(key);
-      if (seq != null) {
-        rooms
-            .computeIfAbsent(key.room(), _ -> new ArrayList<>())
-            .add(ScoredValue.just((double) seq, bytes(key.member())));
-      }
+    if (pending.isEmpty()) {
+      return;
     }
-    rooms.forEach((room, seqs) -> write(prefix + room, seqs));
+    List<Key<M>> due = new ArrayList<>(pending.keySet());
+    due.sort(Comparator.comparingLong(key -> key.room().value()));
+    for (int from = 0; from < due.size(); from += BATCH_SIZE) {
+      write(prefix, due.subList(from, Math.min(due.size(), from + BATCH_SIZE)));
+    }
   }
 
-  private void write(String key, List<ScoredValue<byte[]>> seqs) {
-    @SuppressWarnings({"unchecked", "rawtypes"}) // generic array creation
-    ScoredValue<byte[]>[] values = seqs.toArray(ScoredValue[]::new);
-    redis.send(commands -> commands.zadd(key, ZAddArgs.Builder.gt(), values));
-    redis.send(commands -> commands.expire(key, retention));
+  private void write(String prefix, List<Key<M>> batch) {
+    Map<RoomId, List<Object>> rooms = new HashMap<>();
+    for (Key<M> key : batch) {
+      Long seq = pending.remove(key);
+      if (seq != null) {
+        Collections.addAll(
+            rooms.computeIfAbsent(key.room(), _ -> new ArrayList<>()), seq, key.member());
+      }
+    }
+    List<String> keys = new ArrayList<>();
+    List<Object> args = new ArrayList<>();
+    args.add(retention.toSeconds());
+    rooms.forEach(
+        (room, pairs) -> {
+          keys.add(prefix + room);
+          args.add(pairs.size() / 2);
+          args.addAll(pairs);
+        });
+    redis.runInOrder(ADD, keys, args);
   }
 
   CompletableFuture<List<Long>> read(String prefix, RoomId room, List<M> members) {

@@ -34,7 +34,7 @@ final class PresenceWatcher implements AutoCloseable {
    * The delay between a loss and the comparison of statuses. By then the other gateways have
    * registered their sessions again, so no status flickers.
    */
-  private static final Duration SETTLE_DELAY = Duration.ofSeconds(3);
+  private static final Duration SETTLE_DELAY = Duration.ofSeconds(4);
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final int BATCH_SIZE = 1000;
@@ -122,7 +122,7 @@ final class PresenceWatcher implements AutoCloseable {
   }
 
   /**
-   * Refreshes the users who are due. Called every few milliseconds; only one refresh runs at a
+   * Refreshes the users who are due. Called several times a second; only one refresh runs at a
    * time.
    */
   void poll() {

@@ -8,6 +8,7 @@ import io.kodama.platform.runtime.SerialExecutor;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,14 +22,14 @@ import java.util.function.Supplier;
  * The data need not be durable: each process registers its sessions again after a loss.
  *
  * <p><b>One lease per process.</b> Sessions have no TTL. Each refers to its process's lease and
- * lives as long as that lease. One command therefore renews 100,000 sessions, at most five times a
- * second, and the sessions of a crashed process expire with it. A lost lease is never reacquired:
- * the sessions are registered under a new one, 200 per command, and the old one is cleaned up.
+ * lives as long as that lease. One command therefore renews 100,000 sessions, and the sessions of a
+ * crashed process expire with it. A lost lease is never reacquired: the sessions are registered
+ * under a new one, 200 per command, and the old one is cleaned up.
  *
  * <p><b>Any process can take a user offline.</b> When a user's last session ends, the end of the
- * grace period is stored. Every process runs a heartbeat five times a second. Whichever runs first
- * marks the due users offline, announces it, and cleans up expired leases in small batches. A user
- * whose process died thus goes offline after the lease and the grace period.
+ * grace period is stored. Every process runs a heartbeat at least once a second. Whichever runs
+ * first marks the due users offline, announces it, and cleans up expired leases in small batches. A
+ * user whose process died thus goes offline after the lease and the grace period.
  *
  * <p><b>Changes</b> are announced on one of 1,000 channels, chosen by the last digits of the user
  * id, and a process subscribes to the channels of the users it watches. With a channel per user and
@@ -59,13 +60,14 @@ import java.util.function.Supplier;
  * most 130 MB for the last-seen times of a million users.
  *
  * <p>If Redis loses its data, each process notices within one heartbeat and registers its sessions
- * again, 20,000 in about a second. Statuses are compared three seconds after the loss and only
+ * again, 20,000 in about a second. Statuses are compared four seconds after the loss and only
  * differences are reported, so no status flickers.
  */
 public final class RedisPresence implements Presence {
 
-  private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(200);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final Duration MAX_HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
+  private static final int MIN_HEARTBEATS_PER_LEASE = 15;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final RedisClients redis;
   private final SerialExecutor callbackExecutor = new SerialExecutor("presence");
@@ -96,7 +98,10 @@ public final class RedisPresence implements Presence {
             clock,
             redis::nanoTime,
             watcher::scheduleFullRefresh);
-    this.heartbeatTask = redis.every(HEARTBEAT_INTERVAL, this::heartbeat);
+    Duration interval =
+        Collections.min(
+            List.of(MAX_HEARTBEAT_INTERVAL, config.lease().dividedBy(MIN_HEARTBEATS_PER_LEASE)));
+    this.heartbeatTask = redis.every(interval, this::heartbeat);
     this.pollTask = redis.every(POLL_INTERVAL, watcher::poll);
   }
 

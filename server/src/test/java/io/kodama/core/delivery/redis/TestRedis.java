@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -42,7 +43,7 @@ final class TestRedis implements AutoCloseable {
   }
 
   RedisDelivery delivery(RedisClients clients) {
-    RedisDelivery delivery = closeAfterTest(new RedisDelivery(clients));
+    RedisDelivery delivery = closeAfterTest(new RedisDelivery(clients, (_, _) -> Optional.empty()));
     eventually().until(delivery::receivesReplies);
     return delivery;
   }

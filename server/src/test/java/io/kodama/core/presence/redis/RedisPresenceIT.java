@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RedisPresenceIT extends PresenceContractTest {
 
   /** How long after a data loss a process waits before it compares the watched states. */
-  private static final Duration SETTLING = Duration.ofSeconds(3);
+  private static final Duration SETTLING = Duration.ofSeconds(4);
 
   private static RedisServer server;
   private final ManualTime time = new ManualTime();
@@ -556,7 +556,7 @@ class RedisPresenceIT extends PresenceContractTest {
     assertThat(presence.isReady()).isTrue();
     assertThat(commands / seconds)
         .as("commands per second, including those in scripts")
-        .isLessThan(50);
+        .isLessThan(10);
 
     observer.send(c -> c.flushall()).join();
     time.runUntil(() -> get(presence.onlineUsers()) == 20_000);
