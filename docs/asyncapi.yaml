@@ -124,7 +124,8 @@ info:
     To show read receipts, send `focus` first, then fetch the read markers with `GET /rooms/{room_id}/members`.
 
     In rooms with more than 100 members, the server may delay other users' `read` frames by up to 2 seconds, and then sends only the
-    latest one per user. This also applies to connections without the feature.
+    latest one per user. This also applies to connections without the feature. In a cluster, `read` and `typing` frames that originate on
+    another gateway may take half a second, so a later message can overtake them.
 
     ## Room heads
 

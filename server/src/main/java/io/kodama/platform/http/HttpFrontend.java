@@ -130,7 +130,7 @@ public final class HttpFrontend {
 
   /** Returns the number of event loops that share the port. */
   public static int eventLoops() {
-    return Math.max(2, Runtime.getRuntime().availableProcessors());
+    return Runtime.getRuntime().availableProcessors();
   }
 
   /** Fails early if the port cannot be bound. */
