@@ -73,6 +73,10 @@ final class ClusterIndexes implements SearchService.Indexes {
         ordered.addLast(remote);
       }
     }
+    if (ordered.isEmpty() && local.state() != ReplicaState.FAILED) {
+      // All replicas have stopped, and a new index is about to be built.
+      ordered.add(_ -> new Reply(List.of(), false));
+    }
     return ordered.iterator();
   }
 

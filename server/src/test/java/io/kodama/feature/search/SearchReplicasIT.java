@@ -191,6 +191,20 @@ class SearchReplicasIT {
   }
 
   @Test
+  void shouldReportIncompleteResultsAfterAllHoldersHaveStopped() throws IOException {
+    List.of("a", "b", "c").forEach(this::start);
+    for (Node holder : holders()) {
+      holder.lease.release();
+      holder.crash();
+    }
+    assertThat(nodes.getFirst().search().isComplete()).isFalse();
+
+    settle();
+
+    nodes.getFirst().assertFinds();
+  }
+
+  @Test
   void shouldNotCountItsOwnLeaseFromBeforeACrash() {
     List.of("a", "b", "c").forEach(this::start);
     settle();
