@@ -27,5 +27,3 @@ CREATE TABLE health_notifications (
   created_at      timestamptz NOT NULL,
   due_at          timestamptz NOT NULL
 );
-
-CREATE INDEX users_admins ON users (user_id) WHERE is_admin;

@@ -22,8 +22,6 @@ CREATE TRIGGER user_erasure_queued AFTER UPDATE OF former ON users
   FOR EACH ROW WHEN (NEW.former AND NOT OLD.former) EXECUTE FUNCTION queue_user_erasure();
 COMMENT ON TRIGGER user_erasure_queued ON users IS 'Adds a deleted user to user_erasures.';
 
-INSERT INTO user_erasures (user_id, due_at) SELECT user_id, now() FROM users WHERE former;
-
 CREATE FUNCTION delete_unsent_files() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   UPDATE uploads SET metadata = '', expires_at = '-infinity' WHERE room_id = OLD.room_id;

@@ -8,10 +8,6 @@ COMMENT ON VIEW room_group_sources IS
 COMMENT ON COLUMN room_members.via_group IS
   'The membership is not direct, so it ends with the last of its room_group_sources. Independent of the role.';
 
--- The memberships that an identity provider granted were stored like direct ones.
-UPDATE room_members m SET via_group = true FROM identities i, unnest(i.room_ids) AS mapped (room_id)
-WHERE m.room_id = mapped.room_id AND m.user_id = i.user_id AND m.left_at IS NULL AND NOT m.via_group;
-
 CREATE FUNCTION queue_rooms_of_identity() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   INSERT INTO group_sync_queue (room_id, user_id, revoked)

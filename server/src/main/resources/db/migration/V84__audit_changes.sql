@@ -6,8 +6,4 @@ ALTER TABLE audit_log
   ADD COLUMN repeats          integer  NOT NULL DEFAULT 0,    -- similar later actions that have no entry of their own
   ADD COLUMN last_repeated_at timestamptz;
 
--- Neither index sorts the existing rows, so both are quick to build.
-CREATE INDEX audit_log_by_actor ON audit_log (user_id, action, at) WHERE user_id IS NOT NULL AND operation IS NOT NULL;
-CREATE INDEX audit_log_by_time ON audit_log USING brin (at) WITH (autosummarize = on);
-
 ALTER TABLE team_settings ADD COLUMN audit_retention_days integer NOT NULL DEFAULT 0; -- 0: entries never expire

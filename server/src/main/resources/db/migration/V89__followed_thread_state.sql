@@ -8,17 +8,6 @@ CREATE FUNCTION counted_replies(room bigint, thread bigint, after_seq bigint) RE
   SELECT seq FROM message_changes WHERE room_id = room AND thread_seq = thread AND seq > after_seq AND NOT deleted AND quiet IS NOT TRUE
 $$;
 
-DROP INDEX thread_followers_user;
-
-UPDATE thread_followers f SET last_reply_ms = c.replies[3],
-  unread_replies = (SELECT count(*) FROM counted_replies(f.room_id, f.thread_seq, f.read_seq) WHERE c.replies[2] > f.read_seq)
-FROM message_changes c WHERE c.room_id = f.room_id AND c.seq = f.thread_seq AND c.replies IS NOT NULL AND f.follows;
-
-CREATE INDEX thread_followers_user ON thread_followers (user_id, room_id, last_reply_ms, thread_seq) WHERE follows;
-CREATE INDEX thread_followers_recent ON thread_followers (user_id, last_reply_ms, room_id, thread_seq) WHERE last_reply_ms IS NOT NULL;
-CREATE INDEX thread_followers_unread ON thread_followers (user_id, room_id) WHERE unread_replies > 0;
-ANALYZE thread_followers;
-
 -- A transaction that adds or deletes replies holds the room's lock, and writes the root's summary once, with or after the replies.
 -- New replies are added to the counts. After a deletion, the thread is read once for all followers.
 CREATE FUNCTION update_thread_followers() RETURNS trigger LANGUAGE plpgsql AS $$

@@ -2,12 +2,6 @@
 ALTER TABLE mentions ADD COLUMN sent_at timestamptz;
 COMMENT ON COLUMN mentions.sent_at IS 'The time of the message, for a mention of all members.';
 
-UPDATE mentions n SET (sent_at, author_id) = (SELECT accepted_at, user_id FROM messages WHERE room_id = n.room_id AND seq = n.seq)
-WHERE user_id = 0 AND is_on;
-
-DROP INDEX mentions_of_all;
-CREATE INDEX mentions_of_all ON mentions (room_id, message_id, sent_at) WHERE is_on AND user_id = 0;
-
 CREATE FUNCTION load_mention_time() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   SELECT accepted_at, user_id INTO NEW.sent_at, NEW.author_id FROM messages WHERE room_id = NEW.room_id AND seq = NEW.seq;

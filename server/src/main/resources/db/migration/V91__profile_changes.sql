@@ -1,6 +1,5 @@
 ALTER TABLE users ADD COLUMN profile_xid bigint;
 COMMENT ON COLUMN users.profile_xid IS 'The transaction that last changed what other users see. Null if there was no change.';
-CREATE INDEX users_profile_xid ON users (profile_xid) WHERE profile_xid IS NOT NULL;
 
 CREATE FUNCTION set_profile_xid() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN

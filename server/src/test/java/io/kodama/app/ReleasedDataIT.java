@@ -143,7 +143,9 @@ class ReleasedDataIT {
   private static boolean needsMigration(RecordedData recorded) throws IOException {
     String rows = Files.readString(recorded.folder().resolve(ReleaseArchive.ROWS));
     try (Stream<Path> migrations = Files.list(Path.of("src/main/resources/db/migration"))) {
-      return migrations.anyMatch(file -> !rows.contains(file.getFileName().toString()));
+      return migrations
+          .filter(file -> file.toString().endsWith(".sql"))
+          .anyMatch(file -> !rows.contains(file.getFileName().toString()));
     }
   }
 

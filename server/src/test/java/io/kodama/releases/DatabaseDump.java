@@ -63,7 +63,9 @@ public final class DatabaseDump {
    * @param migrations the migration scripts in order
    */
   static String schema(Connection connection, List<String> migrations) throws SQLException {
-    StringBuilder text = new StringBuilder(String.join("\n", migrations));
+    // The dump is loaded in one transaction.
+    StringBuilder text =
+        new StringBuilder(String.join("\n", migrations).replace("INDEX CONCURRENTLY", "INDEX"));
     text.append("\n-- Flyway's own.\n");
     for (List<String> row : query(connection, HISTORY)) {
       text.append(row.getFirst()).append(";\n");

@@ -1,23 +1,40 @@
 package io.kodama.platform.db;
 
 import io.kodama.platform.config.DbConfig;
-import io.kodama.platform.runtime.ClassPathFolder;
 import io.kodama.platform.runtime.HostResolver;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
+import org.flywaydb.core.api.MigrationVersion;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Implements {@link Database#migrate} with Flyway. */
 record SchemaMigrator(Database database, DbConfig config, RetryingDataSource dataSource) {
 
-  private static final String LOCATION = "db/migration";
+  private static final Logger LOG = LoggerFactory.getLogger(SchemaMigrator.class);
+  private static final Duration LOCK_POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  private static final String BEFORE_FIRST_ONLINE_MIGRATION = "92.1";
+
+  /** A lock timeout and a deadlock. */
+  private static final Set<String> LOCK_FAILURES = Set.of("55P03", "40P01");
+
+  /** The key of the versions before and after the latest upgrade, such as "74 96". */
+  private static final String UPGRADE = "schema.upgrade";
 
   void migrate(Consumer<String> before) {
     try {
@@ -36,40 +53,121 @@ record SchemaMigrator(Database database, DbConfig config, RetryingDataSource dat
   /** Most starts have nothing to migrate, and need not load Flyway. */
   private boolean isCurrent() throws SQLException {
     try (Connection connection = dataSource.open()) {
-      if (!Sql.of("has_schema_history").on(connection).exists()) {
+      if (!hasHistory(connection)) {
         return false;
       }
       List<String> applied =
           Sql.of("list_applied_scripts").on(connection).all(row -> row.getString(1));
-      return Set.copyOf(applied).equals(ClassPathFolder.read(LOCATION, "V1__schema.sql").keySet());
+      return Set.copyOf(applied).equals(MigrationScripts.read().keySet());
     }
   }
 
-  private void runFlyway(Consumer<String> before) throws InterruptedException {
-    MigrationLockTimeout lockTimeout = new MigrationLockTimeout();
+  private void runFlyway(Consumer<String> before) throws SQLException, InterruptedException {
+    // Use separate connections, because a migration may exceed the statement timeout.
+    String url = new JdbcHostFilter(new HostResolver()).filter(config.url());
     Flyway flyway =
-        Flyway.configure()
-            // Use separate connections, because a migration may exceed the statement timeout.
-            .dataSource(
-                new JdbcHostFilter(new HostResolver()).filter(config.url()),
-                config.user(),
-                config.password())
-            .locations("classpath:" + LOCATION)
-            .ignoreMigrationPatterns("*:future")
-            .callbacks(lockTimeout)
+        MigrationScripts.flyway(url, config.user(), config.password())
+            .callbacks(new MigrationLocks())
             .load();
     MigrationInfoService migrations = flyway.info();
     rejectNewerSchema(migrations);
-    if (migrations.pending().length > 0) {
-      if (!mayChangeSchema()) {
-        throw new OutdatedSchemaException(config.user());
-      }
-      MigrationInfo current = migrations.current();
-      if (current != null) {
-        before.accept(String.valueOf(current.getVersion()));
-      }
-      lockTimeout.retry(flyway::migrate);
+    Optional<MigrationVersion> target =
+        newest(migrations, state -> state == MigrationState.PENDING || state.isFailed());
+    if (target.isEmpty()) {
+      return;
     }
+    if (!mayChangeSchema()) {
+      throw new OutdatedSchemaException(config.user());
+    }
+    try (Connection session = dataSource.open()) {
+      awaitLock(session);
+      // Another process may have migrated in the meantime.
+      if (!isCurrent()) {
+        if (!hasHistory(session)) {
+          // No server uses a new database yet, and one transaction is faster.
+          MigrationScripts.flyway(url, config.user(), config.password())
+              .group(true)
+              .target(BEFORE_FIRST_ONLINE_MIGRATION)
+              .load()
+              .migrate();
+        } else if (migrations.current() != null) {
+          newest(flyway.info(), state -> state.isApplied() && !state.isFailed())
+              .ifPresent(current -> beginUpgrade(current, target.get(), before));
+          Sql.of("accept_development_checksums").on(session).run();
+        }
+        applyPending(flyway, session);
+      }
+      Sql.of("unlock_migrations").on(session).run();
+    }
+  }
+
+  private static Optional<MigrationVersion> newest(
+      MigrationInfoService migrations, Predicate<MigrationState> filter) {
+    return Arrays.stream(migrations.all())
+        .filter(migration -> filter.test(migration.getState()))
+        .map(MigrationInfo::getVersion)
+        .filter(Objects::nonNull)
+        .max(Comparator.naturalOrder());
+  }
+
+  /** Flyway's own lock covers one migration. This one also covers the repairs of its history. */
+  private static void awaitLock(Connection session) throws SQLException, InterruptedException {
+    boolean logged = false;
+    while (!Sql.of("try_lock_migrations").on(session).single(row -> row.getBoolean(1))) {
+      if (!logged) {
+        LOG.info("Waiting for another process to migrate the schema");
+        logged = true;
+      }
+      Thread.sleep(LOCK_POLL_INTERVAL);
+    }
+  }
+
+  /** A resumed upgrade must not replace its backup with one that no release can roll back to. */
+  private void beginUpgrade(
+      MigrationVersion current, MigrationVersion target, Consumer<String> before) {
+    String[] latest = database.findInstallationValue(UPGRADE).orElse("0 0").split(" ", 2);
+    boolean resumes =
+        current.compareTo(MigrationVersion.fromVersion(latest[0])) > 0
+            && current.compareTo(MigrationVersion.fromVersion(latest[1])) < 0;
+    if (!resumes) {
+      before.accept(current.toString());
+      database
+          .query(Sql.of("record_upgrade"))
+          .set("key", UPGRADE)
+          .set("value", current + " " + target)
+          .update();
+    }
+  }
+
+  /** Repeats the pending migrations until they get their locks. */
+  private static void applyPending(Flyway flyway, Connection session)
+      throws SQLException, InterruptedException {
+    while (true) {
+      Sql.of("delete_failed_migrations").on(session).run();
+      try {
+        flyway.migrate();
+        return;
+      } catch (FlywayException e) {
+        if (!isLockFailure(e)) {
+          throw e;
+        }
+        LOG.warn("Another database session holds a lock that the schema migration needs; retrying");
+        Thread.sleep(RETRY_DELAY);
+      }
+    }
+  }
+
+  private static boolean isLockFailure(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof SQLException sql) {
+        return LOCK_FAILURES.contains(String.valueOf(sql.getSQLState()));
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasHistory(Connection connection) throws SQLException {
+    return Sql.of("has_schema_history").on(connection).exists();
   }
 
   private boolean mayChangeSchema() {

@@ -17,6 +17,7 @@ import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.MigrationScripts;
 import io.kodama.platform.db.Sql;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,8 +136,7 @@ class ThreadStateIT {
   @Tag("system")
   void shouldFillTheRowsOfEarlierReleases() {
     DbConfig config = TestPostgres.emptyDatabase();
-    Flyway.configure()
-        .dataSource(config.url(), config.user(), config.password())
+    MigrationScripts.flyway(config.url(), config.user(), config.password())
         .target("84")
         .load()
         .migrate();

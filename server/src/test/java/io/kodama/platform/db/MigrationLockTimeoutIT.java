@@ -12,7 +12,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -69,8 +68,7 @@ class MigrationLockTimeoutIT {
   }
 
   private void migrateTo(String version) {
-    Flyway.configure()
-        .dataSource(config.url(), config.user(), config.password())
+    MigrationScripts.flyway(config.url(), config.user(), config.password())
         .target(version)
         .load()
         .migrate();

@@ -11,7 +11,6 @@ import io.kodama.platform.telemetry.Metrics;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.flywaydb.core.Flyway;
 
 /** A PostgreSQL with standbys that test classes share. Each caller gets a new database. */
 public final class TestStandbys {
@@ -31,7 +30,7 @@ public final class TestStandbys {
     try {
       servers.start();
       DbConfig template = config(servers, servers.jdbcUrl(), "template1");
-      Flyway.configure().dataSource(template.url(), template.user(), "").load().migrate();
+      MigrationScripts.flyway(template.url(), template.user(), "").load().migrate();
       return servers;
     } catch (RuntimeException e) {
       kill(servers);

@@ -1,5 +1,6 @@
 package io.kodama.platform.db.embedded;
 
+import io.kodama.platform.db.MigrationScripts;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
-import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -164,9 +164,7 @@ final class PostgresMajorUpgrade {
       }
       // Recreate the source's schema version, so that the new release's migrations run afterwards
       // and can be repeated.
-      Flyway.configure()
-          .dataSource(to.jdbcUrl(), to.user(), to.password())
-          .locations("classpath:db/migration")
+      MigrationScripts.flyway(to.jdbcUrl(), to.user(), to.password())
           .target(MigrationVersion.fromVersion(schema.get()))
           .load()
           .migrate();

@@ -4,6 +4,7 @@ import io.kodama.app.TestCassandraKeyspaces;
 import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.core.store.RemoteMessageStore;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.MigrationScripts;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
 import io.kodama.platform.db.embedded.PostgresDirectory;
 import io.kodama.platform.db.embedded.RunningPostgres;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import org.flywaydb.core.Flyway;
 
 /**
  * A real PostgreSQL shared by all tests in the JVM. It runs in a temporary directory, and is
@@ -77,10 +77,7 @@ public final class TestPostgres {
 
     private static String migrate(String name) {
       DbConfig config = create(name, "template1");
-      Flyway.configure()
-          .dataSource(config.url(), config.user(), config.password())
-          .load()
-          .migrate();
+      MigrationScripts.flyway(config.url(), config.user(), config.password()).load().migrate();
       return name;
     }
   }

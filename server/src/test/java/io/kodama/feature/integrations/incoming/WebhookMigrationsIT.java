@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.MigrationScripts;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -11,7 +12,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -51,8 +51,7 @@ class WebhookMigrationsIT {
   private final DbConfig config = TestPostgres.emptyDatabase();
 
   private void migrate(String version) {
-    Flyway.configure()
-        .dataSource(config.url(), config.user(), config.password())
+    MigrationScripts.flyway(config.url(), config.user(), config.password())
         .target(version)
         .load()
         .migrate();
