@@ -10618,7 +10618,7 @@ components:
             The settings that are fixed by the configuration file or environment and cannot be changed through the API. Absent if there
             are none.
           type: array
-          items: {enum: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person, offline_storage]}
+          items: {enum: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person, offline_storage, link_previews]}
     SettingsChange:
       type: object
       properties:

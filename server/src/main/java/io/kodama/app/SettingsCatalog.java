@@ -58,6 +58,7 @@ public final class SettingsCatalog {
           LimitSettings.SECTION,
           MailSettings.GROUP,
           TeamSettings.SECTION,
+          TeamSettings.LINK_PREVIEWS,
           LdapSettings.GROUP,
           OpenIdProviderSettings.GROUP);
 

@@ -76,6 +76,7 @@ class ReleasedDeploymentTest {
             .valueToTree(compose).findValues("profiles").stream()
                 .flatMap(JsonNode::valueStream)
                 .map(JsonNode::asText)
+                .filter(profile -> !profile.isEmpty())
                 .distinct()
                 .sorted()
                 .toList());

@@ -11,6 +11,7 @@ import io.kodama.core.user.MeetingUrlTemplate;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
+import io.kodama.platform.config.TeamSettings;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
@@ -148,6 +149,13 @@ final class TeamCommand implements Runnable {
       String linkPreviews = choices.remove(LINK_PREVIEWS);
       if (linkPreviews != null && !linkPreviews.matches("true|false")) {
         throw new StartupException("Nothing was changed. link-previews must be true or false.");
+      }
+      if (linkPreviews != null
+          && config
+              .get(TeamSettings.LINK_PREVIEWS)
+              .equals(Optional.of(!Boolean.parseBoolean(linkPreviews)))) {
+        throw new StartupException(
+            "Nothing was changed. The server's configuration sets team.link-previews. Change it there.");
       }
       Map<String, String> settings = new LinkedHashMap<>();
       for (Map.Entry<String, String> choice : choices.entrySet()) {

@@ -17,6 +17,7 @@ import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.platform.config.AuthConfig;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.config.TeamSettings;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.StartupException;
 import java.time.InstantSource;
@@ -47,6 +48,14 @@ public record AdminFeature(
   public void start() {
     if (core.hasRole(ServerRole.API)) {
       appointAdmins(core.config().auth());
+      // Stored, because the statement that commits a message reads it.
+      core.config()
+          .get(TeamSettings.LINK_PREVIEWS)
+          .ifPresent(
+              enabled ->
+                  core.stores()
+                      .settings()
+                      .setLinkPreviews(enabled, Actor.OPERATOR, core.clock().instant()));
     }
   }
 
@@ -74,7 +83,8 @@ public record AdminFeature(
             core.stores().settings(),
             core.stores().sendingRules(),
             core.clock(),
-            email.outbox().isPresent()));
+            email.outbox().isPresent(),
+            core.config().get(TeamSettings.LINK_PREVIEWS).isPresent()));
     api.add(new AuditRoutes(stores.audit()));
     api.add(new ProvisioningRoutes(stores.users(), externalIds, core.ids(), clock));
     api.add(

@@ -20,6 +20,7 @@ import io.kodama.core.user.TeamSettingsStore;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,8 @@ public record ServerSettingsRoutes(
     TeamSettingsStore store,
     SendingRules rules,
     InstantSource clock,
-    boolean emailEnabled)
+    boolean emailEnabled,
+    boolean linkPreviewsFixed)
     implements Routes {
 
   @Override
@@ -65,7 +67,7 @@ public record ServerSettingsRoutes(
 
     static SettingsView of(
         TeamConfig config,
-        TeamOverrides fixed,
+        List<String> fixed,
         List<String> blockedWords,
         boolean linkPreviews,
         int auditRetentionDays,
@@ -87,7 +89,7 @@ public record ServerSettingsRoutes(
           linkPreviews,
           auditRetentionDays,
           meetingUrlTemplate,
-          SettingsUpdate.fieldNames(fixed));
+          fixed);
     }
   }
 
@@ -110,10 +112,14 @@ public record ServerSettingsRoutes(
   public record AuditUpdate(@Nullable Long auditRetentionDays) {}
 
   private ApiResponse get(ApiRequest request) {
+    List<String> fixed = new ArrayList<>(SettingsUpdate.fieldNames(teamSettings.fixed()));
+    if (linkPreviewsFixed) {
+      fixed.add("link_previews");
+    }
     return ApiResponse.ok(
         SettingsView.of(
             teamSettings.current(),
-            teamSettings.fixed(),
+            fixed,
             rules.store().findBlockedWords(),
             store.linkPreviewsEnabled(),
             store.auditRetentionDays(),
@@ -145,7 +151,7 @@ public record ServerSettingsRoutes(
     if (auditDays != null) {
       store.setAuditRetentionDays(auditDays.intValue(), request.actor(), clock.instant());
     }
-    if (linkPreviews != null) {
+    if (linkPreviews != null && !linkPreviewsFixed) {
       store.setLinkPreviews(linkPreviews, request.actor(), clock.instant());
     }
     // Notifies the change listeners, which must see the new link_previews.

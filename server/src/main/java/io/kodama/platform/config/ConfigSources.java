@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects settings from, in increasing precedence, the defaults, a YAML file, the environment and
  * flags. An unknown key in the file or among the flags is an error. An unknown {@code KODAMA_}
- * variable is only a warning, because the environment is shared. A secret can also be read from a
- * file named by its variable with the suffix {@code _FILE}, as is common in containers.
+ * variable is only a warning, because the environment is shared, and is ignored if empty. A secret
+ * can also be read from a file named by its variable with the suffix {@code _FILE}, as is common in
+ * containers.
  *
  * <p>Errors are collected until {@link #load}, so that all are reported together.
  */
@@ -140,7 +141,9 @@ public final class ConfigSources {
                 warnings.add(name + " is ignored because " + secret.variable() + " is also set");
               } else if (secret != null) {
                 readSecretFile(value, name).ifPresent(text -> put(secret.key(), text, name));
-              } else if (name.startsWith("KODAMA_") && !OTHER_VARIABLES.contains(name)) {
+              } else if (name.startsWith("KODAMA_")
+                  && !value.isEmpty()
+                  && !OTHER_VARIABLES.contains(name)) {
                 warnings.add(
                     name
                         + " is set in the environment, but there is no such setting"

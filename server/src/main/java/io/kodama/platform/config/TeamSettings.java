@@ -105,6 +105,18 @@ public final class TeamSettings {
               + " them with an emailed link. *, the initial value, requires no verification. A list"
               + " of domains requires mail.host.");
 
+  /** Not part of {@link TeamOverrides}, so that an import never enables outbound requests. */
+  public static final SettingsGroup<Optional<Boolean>> LINK_PREVIEWS =
+      new SettingsGroup<>(v -> v.get(TeamSettings.LINK_PREVIEWS_ENABLED));
+
+  private static final Setting<Optional<Boolean>> LINK_PREVIEWS_ENABLED =
+      LINK_PREVIEWS.add(
+          "team.link-previews",
+          "",
+          optional(SettingType.flag()),
+          "Whether the server fetches link previews. The initial value is false. If you remove this"
+              + " setting, its last value remains until an administrator changes it.");
+
   private TeamSettings() {}
 
   private static SettingType<List<String>> emailDomains() {

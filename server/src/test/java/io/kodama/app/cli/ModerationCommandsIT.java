@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,24 @@ class ModerationCommandsIT {
             Stream.concat(Stream.of(words), Stream.of("--data=" + folder)).toArray(String[]::new));
     assertThat(actual).as(out.toString()).isEqualTo(status);
     return out.toString();
+  }
+
+  @Test
+  void shouldApplyAndLockConfiguredLinkPreviews() throws Exception {
+    TestServers.initDataDirectory(folder);
+    try (Server server =
+        Server.start(TestServers.config(folder, Map.of("team.link-previews", "true")))) {
+      Session session = TestServers.api(server).register("ann", "staple in the rain", null);
+      var admin = TestServers.api(server).as(session.accessToken()).admin();
+      Path config = Files.writeString(folder.resolve("fixed.yaml"), "team: {link-previews: true}");
+
+      admin.setLinkPreviews(false);
+
+      assertThat(kodama(1, "team", "set", "link-previews=false", "--config=" + config))
+          .contains("sets team.link-previews");
+      assertThat(admin.linkPreviews()).isTrue();
+      assertThat(admin.settings().fixed()).contains("link_previews");
+    }
   }
 
   @Test

@@ -145,6 +145,12 @@ class ConfigSourcesTest {
   }
 
   @Test
+  void shouldNotWarnOfEmptyUnknownVariable() {
+    assertThat(SettingsCatalog.sources().environment(Map.of("KODAMA_BIND", "")).warnings())
+        .isEmpty();
+  }
+
+  @Test
   void shouldPreferSecretValueOverFileAndWarn() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), "in-the-file");
     ConfigSources sources =
