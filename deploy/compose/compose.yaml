@@ -1,9 +1,10 @@
 # A highly available Kodama cluster with all its services:
 #   cd deploy/compose && docker compose up --build    web app at http://localhost:3000, API at http://localhost:8080
 #   docker compose --profile small up --build         one instance of each service, for a laptop
-# Requires Docker Compose 2.20 or newer. Passwords are generated on the first start: see `secrets`. Ports are set in
-# .env. See docs/install/docker.md. The services use the configuration files in ../nginx, ../postgres,
+# Requires Docker Compose 2.24 or newer. Passwords are generated on the first start: see `secrets`. Settings go in
+# .env: see .env.example and docs/install/docker.md. The services use the configuration files in ../nginx, ../postgres,
 # ../prometheus, ../rabbitmq and ../redis, as does ./kodama cluster.
+# The profile "" is active when none is selected, which makes `full` the default.
 name: kodama
 
 # Containers run as non-root users without privilege escalation, on a read-only file system. Temporary files go to
@@ -19,21 +20,25 @@ x-confined: &confined
     options: {max-size: 20m, max-file: "3"}
   networks: [inner]
 
-x-build: &build
-  context: ../..
-  dockerfile: deploy/image/Dockerfile
-
 x-kodama: &kodama
   <<: *confined
+  # The service `secrets` builds the image.
   image: kodama
-  build: *build
+  pull_policy: never
   user: "10001:10001"
   tmpfs: ["/tmp:mode=1777"]
   # Longer than gateway.drain, during which clients move to other gateways.
   stop_grace_period: 45s
   mem_limit: 768m
+
+x-server: &server
+  <<: *kodama
+  env_file: [{path: .env, required: false}]
+  # API servers and push call other systems. Any role may export traces or use an external Cassandra.
+  networks: [inner, outside]
+  extra_hosts: ["host.docker.internal:host-gateway"]
   # The servers' persistent data: the shared signing keys, files, and each API server's search index.
-  volumes: ["keys:/data", "servers-secrets:/secrets:ro"]
+  volumes: ["keys:/data", "servers-secrets:/secrets:ro", "./config:/config:ro"]
   command: [run]
   depends_on:
     migrate: {condition: service_completed_successfully}
@@ -55,24 +60,31 @@ x-places: &places
   KODAMA_REDIS_URL: redis-sentinel://sentinel-1:26379,sentinel-2:26379,sentinel-3:26379#kodama
   KODAMA_RABBIT_URLS: amqp://rabbitmq-1:5672,amqp://rabbitmq-2:5672,amqp://rabbitmq-3:5672
 
-# Servers authenticate to every service as the least-privileged user `kodama`.
+# Servers authenticate to every service as the least-privileged user `kodama`. These values override .env, unless they
+# refer to its variables.
 x-settings: &settings
   <<: *places
+  KODAMA_JAVA_OPTS: -XX:ActiveProcessorCount=2 ${KODAMA_JAVA_OPTS:-}
+  # Only Compose reads these. The servers would report them as unknown settings.
+  KODAMA_BIND: ""
+  KODAMA_UI_PORT: ""
+  KODAMA_API_PORT: ""
+  KODAMA_SOCKETS: ""
   KODAMA_DB_PASSWORD_FILE: /secrets/db-password
   KODAMA_REDIS_PASSWORD_FILE: /secrets/redis-password
   KODAMA_RABBIT_PASSWORD_FILE: /secrets/rabbitmq-password
   # New files go to S3. The directory above holds the files of installations that predate it.
-  KODAMA_FILES_S3_ENDPOINT: http://s3:8080
-  KODAMA_FILES_S3_BUCKET: kodama-files
-  KODAMA_FILES_S3_ACCESS_KEY_FILE: /secrets/s3-access-key
-  KODAMA_FILES_S3_SECRET_KEY_FILE: /secrets/s3-secret-key
+  KODAMA_FILES_S3_ENDPOINT: ${KODAMA_FILES_S3_ENDPOINT-http://s3:8080}
+  KODAMA_FILES_S3_BUCKET: ${KODAMA_FILES_S3_BUCKET-kodama-files}
+  KODAMA_FILES_S3_ACCESS_KEY_FILE: ${KODAMA_FILES_S3_ACCESS_KEY_FILE-/secrets/s3-access-key}
+  KODAMA_FILES_S3_SECRET_KEY_FILE: ${KODAMA_FILES_S3_SECRET_KEY_FILE-/secrets/s3-secret-key}
   # Messages are stored in Cassandra if .env sets this, otherwise in PostgreSQL.
   KODAMA_CASSANDRA_NODES: ${KODAMA_CASSANDRA_NODES:-}
   # Calls use the relay if .env sets its URLs.
   KODAMA_CALLS_TURN_URLS: ${KODAMA_CALLS_TURN_URLS:-}
-  KODAMA_CALLS_TURN_SECRET_FILE: /secrets/turn-secret
-  # Only Nginx can reach the servers.
-  KODAMA_HTTP_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
+  KODAMA_CALLS_TURN_SECRET_FILE: ${KODAMA_CALLS_TURN_SECRET_FILE-/secrets/turn-secret}
+  # The servers publish no ports, so clients reach them only through Nginx.
+  KODAMA_HTTP_TRUSTED_PROXIES: ${KODAMA_HTTP_TRUSTED_PROXIES-10.0.0.0/8,172.16.0.0/12,192.168.0.0/16}
 
 x-postgres: &postgres
   <<: *confined
@@ -139,10 +151,10 @@ services:
   # Generates each password once. Each service mounts a volume that holds only the passwords it needs.
   secrets:
     <<: *confined
-    profiles: [full, small]
+    profiles: ["", full, small]
     restart: "no"
     image: kodama
-    build: *build
+    build: {context: ../.., dockerfile: deploy/image/Dockerfile}
     user: "10001:10001"
     mem_limit: 64m
     entrypoint: [sh, /etc/kodama/secrets.sh]
@@ -163,7 +175,7 @@ services:
 
   postgres-1:
     <<: *postgres
-    profiles: [full, small]
+    profiles: ["", full, small]
     depends_on: *secrets
     command: [postgres, -c, config_file=/etc/postgresql/postgresql.conf]
     environment:
@@ -182,7 +194,7 @@ services:
   # A streaming standby that serves history reads and can be promoted. See docs/admin/high-availability.md.
   postgres-2:
     <<: *postgres
-    profiles: [full]
+    profiles: ["", full]
     depends_on:
       postgres-1: {condition: service_healthy}
     entrypoint: [sh, /etc/kodama/standby.sh]
@@ -195,7 +207,7 @@ services:
 
   rabbitmq-1:
     <<: *rabbitmq
-    profiles: [full]
+    profiles: ["", full]
     hostname: rabbitmq-1
     volumes:
       - rabbitmq-1:/var/lib/rabbitmq
@@ -208,7 +220,7 @@ services:
 
   rabbitmq-2:
     <<: *rabbitmq
-    profiles: [full]
+    profiles: ["", full]
     hostname: rabbitmq-2
     volumes:
       - rabbitmq-2:/var/lib/rabbitmq
@@ -221,7 +233,7 @@ services:
 
   rabbitmq-3:
     <<: *rabbitmq
-    profiles: [full]
+    profiles: ["", full]
     hostname: rabbitmq-3
     volumes:
       - rabbitmq-3:/var/lib/rabbitmq
@@ -249,7 +261,7 @@ services:
 
   redis-1:
     <<: *redis
-    profiles: [full, small]
+    profiles: ["", full, small]
     command:
       - sh
       - /etc/kodama/start.sh
@@ -259,7 +271,7 @@ services:
 
   redis-2:
     <<: *redis
-    profiles: [full]
+    profiles: ["", full]
     command:
       - sh
       - /etc/kodama/start.sh
@@ -270,9 +282,9 @@ services:
       - redis-1
       - "6379"
 
-  sentinel-1: {<<: *sentinel, profiles: [full, small]}
-  sentinel-2: {<<: *sentinel, profiles: [full]}
-  sentinel-3: {<<: *sentinel, profiles: [full]}
+  sentinel-1: {<<: *sentinel, profiles: ["", full, small]}
+  sentinel-2: {<<: *sentinel, profiles: ["", full]}
+  sentinel-3: {<<: *sentinel, profiles: ["", full]}
 
   # Stores messages if enabled in .env. A single node has no redundancy; run three on separate machines in production.
   # See docs/admin/cassandra.md.
@@ -306,7 +318,7 @@ services:
   # Stores uploaded files. Any S3-compatible store works: see docs/admin/file-storage.md.
   s3:
     <<: *confined
-    profiles: [full, small]
+    profiles: ["", full, small]
     image: andrewgaul/s3proxy:3.3.0
     user: "10001:10001"
     tmpfs: ["/tmp:mode=1777"]
@@ -325,7 +337,7 @@ services:
   # password.
   migrate:
     <<: *kodama
-    profiles: [full, small]
+    profiles: ["", full, small]
     restart: "no"
     command: [migrate]
     environment: {<<: *places, KODAMA_DB_USER: kodama_owner, KODAMA_DB_PASSWORD_FILE: /secrets/password}
@@ -335,51 +347,50 @@ services:
       postgres-1: {condition: service_healthy}
 
   gateway-1:
-    <<: *kodama
-    profiles: [full, small]
+    <<: *server
+    profiles: ["", full, small]
     environment: {<<: *settings, KODAMA_ROLES: gateway, KODAMA_SERVER_NAME: gateway-1}
-    networks: {inner: {aliases: [gateway]}}
+    networks: {inner: {aliases: [gateway]}, outside: {}}
     extends: &sockets {file: sockets.yaml, service: "${KODAMA_SOCKETS:+chosen-}sockets"}
 
   gateway-2:
-    <<: *kodama
-    profiles: [full]
+    <<: *server
+    profiles: ["", full]
     environment: {<<: *settings, KODAMA_ROLES: gateway, KODAMA_SERVER_NAME: gateway-2}
-    networks: {inner: {aliases: [gateway]}}
+    networks: {inner: {aliases: [gateway]}, outside: {}}
     extends: *sockets
 
   api-1:
-    <<: *kodama
-    profiles: [full, small]
+    <<: *server
+    profiles: ["", full, small]
     environment: {<<: *settings, KODAMA_ROLES: api, KODAMA_SERVER_NAME: api-1}
-    networks: {inner: {aliases: [api]}}
+    networks: {inner: {aliases: [api]}, outside: {}}
 
   api-2:
-    <<: *kodama
-    profiles: [full]
+    <<: *server
+    profiles: ["", full]
     environment: {<<: *settings, KODAMA_ROLES: api, KODAMA_SERVER_NAME: api-2}
-    networks: {inner: {aliases: [api]}}
+    networks: {inner: {aliases: [api]}, outside: {}}
 
   worker-1:
-    <<: *kodama
-    profiles: [full, small]
+    <<: *server
+    profiles: ["", full, small]
     environment: {<<: *settings, KODAMA_ROLES: worker, KODAMA_SERVER_NAME: worker-1}
 
   worker-2:
-    <<: *kodama
-    profiles: [full]
+    <<: *server
+    profiles: ["", full]
     environment: {<<: *settings, KODAMA_ROLES: worker, KODAMA_SERVER_NAME: worker-2}
 
   # Sends push notifications to users who are offline.
   push:
-    <<: *kodama
-    profiles: [full, small]
+    <<: *server
+    profiles: ["", full, small]
     environment: {<<: *settings, KODAMA_ROLES: push, KODAMA_SERVER_NAME: push-1}
-    networks: [inner, outside]
 
   nginx:
     <<: *confined
-    profiles: [full, small]
+    profiles: ["", full, small]
     image: nginx:1.30.6
     user: nginx
     entrypoint: [nginx, -p, /tmp/, -e, stderr, -c, /etc/nginx/nginx.conf]
@@ -418,14 +429,14 @@ services:
     ports: ["3478:3478/udp", "3478:3478/tcp"]
     depends_on: *secrets
     entrypoint: [sh, /etc/kodama/start.sh]
-    command: [--relay-threads=2]
+    command: --relay-threads=2 ${RELAY_OPTIONS:-}
     environment: {KODAMA_CALLS_TURN_SECRET_FILE: /secrets/secret}
     volumes: ["relay-secrets:/secrets:ro", "../coturn:/etc/kodama:ro"]
     healthcheck: {test: [CMD, bash, -c, "exec 3<>/dev/tcp/127.0.0.1/3478"], interval: 15s, timeout: 3s, retries: 3}
 
   prometheus:
     <<: *confined
-    profiles: [full, small]
+    profiles: ["", full, small]
     image: prom/prometheus:v3.15.1
     user: nobody
     mem_limit: 1g
@@ -453,7 +464,7 @@ services:
   # Prometheus exporters for PostgreSQL and Redis.
   postgres-exporter:
     <<: *confined
-    profiles: [full, small]
+    profiles: ["", full, small]
     image: prometheuscommunity/postgres-exporter:v0.20.1
     user: nobody
     mem_limit: 64m
@@ -467,7 +478,7 @@ services:
 
   redis-exporter:
     <<: *confined
-    profiles: [full, small]
+    profiles: ["", full, small]
     image: oliver006/redis_exporter:v1.97.0
     user: "59000:59000"
     mem_limit: 64m
@@ -481,7 +492,7 @@ services:
 
   grafana:
     <<: *confined
-    profiles: [full, small]
+    profiles: ["", full, small]
     image: grafana/grafana:13.2.4
     user: "472"
     mem_limit: 512m
@@ -509,6 +520,7 @@ networks:
   # The network between the services, with no inbound or outbound access.
   inner:
     internal: true
+  # Outbound access and published ports. No database is attached to it.
   outside: {}
   # Keeps the TURN relay apart from all other services.
   relay: {}

@@ -28,6 +28,8 @@ class ComposeTest {
 
   private static final Path FOLDER = RepositoryFiles.DEPLOY.resolve("compose");
   private static final String OWNER_PASSWORD_VARIABLE = "KODAMA_DB_OWNER_PASSWORD_FILE";
+  private static final Set<String> COMPOSE_VARIABLES =
+      Set.of("KODAMA_BIND", "KODAMA_UI_PORT", "KODAMA_API_PORT", "KODAMA_SOCKETS");
 
   private final Map<String, Object> file =
       RepositoryFiles.yaml().load(RepositoryFiles.read(FOLDER.resolve("compose.yaml")));
@@ -89,7 +91,7 @@ class ComposeTest {
                 .allSatisfy(
                     (key, value) -> {
                       if (key.matches(".*(PASS|SECRET|KEY).*")) {
-                        assertThat(String.valueOf(value)).startsWith("/");
+                        assertThat(defaultOf(value)).startsWith("/");
                       }
                     }));
   }
@@ -143,6 +145,85 @@ class ComposeTest {
         .hasSize(1);
   }
 
+  @Test
+  void shouldStartFullProfileByDefault() {
+    services.forEach(
+        (name, service) -> {
+          List<String> profiles = strings(service.get("profiles"));
+          assertThat(profiles.contains("")).as(name).isEqualTo(profiles.contains("full"));
+        });
+  }
+
+  @Test
+  void shouldPassEnvFileOnlyToServers() {
+    var optionalFile = List.of(Map.of("path", ".env", "required", false));
+    services.forEach(
+        (name, service) ->
+            assertThat(service.get("env_file"))
+                .as(name)
+                .isEqualTo(isServer(service) ? optionalFile : null));
+  }
+
+  @Test
+  void shouldGiveServersOutboundAccessAndIsolateDatabases() {
+    assertThat(this.<Object>map(file.get("networks")))
+        .containsEntry("inner", Map.of("internal", true))
+        .containsEntry("outside", Map.of());
+    services.forEach(
+        (name, service) -> {
+          if (!Set.of("nginx", "prometheus", "grafana", "relay").contains(name)) {
+            Object networks = service.get("networks");
+            Collection<String> names =
+                networks instanceof Map ? map(networks).keySet() : strings(networks);
+            assertThat(names)
+                .as(name)
+                .hasSameElementsAs(
+                    isServer(service) ? List.of("inner", "outside") : List.of("inner"));
+            assertThat(service).as(name).doesNotContainKeys("ports", "network_mode");
+          }
+        });
+  }
+
+  /** A literal in {@code environment} silently overrides the same variable in {@code .env}. */
+  @Test
+  void shouldDocumentEveryVariableThatEnvFileCannotChange() {
+    String manual = RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/install/docker.md"));
+    assertThat(
+            services.values().stream()
+                .filter(this::isServer)
+                .flatMap(service -> map(service.get("environment")).entrySet().stream())
+                .filter(
+                    variable ->
+                        !String.valueOf(variable.getValue()).contains("${" + variable.getKey()))
+                .map(Map.Entry::getKey))
+        .isNotEmpty()
+        .allMatch(name -> manual.contains("`" + name + "`"));
+  }
+
+  @Test
+  void shouldShowOnlyExistingSettingsInExample() {
+    String reference =
+        RepositoryFiles.read(RepositoryFiles.ROOT.resolve("docs/reference/settings.md"));
+    assertThat(
+            Pattern.compile("KODAMA_\\w+")
+                .matcher(RepositoryFiles.read(FOLDER.resolve(".env.example")))
+                .results()
+                .map(found -> found.group().replace("_COMPANY_", "_ID_")))
+        .isNotEmpty()
+        .allMatch(name -> COMPOSE_VARIABLES.contains(name) || reference.contains("`" + name + "`"));
+  }
+
+  @Test
+  void shouldKeepSecretsOutOfGitAndImage() {
+    assertThat(RepositoryFiles.read(FOLDER.resolve(".gitignore")).lines())
+        .contains("*.env*", "/config/*");
+    assertThat(
+            RepositoryFiles.read(RepositoryFiles.DEPLOY.resolve("image/Dockerfile.dockerignore"))
+                .lines())
+        .contains("*", "**/.env*")
+        .noneMatch(line -> line.matches("!deploy(/\\**|/compose.*)?"));
+  }
+
   /** Every server variable must appear in the configuration reference. */
   @Test
   void shouldSetOnlyDocumentedVariables() {
@@ -153,6 +234,7 @@ class ComposeTest {
         .filter(service -> "kodama".equals(service.get("image")))
         .flatMap(service -> this.<Object>map(service.get("environment")).keySet().stream())
         .filter(name -> !name.equals("KODAMA_JAVA_OPTS")) // read by the launcher script
+        .filter(name -> !COMPOSE_VARIABLES.contains(name))
         .map(name -> secretFile.matcher(name).replaceAll(""))
         .forEach(name -> assertThat(documented).contains("`" + name + "`"));
   }
@@ -165,7 +247,10 @@ class ComposeTest {
           List<String> volumes = strings(service.get("volumes"));
           switch (name.replaceAll("-\\d", "")) {
             case "gateway", "api", "worker", "push" -> {
-              assertThat(volumes).as(name).contains("servers-secrets:/secrets:ro").hasSize(2);
+              assertThat(volumes)
+                  .as(name)
+                  .containsExactly(
+                      "keys:/data", "servers-secrets:/secrets:ro", "./config:/config:ro");
               assertThat(this.<Object>map(service.get("environment")))
                   .as(name)
                   .doesNotContainKey("KODAMA_DB_USER");
@@ -214,7 +299,7 @@ class ComposeTest {
                     if (variable.matches(".*(PASSWORD|TURN_SECRET)_FILE")) {
                       assertThat(volume.find(0)).as(name).isTrue();
                       Path folder = secrets.resolve(volume.group(1));
-                      String inFolder = String.valueOf(file).replace("/secrets/", "");
+                      String inFolder = defaultOf(file).replace("/secrets/", "");
                       String password = RepositoryFiles.read(folder.resolve(inFolder));
                       boolean owners = name.equals("migrate");
                       passwords
@@ -237,6 +322,15 @@ class ComposeTest {
             "credential=" + RepositoryFiles.read(secrets.resolve("servers/s3-secret-key")) + "\n")
         .contains(
             "identity=" + RepositoryFiles.read(secrets.resolve("servers/s3-access-key")) + "\n");
+  }
+
+  private boolean isServer(Map<String, Object> service) {
+    return map(service.get("environment")).containsKey("KODAMA_ROLES");
+  }
+
+  /** Returns the value that Compose uses without a {@code .env}. */
+  private static String defaultOf(Object value) {
+    return String.valueOf(value).replaceAll("\\$\\{\\w+:?-([^}]*)}", "$1");
   }
 
   private Map<String, Object> service(String name) {

@@ -23,7 +23,8 @@ class ContainersIT {
   void shouldLoseNoMessageWhenAnyComponentIsKilled() throws Exception {
     String script = RepositoryFiles.DEPLOY.resolve("check/containers").toString();
     ProcessBuilder builder =
-        new ProcessBuilder(script, "small", "full", "cassandra", "relay").redirectErrorStream(true);
+        new ProcessBuilder(script, "small", "full", "cassandra", "relay", "integrations")
+            .redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.start();
     List<String> output = new ArrayList<>();
@@ -38,5 +39,6 @@ class ContainersIT {
     assumeThat(status).as(output.getLast()).isNotEqualTo(SKIPPED);
     assertThat(status).as(String.join("\n", output)).isZero();
     assertThat(output).filteredOn(line -> line.endsWith("received by both users")).hasSize(4);
+    assertThat(output).contains("All integrations work, and the databases are isolated");
   }
 }
