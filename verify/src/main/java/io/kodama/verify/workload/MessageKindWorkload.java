@@ -97,7 +97,9 @@ public final class MessageKindWorkload implements AutoCloseable {
     devices.forEach(ReplicatingDevice::stayConnected);
     devices.forEach(ReplicatingDevice::start);
     for (MessageKind kind : MessageKind.values()) {
-      senders.add(Thread.ofVirtual().name(kind.label()).start(() -> sendRepeatedly(kind)));
+      int firstRoute = senders.size();
+      senders.add(
+          Thread.ofVirtual().name(kind.label()).start(() -> sendRepeatedly(kind, firstRoute)));
     }
   }
 
@@ -108,8 +110,8 @@ public final class MessageKindWorkload implements AutoCloseable {
             && apis.keySet().stream().anyMatch(upgraded::contains));
   }
 
-  private void sendRepeatedly(MessageKind kind) {
-    for (int route = kind.label().length(); !stopping; route++) {
+  private void sendRepeatedly(MessageKind kind, int firstRoute) {
+    for (int route = firstRoute; !stopping; route++) {
       if (isActive(kind)) {
         sendSample(kind, route);
       }

@@ -37,7 +37,7 @@ final class SampleClient {
     JsonNode run(String sessionId) throws IOException;
   }
 
-  private interface FrameHandler {
+  interface FrameHandler {
     /** Returns the result, or null to wait for the next frame. */
     @Nullable JsonNode handle(DeviceConnection connection, JsonNode frame) throws IOException;
   }
