@@ -113,6 +113,10 @@ public final class Server implements AutoCloseable {
         prepareDemo(mode, ports.stores(), startupTasks.revocations());
         ports.stores().sendingRules().start(jobs);
       }
+      if (config.composition() != Composition.EMBEDDED) {
+        jobs.useLeases(ports.stores().database());
+        ports.stores().database().commitMonitor().pollSlowly();
+      }
       MaintenanceMonitor maintenance = startMaintenance(ports);
       AccessTokens tokens = startupTasks.tokens();
       startupTasks.revocations().start(ports.stores().tokens(), ports.stores().users(), jobs);

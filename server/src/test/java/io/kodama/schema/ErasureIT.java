@@ -45,7 +45,7 @@ class ErasureIT {
 
   /** Only a cluster or Cassandra fills these tables. */
   private static final List<String> CLUSTER_TABLES =
-      List.of("queued_forwards", "bot_socket_calls", "remote_authors");
+      List.of("job_leases", "queued_forwards", "bot_socket_calls", "remote_authors");
 
   @TempDir private Path folder;
 

@@ -126,7 +126,7 @@ public final class RevocationCache {
     Poller started = new Poller(tokens, users);
     poller = started;
     refresh();
-    jobs.onChange(JOB, tokens.database().commits(), started::poll);
+    jobs.onChange(JOB, tokens.database().changes("credentials"), started::poll);
   }
 
   /**

@@ -37,11 +37,14 @@ final class ArchivedRooms {
   /** Applies a hint. */
   void update(Room room) {
     hints.put(room.roomId(), new Hint(room.archived(), roomChanges.now()));
+    roomChanges
+        .changes(RoomChangeFeed.ACCESS)
+        .signal(); // a late hint has no commit to wake the job
   }
 
   /** Returns whether another run is needed. Must not be called concurrently. */
   boolean reconcile() {
-    ChangedRooms changed = roomChanges.read(cursor);
+    ChangedRooms changed = roomChanges.read(RoomChangeFeed.ACCESS, cursor, Set::of);
     changed.deleted(() -> stored).forEach(stored::remove);
     changed
         .rooms()
@@ -55,6 +58,6 @@ final class ArchivedRooms {
             });
     cursor = changed.cursor();
     hints.values().removeIf(hint -> hint.cursor() < cursor);
-    return changed.stale() || !hints.isEmpty();
+    return !hints.isEmpty();
   }
 }

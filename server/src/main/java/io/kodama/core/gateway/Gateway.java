@@ -7,6 +7,7 @@ import io.kodama.core.intake.Intake;
 import io.kodama.core.intake.QueueDelayAdmissionControl;
 import io.kodama.core.live.LiveConfig;
 import io.kodama.core.protocol.CloseCode;
+import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.jobs.JobRunner;
@@ -177,13 +178,16 @@ public final class Gateway implements AutoCloseable {
     live.open(jobs, periods.watchers());
     calls.open();
     reconciler.start(jobs, periods.reconcile());
-    ChangeSignal commits = ports.roomChanges().commits();
-    jobs.poll(CallRouter.JOB.withInterval(periods.calls()), commits, calls::reconcile);
-    jobs.poll(ArchivedRooms.JOB.withInterval(periods.archive()), commits, archivedRooms::reconcile);
-    jobs.poll(
-        RemovalReconciler.JOB.withInterval(periods.departures()), commits, removals::reconcile);
+    RoomChangeFeed log = ports.roomChanges();
+    ChangeSignal access = log.changes(RoomChangeFeed.ACCESS);
+    jobs.poll(CallRouter.JOB.withInterval(periods.calls()), log.changes("calls"), calls::reconcile);
+    jobs.poll(ArchivedRooms.JOB.withInterval(periods.archive()), access, archivedRooms::reconcile);
     jobs.onChange(
-        ProfileChangePoller.JOB.withInterval(periods.appearances()), commits, profilePoller::poll);
+        RemovalReconciler.JOB.withInterval(periods.departures()), access, removals::reconcile);
+    jobs.onChange(
+        ProfileChangePoller.JOB.withInterval(periods.appearances()),
+        log.changes("profiles"),
+        profilePoller::poll);
     return ports.inbox().open(deliveryDispatcher);
   }
 

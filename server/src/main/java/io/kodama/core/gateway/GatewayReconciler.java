@@ -70,7 +70,9 @@ public final class GatewayReconciler {
   }
 
   void start(JobRunner jobs, Duration interval) {
-    wake = jobs.poll(JOB.withInterval(interval), roomChanges.commits(), this::run)::wake;
+    wake =
+        jobs.poll(JOB.withInterval(interval), roomChanges.changes(RoomChangeFeed.ROOMS), this::run)
+            ::wake;
   }
 
   /** Signals that hints may have been lost up to now. Callable from any thread. */
@@ -82,7 +84,7 @@ public final class GatewayReconciler {
   /** Returns whether another run is needed. */
   private boolean run() throws InterruptedException {
     int pending = losses.get();
-    ChangedRooms changed = pending > 0 ? roomChanges.readLatest(cursor) : roomChanges.read(cursor);
+    ChangedRooms changed = roomChanges.read(RoomChangeFeed.ROOMS, cursor, feeds::rooms);
     compareRooms(changed, pending > 0);
     if (pending > 0) {
       LOG.info(
@@ -90,7 +92,7 @@ public final class GatewayReconciler {
       compareMembers();
       losses.addAndGet(-pending);
     }
-    return changed.stale() || !undelivered.isEmpty();
+    return !undelivered.isEmpty();
   }
 
   private void compareRooms(ChangedRooms changed, boolean certain) {

@@ -52,22 +52,18 @@ final class RemovalReconciler {
     this.lastRun = clock.instant();
   }
 
-  /** Returns whether another run is needed. */
-  boolean reconcile() {
+  void reconcile() {
     Instant now = clock.instant();
-    ChangedRooms changed = roomChanges.read(cursor);
-    if (changed.membersChanged()) {
-      applyDepartures();
-    }
+    ChangedRooms changed = roomChanges.read(RoomChangeFeed.ACCESS, cursor, feeds::rooms);
+    applyDepartures();
     for (RoomId room : changed.deleted(feeds::rooms)) {
-      // A room that is newer than the scan is missing from it too.
+      // A room whose feed is newer than the result is missing from it too.
       if (feeds.find(room) != null && rooms.find(room).isEmpty()) {
         changes.apply(new RoomChange.Deleted(room));
       }
     }
     cursor = changed.cursor();
     lastRun = now;
-    return changed.stale();
   }
 
   private void applyDepartures() {

@@ -56,7 +56,7 @@ public final class SendingRules {
   /** Loads the rules and starts polling. Call before this process accepts messages. */
   public void start(JobRunner jobs) {
     poll();
-    jobs.onChange(JOB, store.database().commits(), this::poll);
+    jobs.onChange(JOB, store.database().changes("sending_rules"), this::poll);
   }
 
   private RoomRules of(RoomId room) {
@@ -145,7 +145,7 @@ public final class SendingRules {
     try {
       poll();
     } catch (StoreUnavailableException e) {
-      store.database().commits().signal(); // the job retries, and reports a failure
+      store.database().changes("sending_rules").signal(); // the job retries, and reports a failure
     }
   }
 

@@ -72,7 +72,7 @@ public final class AttachmentsFeature implements Feature {
         new FileCleaner(blobs, store, clock, core.config().get(AttachmentSettings.REMOVED_TTL));
     core.jobs().onChange(FileCleaner.JOB, core.database().commits(), remover::poll);
     new StorageUsageAggregator(usage, core.teamSettings()::current)
-        .start(core.metrics(), core.jobs(), core.database().commits());
+        .start(core.metrics(), core.jobs(), core.database().changes("storage_usage"));
     ThumbnailGenerator previews =
         new ThumbnailGenerator(core.config().get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);

@@ -24,7 +24,8 @@ final class FileCleaner {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileCleaner.class);
   static final Job JOB =
-      Job.delayed("file-cleanup", Duration.ofSeconds(5)).formerly("file-remover");
+      Job.of("file-cleanup", Duration.ofSeconds(5), Job.Option.DELAYED, Job.Option.LEASED)
+          .formerly("file-remover");
 
   /**
    * Longer than the window for attaching a file, because a message can wait for a worker after its

@@ -42,11 +42,11 @@ final class StorageUsageAggregator {
     this.rules = rules;
   }
 
-  void start(Metrics metrics, JobRunner jobs, ChangeSignal commits) {
+  void start(Metrics metrics, JobRunner jobs, ChangeSignal changes) {
     metrics.register(FILES, () -> total == null ? Double.NaN : total.files());
     metrics.register(BYTES, () -> total == null ? Double.NaN : total.bytes());
     metrics.register(QUOTA, () -> quota);
-    jobs.onChange(JOB, commits, this::aggregate);
+    jobs.onChange(JOB, changes, this::aggregate);
   }
 
   private void aggregate() {

@@ -15,10 +15,12 @@ import io.kodama.model.Attachment.Dimensions;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.image.ThumbnailGenerator;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.WorkQueue;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,6 +138,11 @@ record ThumbnailQueue(
   @Override
   public void setAside(Claim claim) {
     store.delete(claim.blob());
+  }
+
+  @Override
+  public ChangeSignal changes(Database source) {
+    return source.changes("thumbnail_jobs");
   }
 
   @Override

@@ -8,12 +8,14 @@ import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.invitations.InvitationService;
 import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.mail.MailTransport.Outcome;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.runtime.RetryPolicy;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
@@ -94,6 +96,11 @@ public final class Mailer implements WorkQueue<QueuedEmail> {
   @Override
   public Limits limits() {
     return new Limits(CONCURRENCY, LEASE);
+  }
+
+  @Override
+  public ChangeSignal changes(Database source) {
+    return source.changes("letters");
   }
 
   @Override

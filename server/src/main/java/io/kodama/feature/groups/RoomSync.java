@@ -23,7 +23,8 @@ record RoomSync(RoomSyncStore store, MembershipPublisher memberships, InstantSou
       Job.delayed("group-room-sync", Duration.ofSeconds(2)).formerly("group-rooms");
 
   ScheduledJob start(JobRunner jobs) {
-    return jobs.drain(JOB, store.database(), _ -> store.backlog(), this::drain);
+    return jobs.drain(
+        JOB, store.database().changes("group_sync_queue"), _ -> store.backlog(), this::drain);
   }
 
   private void drain() {

@@ -6,6 +6,7 @@ import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.WorkQueue;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -110,6 +111,11 @@ record NoticeQueue(Database database, NoticePoster poster, Optional<HealthMailer
 
   private void delete(Item item) {
     database.query(DELETE).set("notification_id", item.id()).update();
+  }
+
+  @Override
+  public ChangeSignal changes(Database source) {
+    return source.changes("health_notifications");
   }
 
   @Override

@@ -11,8 +11,10 @@ import io.kodama.feature.linkpreviews.LinkPreviewStore.Job;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras.Link;
 import io.kodama.model.MessageText;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.WorkQueue;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +44,11 @@ record LinkPreviewUpdater(
   @Override
   public Limits limits() {
     return new Limits(16, Duration.ofMinutes(2));
+  }
+
+  @Override
+  public ChangeSignal changes(Database source) {
+    return source.changes("link_preview_jobs");
   }
 
   @Override

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushConfig;
@@ -32,11 +33,11 @@ import java.util.random.RandomGenerator;
 final class PushNotifier implements AutoCloseable {
 
   private static final Job PLANNING =
-      Job.of("push-planning", Duration.ofMillis(200), Job.Option.THROTTLED)
+      Job.of("push-planning", Duration.ofMillis(200), Job.Option.LEASED, Job.Option.THROTTLED)
           .formerly("push-decider");
 
   private static final Job DISPATCH =
-      Job.of("push-dispatch", Duration.ofMillis(200), Job.Option.THROTTLED)
+      Job.of("push-dispatch", Duration.ofMillis(200), Job.Option.LEASED, Job.Option.THROTTLED)
           .formerly("push-dispatcher");
 
   private static final Job DIRECT = Job.of("push-direct", Duration.ofMillis(200));
@@ -115,7 +116,7 @@ final class PushNotifier implements AutoCloseable {
   List<ScheduledJob> start(JobRunner jobs) {
     Database database = store.database();
     return List.of(
-        jobs.poll(PLANNING, database.commits(), planner::plan),
+        jobs.poll(PLANNING, database.changes(RoomChangeFeed.ROOMS), planner::plan),
         jobs.drain(DISPATCH, store.changes(), _ -> store.backlog(), dispatcher::dispatch),
         jobs.process(DIRECT, database, directSender));
   }

@@ -32,7 +32,12 @@ public record SavedMessagesFeature(CoreServices core) implements Feature {
       Reminders reminders =
           new Reminders(
               core.database(), publisher, core.clock(), core.metrics().register(Reminders.DELAY));
-      core.jobs().drain(JOB, core.database(), reminders::backlog, reminders::runOnce);
+      core.jobs()
+          .drain(
+              JOB,
+              core.database().changes("saved_messages"),
+              reminders::backlog,
+              reminders::runOnce);
     }
   }
 

@@ -34,7 +34,7 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
       core.jobs()
           .drain(
               ScheduledMessageSender.JOB,
-              core.database(),
+              core.database().changes("scheduled_messages"),
               sender.store()::backlog,
               sender::runOnce);
     }

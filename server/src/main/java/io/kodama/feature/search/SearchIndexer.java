@@ -65,7 +65,6 @@ final class SearchIndexer implements AutoCloseable {
   private final Duration searchTimeout;
   private final Map<RoomId, RoomHead> pendingRooms = new LinkedHashMap<>();
   private long cursor = RoomChangeFeed.START;
-  private boolean headsAreStale;
   private Instant nextPurge = Instant.MIN;
   private Instant lastCommit;
   private @Nullable IndexBatchReader unfinishedPass;
@@ -180,7 +179,7 @@ final class SearchIndexer implements AutoCloseable {
       ended = passesStarted;
       commitIfDue();
       // A resumed pass has missed the changes that were signaled between its runs.
-      return isResumed || headsAreStale || !caughtUp || backlog > 0;
+      return isResumed || !caughtUp || backlog > 0;
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to write the search index", e);
     }
@@ -215,7 +214,6 @@ final class SearchIndexer implements AutoCloseable {
       onRoomHead(room.getKey(), room.getValue().head());
     }
     cursor = changed.cursor();
-    headsAreStale = changed.stale();
     backlog = countBacklog();
     if (backlog > BACKLOG_LOG_THRESHOLD) {
       LOG.info("Indexing a backlog of {} messages for search", backlog);

@@ -12,21 +12,19 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Detects the commits of all processes with one query, so that idle jobs need not poll their own
- * tables. PostgreSQL's snapshot changes whenever a writing transaction ends. Unlike {@code NOTIFY},
- * this costs writers nothing, and no writer can omit it.
- *
- * <p>The same query reports which queue tables are empty, so that their jobs also sleep while the
- * server is busy.
+ * tables. The query returns the topics that triggers have written to {@code change_log}, and only
+ * their jobs wake. Unlike {@code NOTIFY}, this takes no database-wide lock at commit, and a
+ * writer's cost does not grow with the number of processes.
  *
  * <p>While the query fails or hangs, every interval counts as a change. The jobs then poll, and
  * report the outage themselves.
  */
-final class CommitMonitor implements AutoCloseable {
+public final class CommitMonitor implements AutoCloseable {
 
   static final Duration INTERVAL = Duration.ofMillis(100);
 
@@ -36,10 +34,21 @@ final class CommitMonitor implements AutoCloseable {
   /** The database is idle after this many polls without a commit. */
   private static final int IDLE_POLLS = 20;
 
-  /** The result of one query. */
-  record Observation(String snapshot, Set<String> emptyTables) {}
+  /**
+   * The result of one query.
+   *
+   * @param position changes whenever a writing transaction ends
+   * @param isReset whether {@code topics} may be incomplete
+   */
+  record Observation(
+      String position, boolean isReset, Set<String> topics, Set<String> emptyTables) {}
 
-  private final Function<List<String>, Observation> query;
+  interface Source {
+    Observation observe(@Nullable String position, List<String> tables);
+  }
+
+  private final Source query;
+  private final Map<String, ChangeSignal> topics = new ConcurrentHashMap<>();
   private final Map<String, ChangeSignal> tables = new ConcurrentHashMap<>();
   private final ChangeSignal commits = new ChangeSignal();
   private final Duration interval;
@@ -47,12 +56,14 @@ final class CommitMonitor implements AutoCloseable {
   private final BackgroundJob failures = new BackgroundJob("commit-monitor");
   private final AtomicBoolean responded = new AtomicBoolean();
   private final AtomicBoolean started = new AtomicBoolean();
-  private @Nullable String snapshot;
+  private @Nullable String position;
+  private volatile boolean slow;
+  private volatile BooleanSupplier urgent = () -> false;
   private volatile Set<String> emptyTables = Set.of();
   private long unchangedPolls;
   private volatile boolean closed;
 
-  CommitMonitor(Function<List<String>, Observation> query, Duration interval) {
+  CommitMonitor(Source query, Duration interval) {
     this.query = query;
     this.interval = interval;
   }
@@ -62,7 +73,30 @@ final class CommitMonitor implements AutoCloseable {
   }
 
   ChangeSignal commitsWhileNotEmpty(String table) {
-    return tables.computeIfAbsent(table, _ -> commits.filter(() -> !emptyTables.contains(table)));
+    return tables.computeIfAbsent(table, _ -> commits.filter(() -> !isEmpty(table)));
+  }
+
+  ChangeSignal changes(String topic) {
+    return topics.computeIfAbsent(topic, _ -> new ChangeSignal());
+  }
+
+  /**
+   * Keeps the idle interval while the database is busy, because every process of a cluster polls.
+   */
+  public void pollSlowly() {
+    slow = true;
+  }
+
+  /** Sets the one exception to {@link #pollSlowly}. The condition must not block. */
+  public void pollQuicklyWhile(BooleanSupplier condition) {
+    urgent = condition;
+  }
+
+  /**
+   * Returns whether a table of {@link Database#commitsWhileNotEmpty} was empty at the last poll.
+   */
+  public boolean isEmpty(String table) {
+    return emptyTables.contains(table);
   }
 
   /** Idempotent and thread-safe. */
@@ -89,7 +123,9 @@ final class CommitMonitor implements AutoCloseable {
     try {
       while (!closed) {
         failures.run(this::poll);
-        if (unchangedPolls < IDLE_POLLS
+        if (slow && !urgent.getAsBoolean()) {
+          Thread.sleep(IDLE_INTERVAL);
+        } else if (unchangedPolls < IDLE_POLLS
             || localUse.tryAcquire(IDLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
           Thread.sleep(interval);
         }
@@ -102,26 +138,33 @@ final class CommitMonitor implements AutoCloseable {
 
   /** Must not be called concurrently. */
   void poll() {
-    String previous = snapshot;
-    snapshot = null;
+    String previous = position;
+    position = null;
     long millis = interval.toMillis();
     Future<?> whileHanging =
         ForkJoinPool.commonPool()
             .scheduleWithFixedDelay(this::signalAll, millis, millis, TimeUnit.MILLISECONDS);
     try {
-      Observation observed = query.apply(List.copyOf(tables.keySet()));
-      snapshot = observed.snapshot();
+      Observation observed = query.observe(previous, List.copyOf(tables.keySet()));
+      position = observed.position();
+      topics.forEach(
+          (topic, signal) -> {
+            if (observed.isReset() || observed.topics().contains(topic)) {
+              signal.signal();
+            }
+          });
       setEmptyTables(observed.emptyTables());
       responded.set(true);
     } catch (RuntimeException e) {
       emptyTables = Set.of();
+      topics.values().forEach(ChangeSignal::signal);
       if (!closed) {
         throw e;
       }
     } finally {
       whileHanging.cancel(false);
       unchangedPolls++;
-      if (previous == null || !previous.equals(snapshot)) {
+      if (previous == null || !previous.equals(position)) {
         unchangedPolls = 0;
         commits.signal();
       }
@@ -142,6 +185,7 @@ final class CommitMonitor implements AutoCloseable {
   private void signalAll() {
     commits.signal();
     tables.values().forEach(ChangeSignal::signal);
+    topics.values().forEach(ChangeSignal::signal);
   }
 
   @Override

@@ -12,7 +12,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -37,7 +36,7 @@ public class Database implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
   private static final Sql GET_WAL_POSITION = Sql.of("get_wal_position");
-  private static final Sql GET_SNAPSHOT = Sql.of("get_snapshot");
+  private static final Sql POLL_CHANGES = Sql.of("poll_changes");
 
   private static final int MAX_ATTEMPTS = 5;
   private static final int PROBE_TIMEOUT_MILLIS = 2_000;
@@ -145,8 +144,21 @@ public class Database implements AutoCloseable {
   }
 
   /**
-   * Returns a signal that follows a commit of this process within 100 ms, and of any other within
-   * 500 ms.
+   * Returns a signal that follows the commits which log a topic in {@code change_log}, within 500
+   * ms.
+   */
+  public ChangeSignal changes(String topic) {
+    commitMonitor.start();
+    return commitMonitor.changes(topic);
+  }
+
+  public CommitMonitor commitMonitor() {
+    return commitMonitor;
+  }
+
+  /**
+   * Returns a signal that follows every commit within 500 ms. A frequent job uses {@link #changes}
+   * instead.
    */
   public ChangeSignal commits() {
     commitMonitor.start();
@@ -154,8 +166,8 @@ public class Database implements AutoCloseable {
   }
 
   /**
-   * Like {@link #commits}, but silent while a table is empty. Use it for a job that runs several
-   * times per second.
+   * Like {@link #commits}, but silent while a table is empty. Use it for a job that reads many
+   * tables, but only for its subscribers.
    *
    * @param table a constant
    */
@@ -164,22 +176,33 @@ public class Database implements AutoCloseable {
     return commitMonitor.commitsWhileNotEmpty(table);
   }
 
-  CommitMonitor.Observation observe(List<String> tables) {
+  CommitMonitor.Observation observe(@Nullable String position, List<String> tables) {
     String checks =
         tables.stream().map(", EXISTS (SELECT FROM %s)"::formatted).collect(Collectors.joining());
-    Sql sql = new Sql(GET_SNAPSHOT.name(), GET_SNAPSHOT.text() + checks, Map.of());
+    Sql sql =
+        new Sql(
+            POLL_CHANGES.name(),
+            "SELECT *%s FROM (%s) c".formatted(checks, POLL_CHANGES.text()),
+            POLL_CHANGES.indexes());
     Query.RowMapper<CommitMonitor.Observation> mapper =
         row -> {
           Set<String> empty = new HashSet<>();
           for (int i = 0; i < tables.size(); i++) {
-            if (!row.getBoolean(i + 2)) {
+            if (!row.getBoolean(i + 4)) {
               empty.add(tables.get(i));
             }
           }
-          return new CommitMonitor.Observation(row.getString(1), empty);
+          return new CommitMonitor.Observation(
+              row.getString(1),
+              row.getBoolean(2),
+              Set.of((String[]) row.getArray(3).getArray()),
+              empty);
         };
     return retryOnRace(
-        sql.name(), () -> inAutocommit(connection -> sql.on(connection).single(mapper)));
+        sql.name(),
+        () ->
+            inAutocommit(
+                connection -> sql.on(connection).set("position", position).single(mapper)));
   }
 
   /** Returns the versions of the processes that share this database. */

@@ -10,5 +10,5 @@ ON CONFLICT (key) DO UPDATE SET value = installation.value RETURNING value
 -- The primary's flushed WAL position in bytes. It covers at least all committed transactions.
 SELECT pg_wal_lsn_diff(pg_current_wal_flush_lsn(), '0/0')::bigint
 
--- name: get_snapshot
-SELECT pg_current_snapshot()::text
+-- name: poll_changes
+SELECT next_position, is_reset, topics FROM read_changes(:position, NULL)

@@ -13,3 +13,10 @@ flyway_schema_history:
   hold: none
   export: internal
   expiry: limited. One per migration.
+
+change_log:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job change-log-cleanup. After 5 to 10 minutes.

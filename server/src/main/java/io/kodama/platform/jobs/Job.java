@@ -23,6 +23,11 @@ public record Job(String name, Duration interval, String failureLabel, Set<Optio
     /** Slow runs extend the interval, so that the job is active for at most a fifth of the time. */
     THROTTLED,
     /**
+     * In a cluster, normally only one process runs the job. This saves work, but does not exclude
+     * concurrent runs.
+     */
+    LEASED,
+    /**
      * A run may take hours. It gets a platform thread, which leaves the carrier threads to users.
      */
     LONG_RUNNING

@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -54,10 +55,16 @@ public final class JobRunner implements AutoCloseable {
   private final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
   private final Set<String> measured = ConcurrentHashMap.newKeySet();
   private boolean closed;
+  private volatile @Nullable Database leases;
 
   public JobRunner(Metrics metrics, InstantSource clock) {
     this.metrics = metrics;
     this.clock = clock;
+  }
+
+  /** Makes this process one of a cluster. Call it before a {@link Job.Option#LEASED} job starts. */
+  public void useLeases(Database database) {
+    leases = database;
   }
 
   /** Runs a task once per interval. */
@@ -142,12 +149,6 @@ public final class JobRunner implements AutoCloseable {
    * an {@link AttemptCounter}.
    */
   public ScheduledJob drain(
-      Job job, Database database, Function<Instant, Backlog> backlog, Task task) {
-    return drain(job, database.commits(), backlog, task);
-  }
-
-  /** Drains a queue that has its own signal. */
-  public ScheduledJob drain(
       Job job, ChangeSignal changes, Function<Instant, Backlog> backlog, Task task) {
     measureBacklog(job);
     return start(
@@ -164,7 +165,12 @@ public final class JobRunner implements AutoCloseable {
 
   private ScheduledJob start(Job job, ChangeSignal changes, ScheduledJob.Work work) {
     var failures = new BackgroundJob(job.name(), metrics.registerJobFailures(job.failureLabel()));
-    ScheduledJob scheduled = new ScheduledJob(job, changes, work, failures, clock);
+    Database shared = leases;
+    BooleanSupplier mayRun =
+        shared != null && job.options().contains(Job.Option.LEASED)
+            ? new JobLease(shared, job, System::nanoTime)::mayRun
+            : () -> true;
+    ScheduledJob scheduled = new ScheduledJob(job, changes, work, mayRun, failures, clock);
     measure(
         LAST_SUCCESS,
         job,

@@ -11,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,8 @@ public final class ScheduledJob implements AutoCloseable {
   final Job job;
   final Thread thread;
   final Work work;
-  private final ChangeSignal changes;
+  final ChangeSignal changes;
+  private final BooleanSupplier mayRun;
   private final BackgroundJob failures;
   private final InstantSource clock;
   private final ReentrantLock running = new ReentrantLock();
@@ -74,10 +76,16 @@ public final class ScheduledJob implements AutoCloseable {
   private long busyUntilNanos = System.nanoTime();
 
   ScheduledJob(
-      Job job, ChangeSignal changes, Work work, BackgroundJob failures, InstantSource clock) {
+      Job job,
+      ChangeSignal changes,
+      Work work,
+      BooleanSupplier mayRun,
+      BackgroundJob failures,
+      InstantSource clock) {
     this.job = job;
     this.changes = changes;
     this.work = work;
+    this.mayRun = mayRun;
     this.failures = failures;
     this.clock = clock;
     Thread.Builder threads =
@@ -91,7 +99,7 @@ public final class ScheduledJob implements AutoCloseable {
       while (!closed) {
         ChangeSignal.Change change = changes.next();
         long startNanos = System.nanoTime();
-        Next next = attempt(() -> work.run(this));
+        Next next = attempt(() -> mayRun.getAsBoolean() ? work.run(this) : Next.INTERVAL);
         boolean woken =
             pause(next == Next.BATCH ? BATCH_PAUSE : delayAfter(System.nanoTime() - startNanos));
         if (next == Next.CHANGE && !woken && change.await(wakeUps)) {

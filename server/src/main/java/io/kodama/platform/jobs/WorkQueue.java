@@ -42,7 +42,5 @@ public interface WorkQueue<T> {
   Backlog backlog(Instant now);
 
   /** Returns the signal after which an idle queue may have work. */
-  default ChangeSignal changes(Database database) {
-    return database.commits();
-  }
+  ChangeSignal changes(Database database);
 }

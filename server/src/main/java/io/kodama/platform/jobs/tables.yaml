@@ -6,3 +6,10 @@ job_attempts:
   hold: none
   export: internal
   expiry: job database-cleanup. After 30 days.
+
+job_leases:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. One per job.

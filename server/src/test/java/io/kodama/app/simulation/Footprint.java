@@ -25,6 +25,8 @@ final class Footprint {
    */
   private static final Map<String, String> OVERDUE_ROWS =
       Map.of(
+          "change_log",
+          "change_log WHERE xid::text::bigint <= ALL (SELECT ids[1] FROM change_log WHERE topic = 'pruned')",
           "reports",
           "reports WHERE state = 'closed' AND state_changed_at < now() - interval '400 days'",
           "device_cursors",

@@ -191,7 +191,7 @@ final class GatewayFixture implements AutoCloseable {
     worker.start();
     revocations.start(sessions, users, jobs);
     rules = new SendingRules(new SendingRuleStore(database));
-    calls = new FakeCalls(database.commits());
+    calls = new FakeCalls(database.changes("calls"));
     gateway =
         new Gateway(
             new GatewayPorts(

@@ -26,7 +26,6 @@ class NotificationCostIT {
   private static final RoomId EVERYONE = new RoomId(100);
   private static final UserId AUTHOR = new UserId(1);
 
-  /** Has so few rooms that the change feed scans on every read. */
   private static final String TEAM =
       """
       SET LOCAL statement_timeout = 0;
@@ -89,12 +88,12 @@ class NotificationCostIT {
     return plan(planner);
   }
 
-  /** Runs the planner, and returns the rows that it read apart from the feed's shared scan. */
+  /** Runs the planner, and returns the rows that it read. */
   private static long plan(NotificationPlanner planner) throws InterruptedException {
     DATABASE.rows.clear();
     DATABASE.statements = 0;
     planner.plan();
-    DATABASE.rows.remove("RoomScan.scan_rooms");
+
     return DATABASE.rows.values().stream().mapToLong(Long::longValue).sum();
   }
 

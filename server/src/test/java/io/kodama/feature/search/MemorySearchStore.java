@@ -95,7 +95,7 @@ final class MemorySearchStore implements SearchStore {
             heads.put(
                 room,
                 new RoomState(roomMessages.lastKey(), revs.getOrDefault(room, 0L), 0, false)));
-    return new ChangedRooms(heads, Set.of(), true, false, false, cursor + 1);
+    return new ChangedRooms(heads, Set.of(), true, cursor + 1);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.runtime.ChangeSignal.Change;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,9 @@ class CommitMonitorIT {
   private Optional<String> snapshot = Optional.of("7:7:");
   private final CommitMonitor monitor =
       new CommitMonitor(
-          _ -> new CommitMonitor.Observation(snapshot.orElseThrow(), Set.of()), NEVER);
+          (_, _) ->
+              new CommitMonitor.Observation(snapshot.orElseThrow(), false, Set.of(), Set.of()),
+          NEVER);
 
   private static boolean signals(CommitMonitor polled) {
     Change change = polled.commits().next();
@@ -46,7 +49,9 @@ class CommitMonitorIT {
     snapshot = Optional.empty();
     for (int i = 0; i < 2; i++) {
       Change change = monitor.commits().next();
+      Change topic = monitor.changes("calls").next();
       assertThatThrownBy(monitor::poll).isInstanceOf(RuntimeException.class);
+      assertThat(topic.hasOccurred()).isTrue();
       assertThat(change.hasOccurred()).isTrue();
     }
 
@@ -60,8 +65,10 @@ class CommitMonitorIT {
     CompletableFuture<String> response = new CompletableFuture<>();
     try (CommitMonitor hanging =
         new CommitMonitor(
-            _ -> new CommitMonitor.Observation(response.join(), Set.of()), Duration.ofMillis(1))) {
+            (_, _) -> new CommitMonitor.Observation(response.join(), false, Set.of(), Set.of()),
+            Duration.ofMillis(1))) {
       hanging.start();
+      await().until(hanging.changes("calls").next()::hasOccurred);
 
       await().until(hanging.commits().next()::hasOccurred);
       await().until(hanging.commits().next()::hasOccurred);
@@ -71,8 +78,36 @@ class CommitMonitorIT {
   }
 
   @Test
+  void shouldSignalOnlyTheChangedTopic() {
+    try (Database database = new Database(TestPostgres.databaseWithSchema())) {
+      CommitMonitor real = new CommitMonitor(database::observe, NEVER);
+      Predicate<String> wakes =
+          sql -> {
+            Change change = real.changes("queue").next();
+            database.write(Sql.parse(sql)).update();
+            real.poll();
+            return change.hasOccurred();
+          };
+
+      assertThat(wakes.test("CREATE TABLE queue ()")).as("the first poll").isTrue();
+      assertThat(
+              wakes.test(
+                  "CREATE TRIGGER log AFTER INSERT OR DELETE ON queue FOR EACH ROW EXECUTE FUNCTION log_change('queue')"))
+          .isFalse();
+      assertThat(wakes.test("DELETE FROM queue")).isFalse();
+      assertThat(wakes.test("INSERT INTO queue SELECT FROM generate_series(1, 100)")).isTrue();
+      assertThat(wakes.test("INSERT INTO change_log (topic) VALUES ('other')")).isFalse();
+      assertThat(wakes.test("DELETE FROM queue")).isTrue();
+      assertThat(
+              database.query(Sql.parse("SELECT FROM change_log WHERE topic = 'queue'")).all(_ -> 1))
+          .hasSize(2);
+      assertThat(database.observe("another primary/3:3:", List.of()).isReset()).isTrue();
+    }
+  }
+
+  @Test
   void shouldNotWakeQueueWhileItsTableIsEmpty() {
-    try (Database database = new Database(TestPostgres.emptyDatabase())) {
+    try (Database database = new Database(TestPostgres.databaseWithSchema())) {
       CommitMonitor real = new CommitMonitor(database::observe, NEVER);
       ChangeSignal queue = real.commitsWhileNotEmpty("queue");
       Predicate<String> wakes =
@@ -94,7 +129,7 @@ class CommitMonitorIT {
 
   @Test
   void shouldSignalTransactionThatCommitsAfterNewerOne() {
-    try (Database database = new Database(TestPostgres.emptyDatabase())) {
+    try (Database database = new Database(TestPostgres.databaseWithSchema())) {
       CommitMonitor real = new CommitMonitor(database::observe, NEVER);
 
       database.transact(

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.time.Duration;
@@ -71,6 +73,11 @@ class QueueWorkerIT {
         public void setAside(String item) {
           setAside.add(item);
           dueTimes.remove(item);
+        }
+
+        @Override
+        public ChangeSignal changes(Database source) {
+          return source.commits();
         }
 
         @Override

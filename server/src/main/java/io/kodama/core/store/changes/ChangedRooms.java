@@ -10,19 +10,11 @@ import java.util.function.Supplier;
  * The changes after a cursor of the {@link RoomChangeFeed}.
  *
  * @param rooms the latest state of each new or changed room
- * @param complete whether {@code rooms} has all rooms, so that any other room is deleted
- * @param membersChanged whether any room has a new {@link RoomState#stateRev}
- * @param stale whether recent commits may be missing. The job must then read again, even if no
- *     further commit follows.
+ * @param complete whether {@code rooms} has all requested rooms, so that any other is deleted
  * @param cursor the argument of the next read, once these changes are processed
  */
 public record ChangedRooms(
-    Map<RoomId, RoomState> rooms,
-    Set<RoomId> deleted,
-    boolean complete,
-    boolean membersChanged,
-    boolean stale,
-    long cursor) {
+    Map<RoomId, RoomState> rooms, Set<RoomId> deleted, boolean complete, long cursor) {
 
   /**
    * Returns the deleted rooms, including those known to the caller that a complete result lacks.

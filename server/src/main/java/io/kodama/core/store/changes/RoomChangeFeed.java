@@ -1,85 +1,66 @@
 package io.kodama.core.store.changes;
 
-import io.kodama.core.store.changes.RoomScan.Snapshot;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Database;
+import io.kodama.platform.db.PooledQuery;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.ChangeSignal;
-import java.time.Duration;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.SequencedMap;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reports which rooms have changed, whichever process changed them. It costs writers nothing, and
- * no writer can omit it.
+ * Reports which rooms have changed, whichever process changed them. Triggers write their IDs to
+ * {@code change_log}, so the cost of a read follows the changes and not the number of rooms.
  *
- * <p>Each consumer keeps a cursor, and all share the scans of the database. The feed keeps about
- * 150 bytes for each room. It reports all rooms on the first read, after a failover and once an
- * hour. Thread-safe; blocks.
+ * <p>Each consumer keeps a cursor. The result is {@linkplain ChangedRooms#complete complete} on the
+ * first read, after a failover or restore, and if the cursor is several minutes old. Thread-safe;
+ * blocks.
  */
 public final class RoomChangeFeed {
 
   /** The cursor of a consumer's first read. */
   public static final long START = 0;
 
-  private static final Duration FULL_SCAN_INTERVAL = Duration.ofHours(1);
+  /** The topic of every change to a room, including new messages. */
+  public static final String ROOMS = "rooms";
 
   /**
-   * A scan is reused for one {@link #REUSE_STEP} per this many rooms, which limits scans to about
-   * 1% of a core.
+   * The topic of archived, unarchived and deleted rooms. Removals and bans signal it too, without
+   * listing their room.
    */
-  private static final int ROOMS_PER_STEP = 5_000;
+  public static final String ACCESS = "room_access";
 
-  private static final Duration REUSE_STEP = Duration.ofMillis(200);
-  private static final Duration MAX_REUSE = Duration.ofSeconds(1);
+  private static final Sql LIST_CHANGED = Sql.of("list_changed_rooms");
+  private static final Sql LIST_ALL = Sql.of("list_all_rooms");
+  private static final Sql LIST_KNOWN = Sql.of("list_known_and_archived_rooms");
+  private static final int PAGE_SIZE = 10_000;
 
-  /**
-   * @param state null for a deleted room
-   * @param scan the number of the scan that found this state
-   */
-  private record Version(@Nullable RoomState state, long scan) {}
+  /** Covers about four minutes in a busy process that has all roles. */
+  private static final int MAX_CURSORS = 2_000;
 
-  private final Function<@Nullable Snapshot, RoomScan> scanner;
-  private final Supplier<ChangeSignal> commits;
-  private final LongSupplier nanoTime;
-  private final AtomicLong startedScans = new AtomicLong();
+  private record Position(String value, boolean isReset) {}
 
-  /** In the order of their last change. Deleted rooms remain until the next full scan. */
-  private final SequencedMap<RoomId, Version> versions = new LinkedHashMap<>();
-
-  private @Nullable Snapshot snapshot;
-  private long roomCount;
-  private long lastScan;
-  private long lastFullScan;
-  private long lastMemberChange;
-  private long scanNanos;
-  private long fullScanNanos;
+  private final Database database;
+  private final AtomicLong startedReads = new AtomicLong();
+  private final NavigableMap<Long, String> positions = new ConcurrentSkipListMap<>();
 
   public RoomChangeFeed(Database database) {
-    this(previous -> RoomScan.run(database, previous), database::commits, System::nanoTime);
+    this.database = database;
   }
 
-  RoomChangeFeed(
-      Function<@Nullable Snapshot, RoomScan> scanner,
-      Supplier<ChangeSignal> commits,
-      LongSupplier nanoTime) {
-    this.scanner = scanner;
-    this.commits = commits;
-    this.nanoTime = nanoTime;
-  }
-
-  /** Returns the signal on which consumers wait. See {@link Database#commits()}. */
-  public ChangeSignal commits() {
-    return commits.get();
+  /** Returns the signal on which consumers wait. See {@link Database#changes}. */
+  public ChangeSignal changes(String topic) {
+    return database.changes(topic);
   }
 
   /**
@@ -87,91 +68,76 @@ public final class RoomChangeFeed {
    * block.
    */
   public long now() {
-    return startedScans.get();
-  }
-
-  /**
-   * Returns the changes after a cursor. With thousands of rooms, the result can be up to a second
-   * old.
-   */
-  public synchronized ChangedRooms read(long cursor) {
-    long reuseNanos =
-        Math.min(roomCount / ROOMS_PER_STEP * REUSE_STEP.toNanos(), MAX_REUSE.toNanos());
-    return snapshot != null && nanoTime.getAsLong() - scanNanos < reuseNanos
-        ? changesAfter(cursor, true)
-        : readLatest(cursor);
+    return startedReads.get();
   }
 
   /** Returns the changes after a cursor, including every commit before this call. */
-  public synchronized ChangedRooms readLatest(long cursor) {
-    startedScans.incrementAndGet();
-    long nowNanos = nanoTime.getAsLong();
-    if (snapshot == null
-        || nowNanos - fullScanNanos >= FULL_SCAN_INTERVAL.toNanos()
-        || !scanChanges(snapshot)) {
-      scanAll();
-      fullScanNanos = nowNanos;
-    }
-    scanNanos = nowNanos;
-    return changesAfter(cursor, false);
+  public ChangedRooms read(long cursor) {
+    return readOrReload(ROOMS, cursor, this::listAll);
   }
 
-  /** Returns false if changes may be missing. */
-  private boolean scanChanges(Snapshot previous) {
-    RoomScan scan = scanner.apply(previous);
-    apply(scan);
-    // The counts differ if a room was deleted and purged between two scans.
-    return scan.snapshot().follows(previous) && scan.snapshot().roomCount() == roomCount;
+  /**
+   * Like {@link #read(long)}, but a complete result has only the caller's known rooms and the
+   * archived ones.
+   */
+  public ChangedRooms read(
+      String topic, long cursor, Supplier<? extends Collection<RoomId>> known) {
+    return readOrReload(
+        topic,
+        cursor,
+        () -> states(database.query(LIST_KNOWN).setLongs("room_ids", known.get(), RoomId::value)));
   }
 
-  private void scanAll() {
-    snapshot = null; // if the scan fails, the next read repeats it
-    RoomScan scan = scanner.apply(null);
-    versions.clear();
-    roomCount = 0;
-    apply(scan);
-    lastFullScan = lastScan;
-  }
-
-  private void apply(RoomScan scan) {
-    lastScan = startedScans.get();
-    scan.written().forEach(this::update);
-    scan.deleted().forEach(room -> update(room, null));
-    snapshot = scan.snapshot();
-  }
-
-  private void update(RoomId room, @Nullable RoomState state) {
-    Version known = versions.get(room);
-    RoomState before = known == null ? null : known.state();
-    if (Objects.equals(before, state)) {
-      return;
-    }
-    versions.putLast(room, new Version(state, lastScan));
-    if (before == null || state == null || before.stateRev() != state.stateRev()) {
-      lastMemberChange = lastScan;
-    }
-    if (before == null) {
-      roomCount++;
-    } else if (state == null) {
-      roomCount--;
-    }
-  }
-
-  private ChangedRooms changesAfter(long cursor, boolean stale) {
-    Map<RoomId, RoomState> rooms = new HashMap<>();
+  /**
+   * A reload follows the query for the position, so the next read has whatever changes during it.
+   */
+  private ChangedRooms readOrReload(
+      String topic, long cursor, Supplier<Map<RoomId, RoomState>> reload) {
+    long next = startedReads.incrementAndGet();
+    Map<RoomId, RoomState> written = new HashMap<>();
     Set<RoomId> deleted = new HashSet<>();
-    for (var entry : versions.reversed().entrySet()) {
-      Version version = entry.getValue();
-      if (version.scan() <= cursor) {
-        break;
-      }
-      if (version.state() == null) {
-        deleted.add(entry.getKey());
-      } else {
-        rooms.put(entry.getKey(), version.state());
-      }
-    }
+    Position position =
+        database
+            .query(LIST_CHANGED)
+            .set("position", positions.get(cursor))
+            .set("topic", topic)
+            .single(
+                rows -> {
+                  Position reached = new Position(rows.getString(6), rows.getBoolean(7));
+                  do {
+                    if (rows.getObject(2) != null) {
+                      written.put(new RoomId(rows.getLong(1)), state(rows));
+                    } else if (rows.getObject(1) != null) {
+                      deleted.add(new RoomId(rows.getLong(1)));
+                    }
+                  } while (rows.next());
+                  return reached;
+                });
+    positions.put(next, position.value());
+    positions.headMap(next - MAX_CURSORS).clear();
     return new ChangedRooms(
-        rooms, deleted, lastFullScan > cursor, lastMemberChange > cursor, stale, lastScan);
+        position.isReset() ? reload.get() : written, deleted, position.isReset(), next);
+  }
+
+  private Map<RoomId, RoomState> listAll() {
+    Map<RoomId, RoomState> rooms = new HashMap<>();
+    long after = Long.MIN_VALUE;
+    while (true) {
+      Map<RoomId, RoomState> page =
+          states(database.query(LIST_ALL).set("after", after).set("limit", PAGE_SIZE));
+      rooms.putAll(page);
+      if (page.size() < PAGE_SIZE) {
+        return rooms;
+      }
+      after = Collections.max(page.keySet()).value();
+    }
+  }
+
+  private static Map<RoomId, RoomState> states(PooledQuery query) {
+    return query.toMap(row -> new RoomId(row.getLong(1)), RoomChangeFeed::state);
+  }
+
+  private static RoomState state(ResultSet row) throws SQLException {
+    return new RoomState(row.getLong(2), row.getLong(3), row.getLong(4), row.getBoolean(5));
   }
 }

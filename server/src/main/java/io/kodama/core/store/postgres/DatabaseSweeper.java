@@ -1,6 +1,7 @@
 package io.kodama.core.store.postgres;
 
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.ChangeLogPruner;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.Job;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * deleted rooms, obsolete copies in the external store ({@link RemoteStoreCleanup}), data of
  * released legal holds, and sessions whose tokens have all expired. Eventually it also deletes
  * single-use codes, expired statuses and the audit log's rejected sign-ins, which any client can
- * generate in bulk. Every server runs one, and they share the work through locks.
+ * generate in bulk. Concurrent runs share the work through locks.
  */
 final class DatabaseSweeper {
 
@@ -50,7 +51,9 @@ final class DatabaseSweeper {
   private static final Duration RETENTION = Duration.ofDays(90);
 
   private static final Job JOB =
-      Job.delayed("database-cleanup", Duration.ofSeconds(10)).formerly("store-sweeper");
+      Job.of("database-cleanup", Duration.ofSeconds(10), Job.Option.DELAYED, Job.Option.LEASED)
+          .formerly("store-sweeper");
+  private static final Job CHANGE_LOG_CLEANUP = Job.of("change-log-cleanup", Duration.ofMinutes(5));
 
   private final ChatDatabase database;
   private final Map<String, Database.Work<Boolean>> featureTasks;
@@ -68,6 +71,7 @@ final class DatabaseSweeper {
   }
 
   void start(JobRunner jobs) {
+    jobs.inBatches(CHANGE_LOG_CLEANUP, new ChangeLogPruner(database)::runBatch);
     if (database.remote() == null) {
       jobs.inBatches(JOB, database.commits(), this::step);
     } else {

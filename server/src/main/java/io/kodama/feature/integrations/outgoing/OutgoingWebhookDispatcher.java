@@ -3,6 +3,7 @@ package io.kodama.feature.integrations.outgoing;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.LeasedWebhook;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.DatabasePermit;
 import io.kodama.platform.jobs.Job;
@@ -10,6 +11,7 @@ import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.WebhookClient;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,6 +61,11 @@ public final class OutgoingWebhookDispatcher implements WorkQueue<LeasedWebhook>
   @Override
   public Limits limits() {
     return new Limits(WebhookDeliverySlots.MAX_TOTAL, LEASE_DURATION);
+  }
+
+  @Override
+  public ChangeSignal changes(Database source) {
+    return source.commitsWhileNotEmpty("listeners");
   }
 
   @Override

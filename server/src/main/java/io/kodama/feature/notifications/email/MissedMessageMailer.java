@@ -11,6 +11,7 @@ import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.Job;
@@ -19,6 +20,7 @@ import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.jobs.WorkQueue;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailTransport;
+import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -116,6 +118,11 @@ public record MissedMessageMailer(
     @Override
     public Limits limits() {
       return new Limits(1, LEASE);
+    }
+
+    @Override
+    public ChangeSignal changes(Database source) {
+      return source.commits();
     }
 
     @Override

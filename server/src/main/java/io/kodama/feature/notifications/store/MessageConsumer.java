@@ -44,7 +44,6 @@ public final class MessageConsumer {
   private final Set<RoomId> unsettled = new LinkedHashSet<>();
 
   private long cursor = RoomChangeFeed.START;
-  private boolean stale;
 
   public MessageConsumer(ChatDatabase database, Purpose purpose) {
     this.database = database;
@@ -56,7 +55,6 @@ public final class MessageConsumer {
     ChangedRooms changed = database.roomChanges().read(cursor);
     unsettled.addAll(changed.rooms().keySet());
     cursor = changed.cursor();
-    stale = changed.stale();
 
     List<RoomId> rooms = List.copyOf(unsettled);
     List<Backlog> backlogs = new ArrayList<>();
@@ -72,7 +70,7 @@ public final class MessageConsumer {
 
   /** Returns whether the last listing showed that there is no work until the next commit. */
   public boolean isIdle() {
-    return unsettled.isEmpty() && !stale;
+    return unsettled.isEmpty();
   }
 
   private List<Backlog> findBacklogs(List<RoomId> rooms) {

@@ -64,7 +64,7 @@ public record PendingNotificationStore(ChatDatabase database) {
 
   /** Returns a signal that follows commits while there are notifications. */
   public ChangeSignal changes() {
-    return database.commitsWhileNotEmpty("push_notices");
+    return database.changes("push_notices");
   }
 
   /** Returns the next members of each room, by user ID. Omits rooms without any. */

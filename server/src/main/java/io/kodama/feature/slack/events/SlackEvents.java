@@ -16,6 +16,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.HttpConfig;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.CommitMonitor;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
@@ -105,6 +106,9 @@ public final class SlackEvents {
       store.releaseAll(); // only a crashed predecessor can hold a lease
     }
     core.lifecycle().onStop("the delivery to Slack bots", this::stop);
+    CommitMonitor monitor = core.database().commitMonitor();
+    monitor.pollQuicklyWhile(
+        () -> !monitor.isEmpty("bot_subscriptions") || !sockets.tokenIds().isEmpty());
     core.jobs().process(DELIVERY, core.database(), deliveries);
     core.jobs().onChange(RELAY, core.database().commits(), this::relay);
     core.jobs().onChange(REVOCATION, core.database().commits(), sockets::closeRevoked);

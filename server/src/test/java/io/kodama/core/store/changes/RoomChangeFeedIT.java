@@ -2,23 +2,16 @@ package io.kodama.core.store.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.store.Actor;
-import io.kodama.core.store.changes.RoomScan.Snapshot;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.ChangeLogPruner;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.runtime.ChangeSignal;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,11 +23,7 @@ class RoomChangeFeedIT {
   private final UserId user = STORE.user();
   private final RoomId room = STORE.group(List.of(user));
   private final RoomId other = STORE.group(List.of(user));
-  private final AtomicLong nanos = new AtomicLong();
-  private final RoomChangeFeed feed = new RoomChangeFeed(this::scan, ChangeSignal::new, nanos::get);
-  private Instant primaryStart = Instant.EPOCH;
-  private boolean fullScansFail;
-  private int scans;
+  private final RoomChangeFeed feed = new RoomChangeFeed(STORE.database);
   private long cursor = RoomChangeFeed.START;
 
   @BeforeEach
@@ -47,16 +36,8 @@ class RoomChangeFeedIT {
     STORE.close();
   }
 
-  private RoomScan scan(@Nullable Snapshot previous) {
-    if (previous == null && fullScansFail) {
-      throw new IllegalStateException("injected failure");
-    }
-    scans++;
-    RoomScan scan = RoomScan.run(STORE.database, previous);
-    return new RoomScan(
-        new Snapshot(scan.snapshot().horizon(), primaryStart, scan.snapshot().roomCount()),
-        scan.written(),
-        scan.deleted());
+  private static void execute(String sql) {
+    STORE.database.write(Sql.parse(sql)).update();
   }
 
   private ChangedRooms next() {
@@ -72,11 +53,11 @@ class RoomChangeFeedIT {
 
     ChangedRooms changed = next();
     assertThat(changed.rooms()).containsOnlyKeys(room);
-    assertThat(changed.membersChanged()).isFalse();
+
     assertThat(next().rooms()).isEmpty();
 
     STORE.rooms.removeMember(other, user, StoreFixture.NOW);
-    assertThat(next().membersChanged()).isTrue();
+    assertThat(next().rooms()).containsOnlyKeys(other);
     assertThat(feed.read(slowCursor).rooms()).containsOnlyKeys(room, other);
   }
 
@@ -110,48 +91,62 @@ class RoomChangeFeedIT {
   }
 
   @Test
-  void shouldReportAllRoomsHourly() {
-    nanos.set(Duration.ofHours(1).toNanos());
+  void shouldReportAllRoomsOnlyToConsumerWhoseChangesWerePruned() {
+    ChangeLogPruner pruner = new ChangeLogPruner(STORE.database);
+    long slowCursor = cursor;
+    STORE.send(room, user, "hello");
+    Sql unpruned = Sql.parse("SELECT FROM change_log WHERE topic = 'rooms'");
 
-    assertThat(next().complete()).isTrue();
+    // A transaction in any database of the server delays the pruning.
+    await()
+        .until(
+            () -> {
+              pruner.runBatch();
+              assertThat(next().complete()).isFalse();
+              return !STORE.database.query(unpruned).exists();
+            });
+
+    assertThat(feed.read(slowCursor).rooms()).containsKeys(room, other);
+  }
+
+  @Test
+  void shouldReportAllRoomsAfterRestoreEvenIfFirstAttemptFails() {
+    execute("TRUNCATE change_log; INSERT INTO change_log VALUES ('999999999999', 'restored')");
+
+    assertThatThrownBy(
+            () ->
+                feed.read(
+                    RoomChangeFeed.ROOMS,
+                    cursor,
+                    () -> {
+                      throw new IllegalStateException("injected failure");
+                    }))
+        .hasMessage("injected failure");
+
+    assertThat(next().rooms()).containsKeys(room, other);
+    new ChangeLogPruner(STORE.database).runBatch();
+    assertThat(STORE.database.query(Sql.parse("SELECT FROM change_log")).exists()).isFalse();
     assertThat(next().complete()).isFalse();
   }
 
   @Test
-  void shouldReportAllRoomsAfterFailoverEvenIfFirstAttemptFails() {
-    primaryStart = primaryStart.plusSeconds(1);
-    fullScansFail = true;
-    assertThatThrownBy(this::next).hasMessage("injected failure");
-    fullScansFail = false;
+  void shouldReadOnlyKnownAndArchivedRoomsForGateway() {
+    execute("UPDATE rooms SET archived_at = now() WHERE room_id = " + other);
+    RoomId unknown = STORE.group(List.of(user));
+    STORE.send(room, user, "hello");
 
-    assertThat(next().rooms()).containsKeys(room, other);
+    assertThat(feed.read(RoomChangeFeed.ACCESS, cursor, List::of).rooms()).containsOnlyKeys(other);
+    assertThat(feed.read(RoomChangeFeed.ACCESS, RoomChangeFeed.START, () -> List.of(room)).rooms())
+        .containsKeys(room, other)
+        .doesNotContainKey(unknown);
   }
 
   @Test
-  void shouldShareAboutOneScanPerSecondWith45000Rooms() {
-    Map<RoomId, RoomState> rooms = new HashMap<>();
-    LongStream.rangeClosed(1, 45_000)
-        .forEach(id -> rooms.put(new RoomId(id), new RoomState(0, 0, 0, false)));
-    RoomChangeFeed large =
-        new RoomChangeFeed(
-            previous -> {
-              scans++;
-              return new RoomScan(
-                  new Snapshot(1, primaryStart, rooms.size()),
-                  previous == null ? rooms : Map.of(),
-                  Set.of());
-            },
-            ChangeSignal::new,
-            nanos::get);
-    long start = large.read(RoomChangeFeed.START).cursor();
-    assertThat(large.read(start).stale()).isTrue();
-    assertThat(large.readLatest(start).stale()).isFalse();
-    scans = 0;
+  void shouldReadAllRoomsInPages() {
+    execute(
+        "INSERT INTO rooms (room_id, room_type, name, created_at) SELECT id, 'group', id, now() FROM generate_series(1000001, 1010000) id");
 
-    while (nanos.addAndGet(10_000_000) <= Duration.ofSeconds(10).toNanos()) {
-      large.read(start);
-    }
-
-    assertThat(scans).isBetween(10, 12);
+    assertThat(feed.read(RoomChangeFeed.START).rooms().size())
+        .isEqualTo(STORE.database.query(Sql.parse("SELECT FROM rooms")).all(_ -> 1).size());
   }
 }
