@@ -148,6 +148,7 @@ public final class Main implements Runnable {
         "Measure 100 concurrent uploads and downloads under message load.",
         new FilesScenario());
     addScenario(line, "slack", "Measure chat.postMessage calls of one bot.", new SlackScenario());
+    line.addSubcommand(new ScaleCommand());
     line.addSubcommand(new CompareCommand());
     line.addSubcommand(new RegressionCommand());
     line.addSubcommand(new ViewersCommand());

@@ -142,7 +142,11 @@ final class ScenarioCommand implements Callable<Integer> {
     result
         .write(results)
         .ifPresent(reason -> System.err.println("Failed to write the chart images: " + reason));
-    PrintWriter writer = Objects.requireNonNull(spec).commandLine().getOut();
+    return print(result, results, Objects.requireNonNull(spec).commandLine().getOut());
+  }
+
+  /** Prints the outcome of a run and returns its exit status. */
+  static int print(BenchmarkResult result, Path results, PrintWriter writer) {
     result.reconciliation().problems().forEach(writer::println);
     writer.println(results.resolve("report.html"));
     writer.println(result.summary());

@@ -27,12 +27,11 @@ record WorkdayReport(
     ResourceUsage after) {
 
   List<ResultMetric> metrics() {
-    long actions =
-        Stream.of(Action.values()).filter(Action::isWeighted).mapToLong(this::count).sum();
+    long actions = measured.actionCount();
     long requests = Stream.of(Action.values()).mapToLong(measured::requests).sum();
     double actionRequests = (double) (requests - measured.requests(Action.LOAD_PAGE));
     long framesIn = Stream.of(FrameType.values()).mapToLong(measured::framesIn).sum();
-    long errors = measured.errors().values().stream().mapToLong(Long::longValue).sum();
+    long errors = measured.errorCount();
     List<Action> bounded =
         Stream.of(Action.values()).filter(a -> a.boundMillis().isPresent()).toList();
     double slowest = bounded.stream().mapToDouble(this::p95).max().orElseThrow();

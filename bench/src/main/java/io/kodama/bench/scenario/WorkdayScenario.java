@@ -19,7 +19,7 @@ public final class WorkdayScenario implements Scenario {
 
   private static final int DEFAULT_USERS = 1_000;
   private static final int DEFAULT_SECONDS = 60;
-  private static final int DEFAULT_MESSAGES_PER_USER = 50;
+
   private static final Duration ANNOUNCEMENT_PERIOD = Duration.ofMinutes(1);
 
   /** Time without a new connection after which the scenario fails. */
@@ -105,7 +105,7 @@ public final class WorkdayScenario implements Scenario {
   private static Team prepare(ScenarioContext run) {
     ServerUnderTest target = run.target();
     int users = run.options().users().orElse(DEFAULT_USERS);
-    int messages = run.options().messages().orElse(users * DEFAULT_MESSAGES_PER_USER);
+    int messages = run.options().messages().orElse(users * Team.MESSAGES_PER_USER);
     Team team =
         Team.create(target.api().admin(), run.database(), users, messages, run::reportProgress);
     target.historyMigration().ifPresent(Runnable::run);

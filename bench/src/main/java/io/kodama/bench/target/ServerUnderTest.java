@@ -187,7 +187,8 @@ public final class ServerUnderTest implements AutoCloseable {
     servers().forEach(ClusterComponent::awaitReady);
   }
 
-  private static String newKey() {
+  /** Returns a random API key. */
+  public static String newKey() {
     return "kdm_" + UUID.randomUUID().toString().replace("-", "");
   }
 

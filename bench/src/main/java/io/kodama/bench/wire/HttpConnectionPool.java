@@ -49,21 +49,16 @@ public final class HttpConnectionPool {
   private record Request(String text, Consumer<HttpReply> onReply) {}
 
   private final Bootstrap bootstrap;
-  private final List<URI> servers;
+  private final URI server;
   private final String headers;
   private final Deque<Connection> idle = new ArrayDeque<>();
   private final Deque<Request> waiting = new ArrayDeque<>();
   private int connections;
-  private int nextServer;
 
-  /**
-   * @param servers the API servers, which get new connections in turn
-   */
-  public HttpConnectionPool(WebSocketConnector sockets, EventLoop loop, List<URI> servers) {
+  public HttpConnectionPool(WebSocketConnector sockets, EventLoop loop, URI server) {
     this.bootstrap = sockets.bootstrap(loop);
-    this.servers = List.copyOf(servers);
-    this.headers =
-        " HTTP/1.1\r\nHost: " + servers.getFirst().getRawAuthority() + "\r\n" + BROWSER_HEADERS;
+    this.server = server;
+    this.headers = " HTTP/1.1\r\nHost: " + server.getRawAuthority() + "\r\n" + BROWSER_HEADERS;
   }
 
   /**
@@ -97,8 +92,7 @@ public final class HttpConnectionPool {
       idle.removeLast().channel().close();
     }
     if (!idle.isEmpty()) {
-      // With several servers, rotate through the connections so that each server gets requests.
-      (servers.size() > 1 ? idle.removeLast() : idle.removeFirst()).write(request);
+      idle.removeFirst().write(request);
     } else if (connections < MAX_CONNECTIONS) {
       connect(request);
     } else if (waiting.size() < MAX_WAITING) {
@@ -110,7 +104,7 @@ public final class HttpConnectionPool {
 
   private void connect(Request request) {
     connections++;
-    URI server = servers.get(nextServer++ % servers.size());
+
     Connection connection = new Connection();
     connection.current = request;
     bootstrap

@@ -3,6 +3,7 @@ package io.kodama.bench.workday;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** The latencies and counts of one phase of a run. Latencies are in microseconds. */
@@ -70,6 +71,18 @@ public final class Measurements {
   /** Returns the times from the scheduled time of a post to its arrival at each other member. */
   public Histogram deliveries() {
     return deliveries;
+  }
+
+  /** Returns the number of actions that users chose. */
+  public long actionCount() {
+    return Stream.of(Action.values())
+        .filter(Action::isWeighted)
+        .mapToLong(action -> latencies(action).getTotalCount())
+        .sum();
+  }
+
+  public long errorCount() {
+    return errors.values().stream().mapToLong(Long::longValue).sum();
   }
 
   public long requests(Action action) {

@@ -8,8 +8,10 @@ import io.kodama.bench.wire.WebSocketConnector;
 import io.netty.channel.EventLoop;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +23,7 @@ final class Simulation {
   final Team team;
   final WebSocketConnector sockets;
   final EventLoop loop;
-  final List<URI> gateways;
-  final HttpConnectionPool http;
+
   final PostLedger ledger;
   final List<WebApp> users = new ArrayList<>();
   final Set<Operation> running = new HashSet<>();
@@ -47,6 +48,11 @@ final class Simulation {
 
   boolean stopped;
 
+  List<URI> gateways;
+  private List<URI> apis;
+  private final Map<URI, HttpConnectionPool> pools = new HashMap<>();
+  private int nextApi;
+
   Simulation(
       Team team,
       ServerUnderTest target,
@@ -58,8 +64,7 @@ final class Simulation {
     this.loop = sockets.nextLoop();
     this.gateways = target.gateways();
     boolean hasProxy = gateways.contains(target.apiUri());
-    this.http =
-        new HttpConnectionPool(sockets, loop, hasProxy ? List.of(target.apiUri()) : target.apis());
+    this.apis = hasProxy ? List.of(target.apiUri()) : target.apis();
     this.ledger = new PostLedger(ids);
     this.firstProfileCursor = fetchProfileCursor();
     this.clientsCache = mayCache && !firstProfileCursor.isEmpty();
@@ -68,12 +73,25 @@ final class Simulation {
   private String fetchProfileCursor() {
     CompletableFuture<HttpReply> pending = new CompletableFuture<>();
     String token = team.users().getFirst().accessToken();
-    loop.execute(() -> http.send("GET", "/api/v1/profile-changes", token, "", pending::complete));
+    loop.execute(() -> http().send("GET", "/api/v1/profile-changes", token, "", pending::complete));
     HttpReply reply = pending.join();
     if (reply.status() != 200 && reply.status() != 404) {
       throw new IllegalStateException("GET /profile-changes returned " + reply.status());
     }
     return reply.json().path("next_cursor").asText();
+  }
+
+  /** Sets the servers of new connections and requests. */
+  void route(List<URI> newGateways, List<URI> newApis) {
+    gateways = newGateways;
+    apis = newApis;
+  }
+
+  /** Returns the connections to the next API server, round-robin. */
+  HttpConnectionPool http() {
+    nextApi = (nextApi + 1) % apis.size();
+    return pools.computeIfAbsent(
+        apis.get(nextApi), api -> new HttpConnectionPool(sockets, loop, api));
   }
 
   boolean accepts(String feature) {

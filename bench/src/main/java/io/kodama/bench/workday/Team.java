@@ -18,6 +18,12 @@ import java.util.stream.IntStream;
 /** The users, rooms and stored messages of a workday. Immutable. */
 public final class Team {
 
+  /** The smallest group of users that fills rooms of every size. */
+  public static final int DEPARTMENT_SIZE = 500;
+
+  /** The default length of the history. */
+  public static final int MESSAGES_PER_USER = 50;
+
   static final long SEED = 39;
 
   private static final int USER_BATCH_SIZE = 2000;
@@ -35,10 +41,12 @@ public final class Team {
 
   private final List<UserToken> users;
   private final List<TeamRoom> rooms;
+  private final int departmentSize;
   private final Map<String, Integer> userNumbers = new HashMap<>();
   private final List<String> texts = new TextGenerator().texts(TEXTS, SEED);
 
-  private Team(List<UserToken> users, List<TeamRoom> rooms) {
+  private Team(List<UserToken> users, List<TeamRoom> rooms, int departmentSize) {
+    this.departmentSize = departmentSize;
     this.users = List.copyOf(users);
     this.rooms = List.copyOf(rooms);
     users.forEach(user -> userNumbers.put(user.userId(), userNumbers.size()));
@@ -51,8 +59,29 @@ public final class Team {
    */
   public static Team create(
       AdminApi api, TargetDatabase database, int users, int messages, Consumer<String> progress) {
+    return create(api, database, users, users, messages, progress);
+  }
+
+  /**
+   * Creates a team of departments that share only the channel with all users. A user causes the
+   * same load, however many departments are online.
+   */
+  public static Team createDepartments(
+      AdminApi api, TargetDatabase database, int departments, Consumer<String> progress) {
+    int users = departments * DEPARTMENT_SIZE;
+    return create(api, database, users, DEPARTMENT_SIZE, users * MESSAGES_PER_USER, progress);
+  }
+
+  private static Team create(
+      AdminApi api,
+      TargetDatabase database,
+      int users,
+      int departmentSize,
+      int messages,
+      Consumer<String> progress) {
     progress.accept("creating %,d users".formatted(users));
-    Team team = new Team(createUsers(api, users), rooms(users, messages));
+    Team team =
+        new Team(createUsers(api, users), rooms(users, departmentSize, messages), departmentSize);
     new TeamLoader(team, progress).load(database);
     return team;
   }
@@ -81,10 +110,14 @@ public final class Team {
    * one thread, so a small number of messages is exceeded.
    */
   static List<TeamRoom> rooms(int users, int messages) {
+    return rooms(users, users, messages);
+  }
+
+  private static List<TeamRoom> rooms(int users, int departmentSize, int messages) {
     long memberships = (long) users * RoomLayout.ROOMS_PER_USER;
     List<TeamRoom> rooms = new ArrayList<>();
     long counted = 0;
-    for (RoomLayout.Members room : RoomLayout.of(users, SEED)) {
+    for (RoomLayout.Members room : RoomLayout.of(users, departmentSize, SEED)) {
       long before = counted * messages / memberships;
       counted += room.members().size();
       int history = (int) Math.max(TeamRoom.BLOCK_SIZE, counted * messages / memberships - before);
@@ -95,6 +128,10 @@ public final class Team {
 
   public List<UserToken> users() {
     return users;
+  }
+
+  int departmentSize() {
+    return departmentSize;
   }
 
   int userNumber(String userId) {

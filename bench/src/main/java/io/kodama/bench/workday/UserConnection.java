@@ -16,11 +16,13 @@ import io.kodama.client.SeqCursor;
 import io.kodama.client.frame.Message;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.http.UserToken;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -69,6 +71,10 @@ final class UserConnection implements FrameListener {
   private final Set<RoomState> unreported = new LinkedHashSet<>();
 
   private @Nullable MinimalWebSocket socket;
+
+  /** The gateway that the user should be connected to, or null if the user is offline. */
+  private @Nullable URI gateway;
+
   private boolean online;
   private boolean reconnecting;
   private @Nullable RoomState focused;
@@ -87,9 +93,32 @@ final class UserConnection implements FrameListener {
     this.listener = listener;
   }
 
-  void connect() {
-    simulation.sockets.connect(
-        simulation.loop, simulation.gateways.get(user % simulation.gateways.size()), null, this);
+  /**
+   * Changes the gateway, or disconnects if it is null. No attempt to connect may be in progress.
+   *
+   * @return whether the gateway has changed
+   */
+  boolean moveTo(@Nullable URI next) {
+    if (Objects.equals(gateway, next)) {
+      return false;
+    }
+    gateway = next;
+    if (socket == null) {
+      connect();
+    } else {
+      reconnect();
+    }
+    return true;
+  }
+
+  boolean isSettled() {
+    return gateway == null ? socket == null : online;
+  }
+
+  private void connect() {
+    if (gateway != null) {
+      simulation.sockets.connect(simulation.loop, gateway, null, this);
+    }
   }
 
   /** Drops the connection and connects again. Does nothing while it is not connected. */
@@ -393,7 +422,10 @@ final class UserConnection implements FrameListener {
     if (heartbeatNanos == 0) {
       heartbeatNanos = Duration.ofMillis(welcome.heartbeatMs()).toNanos();
       // All users connect within seconds, but their heartbeats must be spread evenly.
-      long offset = heartbeatNanos / simulation.users.size() * user;
+      long offset =
+          heartbeatNanos
+              / simulation.team.departmentSize()
+              * (user % simulation.team.departmentSize());
       simulation.runAt(lastFrameNanos + heartbeatNanos + offset, this::checkHeartbeat);
     }
   }

@@ -3,7 +3,6 @@ package io.kodama.bench.workday;
 import io.kodama.bench.history.TextGenerator;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,9 +14,6 @@ import java.util.stream.IntStream;
  * requests that takes.
  */
 final class WebApp implements UserConnection.Listener {
-
-  /** The time from the first key press to sending a post. It is not part of the latency. */
-  static final Duration TYPING_TIME = Duration.ofSeconds(2);
 
   private static final double REPLY_SHARE = 0.18;
 
@@ -69,9 +65,27 @@ final class WebApp implements UserConnection.Listener {
     return rooms.getFirst();
   }
 
+  /** Connects to the user's gateway, unless it is connected to it. Makes no requests. */
   void connect(Runnable onConnected) {
-    onFirstWelcome = onConnected;
-    connection.connect();
+    if (connection.moveTo(simulation.gateways.get(user % simulation.gateways.size()))) {
+      wasOnline = false;
+      onFirstWelcome = onConnected;
+    } else {
+      simulation.loop.execute(onConnected);
+    }
+  }
+
+  void disconnect() {
+    connection.moveTo(null);
+  }
+
+  /** Returns false while the connection is being opened or closed. */
+  boolean isSettled() {
+    return connection.isSettled();
+  }
+
+  int shownSlot() {
+    return shown.room.stored.slot();
   }
 
   /**
@@ -80,7 +94,7 @@ final class WebApp implements UserConnection.Listener {
    * @param phase the phase in which the action was due, which may have ended by now
    */
   void perform(Action action, long dueNanos, Measurements phase, SplittableRandom random) {
-    long typingNanos = action == Action.POST ? TYPING_TIME.toNanos() : 0;
+    long typingNanos = action == Action.POST ? Workday.TYPING_TIME.toNanos() : 0;
     Operation operation = new Operation(action, dueNanos + typingNanos, phase, simulation.running);
     switch (action) {
       case OPEN_ROOM -> openRoom(operation, anyOf(rooms, random));

@@ -5,6 +5,7 @@ import io.kodama.bench.target.ServerUnderTest;
 import io.kodama.bench.wire.ClientIdCodec;
 import io.kodama.bench.wire.WebSocketConnector;
 import io.kodama.client.http.KodamaApi;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,9 @@ public final class Workday implements AutoCloseable {
 
   /** The average time between two actions of one user. */
   public static final Duration ACTION_INTERVAL = Duration.ofSeconds(20);
+
+  /** The time from the first key press to sending a post. It is not part of the latency. */
+  public static final Duration TYPING_TIME = Duration.ofSeconds(2);
 
   /** The probability that a user has not opened a room since the last page load. */
   private static final double COLD_SHARE = 0.1;
@@ -40,6 +44,8 @@ public final class Workday implements AutoCloseable {
 
   final Simulation simulation;
   private final SplittableRandom random = new SplittableRandom(Team.SEED);
+  private final EvenMix mix = new EvenMix(PAGE_LOADS);
+  private int online;
   private int connecting;
   private int connected;
 
@@ -83,13 +89,35 @@ public final class Workday implements AutoCloseable {
 
   /** Starts connecting all users. Failed attempts are recorded as errors and retried. */
   public void connect() {
+    connect(simulation.users.size());
+  }
+
+  /**
+   * Starts connecting the first users to their gateways, and disconnects the others. Call only when
+   * {@link #isDrained}.
+   *
+   * @param users a multiple of the department size
+   */
+  public void connect(int users) {
+    runOnLoop(
+        () -> {
+          online = users;
+          connecting = 0;
+          connected = 0;
+          simulation.users.stream().skip(users).forEach(WebApp::disconnect);
+        });
     for (int i = 0; i < CONCURRENT_CONNECTS; i++) {
       simulation.loop.execute(this::connectNext);
     }
   }
 
+  /** Sets the API servers, and the gateways of the next {@link #connect}. */
+  public void route(List<URI> gateways, List<URI> apis) {
+    runOnLoop(() -> simulation.route(gateways, apis));
+  }
+
   private void connectNext() {
-    if (connecting < simulation.users.size()) {
+    if (connecting < online) {
       simulation
           .users
           .get(connecting++)
@@ -121,11 +149,33 @@ public final class Workday implements AutoCloseable {
    * @return the phase's measurements; read them after {@link #close}
    */
   public Measurements startPhase(Duration duration) {
+    return startPhase(duration, simulation.users.size(), this::actRandomly);
+  }
+
+  /**
+   * Starts a phase whose mix of actions varies little, so that short phases can be compared.
+   *
+   * @param users the connected users act at the total rate of this many users
+   */
+  public Measurements startEvenPhase(Duration duration, int users) {
+    return startPhase(
+        duration,
+        users,
+        (due, phase, schedule) ->
+            mix.act(simulation.users.subList(0, online), due, phase, schedule));
+  }
+
+  private interface Actor {
+    void act(long dueNanos, Measurements phase, SplittableRandom schedule);
+  }
+
+  private Measurements startPhase(Duration duration, int users, Actor actor) {
     return onLoop(
         () -> {
           simulation.phase = new Measurements();
           long now = System.nanoTime();
-          scheduleNext(simulation.phase, now, now + duration.toNanos(), random.split());
+          scheduleNext(
+              simulation.phase, users, actor, now, now + duration.toNanos(), random.split());
           return simulation.phase;
         });
   }
@@ -136,23 +186,31 @@ public final class Workday implements AutoCloseable {
   }
 
   private void scheduleNext(
-      Measurements phase, long previousNanos, long endNanos, SplittableRandom schedule) {
-    int users = simulation.users.size();
+      Measurements phase,
+      int users,
+      Actor actor,
+      long previousNanos,
+      long endNanos,
+      SplittableRandom schedule) {
     long due =
         previousNanos + (long) (schedule.nextExponential() * ACTION_INTERVAL.toNanos() / users);
     if (due - endNanos < 0) {
       simulation.runAt(
           due,
           () -> {
-            WebApp user = simulation.users.get(schedule.nextInt(users));
-            // An action draws from its own generator, so its state cannot change the schedule.
-            user.perform(Action.pick(schedule.nextDouble()), due, phase, schedule.split());
-            if (schedule.nextDouble() < PAGE_LOADS) {
-              WebApp other = simulation.users.get(schedule.nextInt(users));
-              other.perform(Action.LOAD_PAGE, due, phase, schedule.split());
-            }
-            scheduleNext(phase, due, endNanos, schedule);
+            actor.act(due, phase, schedule);
+            scheduleNext(phase, users, actor, due, endNanos, schedule);
           });
+    }
+  }
+
+  private void actRandomly(long due, Measurements phase, SplittableRandom schedule) {
+    WebApp user = simulation.users.get(schedule.nextInt(online));
+    // An action draws from its own generator, so its state cannot change the schedule.
+    user.perform(Action.pick(schedule.nextDouble()), due, phase, schedule.split());
+    if (schedule.nextDouble() < PAGE_LOADS) {
+      WebApp other = simulation.users.get(schedule.nextInt(online));
+      other.perform(Action.LOAD_PAGE, due, phase, schedule.split());
     }
   }
 
@@ -198,9 +256,15 @@ public final class Workday implements AutoCloseable {
     return onLoop(simulation.running::size);
   }
 
-  /** Returns whether all actions have ended and all posts have been delivered. */
+  /**
+   * Returns whether all actions have ended, all posts are delivered and no user is reconnecting.
+   */
   public boolean isDrained() {
-    return onLoop(() -> simulation.running.isEmpty() && simulation.ledger.isDrained());
+    return onLoop(
+        () ->
+            simulation.running.isEmpty()
+                && simulation.ledger.isDrained()
+                && simulation.users.stream().allMatch(WebApp::isSettled));
   }
 
   /** Verifies the delivery of all posts against the stored history. Call after {@link #close}. */

@@ -59,4 +59,14 @@ class RoomLayoutTest {
           .containsAll(room.followers(TeamRoom.rootSeq(0)));
     }
   }
+
+  @Test
+  void shouldKeepRoomsWithinOneDepartment() {
+    int size = Team.DEPARTMENT_SIZE;
+
+    assertThat(RoomLayout.of(3 * size, size, 1))
+        .filteredOn(room -> room.slot() > 0)
+        .hasSize(3 * 1472)
+        .allMatch(room -> room.members().getFirst() / size == room.members().getLast() / size);
+  }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresServer extends ClusterComponent {
 
   /** The role of the cluster's servers, which may only read and change rows. */
-  static final String SERVER_ROLE = "kodama_servers";
+  public static final String SERVER_ROLE = "kodama_servers";
 
   private static final Path DEBIAN_VERSIONS_DIRECTORY = Path.of("/usr/lib/postgresql");
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(60);

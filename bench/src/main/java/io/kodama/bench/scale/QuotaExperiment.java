@@ -1,0 +1,112 @@
+package io.kodama.bench.scale;
+
+import io.kodama.bench.workday.Measurements;
+import io.kodama.bench.workday.Workday;
+import io.kodama.local.ClusterComponent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Finds the users that 4, 2 and 1 gateways hold, each with the same CPU quota. */
+record QuotaExperiment(LoadDriver driver, CpuQuotas quotas, ScaleResults results, Runnable save) {
+  static final int GATEWAYS = 4;
+
+  void run() throws SQLException {
+    ScalePlan plan = driver.plan();
+    int expected = plan.maxUsers() * 3 / 5;
+    driver.arrange(Layout.MINIMAL.with(Role.GATEWAY, GATEWAYS), expected);
+    driver.warmUp(expected);
+    double quota = plan.quota() > 0 ? plan.quota() : calibrate(expected);
+
+    // The two and the one are different processes, so that both have had the same warm-up.
+    List<ClusterComponent> all = driver.cluster().processes(Role.GATEWAY);
+    for (List<ClusterComponent> gateways : List.of(all, all.subList(1, 3), all.subList(3, 4))) {
+      for (int i = 0; i < plan.trials(); i++) {
+        OptionalInt users = results.search(gateways.size()).next(expected, plan.maxUsers());
+        if (users.isEmpty()) {
+          break;
+        }
+        Trial trial = trial(gateways, quota, users.getAsInt());
+        driver
+            .progress()
+            .report(
+                "%d x %.3f cores, %,d users: p95 %.0f ms, throttled %.0f %%, machine %.0f %% busy: %s\n"
+                    .formatted(
+                        trial.gateways(),
+                        quota,
+                        trial.users(),
+                        trial.p95Millis(),
+                        100 * trial.throttled(),
+                        100 * trial.machineBusy(),
+                        trial.verdict()));
+        results.trials.add(trial);
+        save.run();
+      }
+      expected = Math.ceilDiv(results.trials.getLast().users(), 2);
+    }
+  }
+
+  /** Returns the cores that each gateway uses without a quota. */
+  private double calibrate(int users) throws SQLException {
+    try (CostMeter meter = new CostMeter(driver.cluster())) {
+      driver.run(driver.plan().settle(), users);
+      driver.workday().startEvenPhase(driver.plan().measure(), users);
+      double millis = meter.measure(driver.plan().measure()).of(Resource.GATEWAY_CPU);
+      return Math.max(ScalePlan.MIN_QUOTA, Math.rint(millis / GATEWAYS) / 1000);
+    }
+  }
+
+  private Trial trial(List<ClusterComponent> gateways, double quota, int users) {
+    ScalePlan plan = driver.plan();
+    driver.connect(gateways, users);
+    driver.run(plan.settle(), users);
+    gateways.forEach(gateway -> quotas.limit(ScaleCluster.pid(gateway), quota));
+    MachineTicks before = MachineTicks.read();
+    Measurements measured = driver.run(plan.measure(), users);
+    double throttled = (double) quotas.throttled().toNanos() / plan.measure().toNanos();
+    double busy = MachineTicks.read().busySince(before);
+    // The last actions must also meet the bound under load and quota.
+    Measurements tail = driver.run(plan.bound().plus(Workday.TYPING_TIME), users);
+    quotas.close();
+    driver.drain();
+
+    double p95 = LoadDriver.p95Millis(measured);
+    long errors = measured.errorCount() + tail.errorCount();
+    return new Trial(
+        gateways.size(),
+        quota,
+        users,
+        p95,
+        errors,
+        errors == 0 && p95 <= plan.bound().toMillis(),
+        Math.min(1, throttled),
+        busy);
+  }
+
+  private record MachineTicks(long idle, long total) {
+    static MachineTicks read() {
+      try {
+        // user, nice, system, idle, iowait, irq, softirq, steal
+        long[] ticks =
+            Stream.of(Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +"))
+                .skip(1)
+                .limit(8)
+                .mapToLong(Long::parseLong)
+                .toArray();
+        return new MachineTicks(ticks[3] + ticks[4], LongStream.of(ticks).sum());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    double busySince(MachineTicks earlier) {
+      return 1 - (double) (idle - earlier.idle) / (total - earlier.total);
+    }
+  }
+}
