@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the scale-out benchmark briefly, without the part that needs cgroups. */
 @Tag("long")
 @Tag("cluster")
-@Requires({Program.REDIS, Program.RABBITMQ, Program.NGINX})
+@Requires({Program.REDIS, Program.RABBITMQ, Program.NGINX, Program.POSTGRESQL})
 class ScaleCommandIT {
   @Test
   void shouldResizeClusterAndPredictWithoutLosingPosts(@TempDir Path folder) throws IOException {

@@ -34,8 +34,7 @@ record LoadDriver(
     if (layout.gateways() < cluster.layout().gateways()) {
       connect(cluster.processes(Role.GATEWAY).subList(0, layout.gateways()), users);
     }
-    // Background requests must not reach an API server that is stopping.
-    workday.route(ScaleCluster.urls(cluster.processes(Role.GATEWAY)), cluster.target().apis());
+
     cluster.resize(layout);
     connect(cluster.processes(Role.GATEWAY), users);
   }
@@ -44,8 +43,7 @@ record LoadDriver(
   void connect(List<ClusterComponent> gateways, int users) {
     int connections = departments(users) * Team.DEPARTMENT_SIZE;
     drain();
-    workday.route(ScaleCluster.urls(gateways), ScaleCluster.urls(cluster.processes(Role.API)));
-    workday.connect(connections);
+    workday.connect(ScaleCluster.urls(gateways), connections);
     Waiting.until("all users are connected", () -> workday.connected() == connections);
   }
 

@@ -5,11 +5,14 @@ import io.kodama.bench.scenario.ScenarioException;
 import io.kodama.bench.target.ProcessCpu;
 import io.kodama.bench.target.ServerUnderTest;
 import io.kodama.bench.target.TargetDatabase;
+import io.kodama.bench.wire.KeepAliveHttpClient;
 import io.kodama.bench.workday.Team;
 import io.kodama.local.ClusterComponent;
 import io.kodama.local.LocalCluster;
 import io.kodama.local.PostgresServer;
 import io.kodama.local.ServerProgram;
+import io.kodama.local.ServiceWiring;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +23,7 @@ import java.util.Map;
 /** A local cluster that is resized between measurements. Each process has its own database role. */
 final class ScaleCluster implements AutoCloseable {
   private static final Duration SQL_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration QUIET_PERIOD = Duration.ofSeconds(2);
 
   /** Enough for the default pools of the largest layout. */
   private static final int MAX_CONNECTIONS = 500;
@@ -30,6 +34,7 @@ final class ScaleCluster implements AutoCloseable {
   private volatile LocalCluster cluster;
   private Layout layout = Layout.MINIMAL;
   private int storedMessages;
+  private String userToken = "";
   private boolean closed;
 
   ScaleCluster(Path folder, ServerProgram program, Map<String, String> overrides) {
@@ -41,11 +46,23 @@ final class ScaleCluster implements AutoCloseable {
     searchReplicas = Integer.parseInt(settings.getOrDefault("search.replicas", "2"));
     cluster =
         LocalCluster.minimal(
-            folder,
-            ProcessCpu.withPermanentCompilerThreads(program),
-            settings,
-            (server, _) -> List.of("--db.user=" + server));
-    target = ServerUnderTest.at(URI.create(cluster.apiUrls().getFirst()), key);
+            folder, ProcessCpu.withPermanentCompilerThreads(program), settings, new Wiring());
+    target = ServerUnderTest.at(URI.create(cluster.apiUrl()), key);
+  }
+
+  private static final class Wiring implements ServiceWiring {
+    @Override
+    public List<String> arguments(String server, ServicePorts services) {
+      return List.of("--db.user=" + server);
+    }
+
+    /** A gateway sizes its thread pools as if it had started under its quota. */
+    @Override
+    public Map<String, String> environment(String server) {
+      return server.startsWith(Role.GATEWAY.kind())
+          ? Map.of("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=1")
+          : Map.of();
+    }
   }
 
   synchronized void start() {
@@ -74,6 +91,7 @@ final class ScaleCluster implements AutoCloseable {
     Team team =
         Team.createDepartments(target.api().admin(), database(), departments, progress::report);
     storedMessages = team.storedMessages();
+    userToken = team.users().getFirst().accessToken();
     progress.report("indexing %,d messages".formatted(storedMessages));
     awaitIndexes();
     return team;
@@ -109,7 +127,34 @@ final class ScaleCluster implements AutoCloseable {
   private void awaitIndexes() {
     Waiting.until(
         "the history is indexed",
-        () -> gauges(Role.API, "kodama_search_messages").getMin() >= storedMessages);
+        () -> urls(processes(Role.API)).stream().allMatch(this::isIndexed));
+    Waiting.until(
+        "the index is merged",
+        () -> {
+          long before = apiCpuMillis();
+          Waiting.sleep(QUIET_PERIOD);
+          return apiCpuMillis() - before < QUIET_PERIOD.toMillis() / 8 * layout.apis();
+        });
+  }
+
+  private long apiCpuMillis() {
+    return processes(Role.API).stream()
+        .flatMap(api -> ProcessCpu.processes(api).stream())
+        .mapToLong(api -> ProcessCpu.total(api).minus(ProcessCpu.jit(api)).toMillis())
+        .sum();
+  }
+
+  /** Also searches, because a busy machine throttles indexing unless a user is waiting. */
+  private boolean isIndexed(URI api) {
+    double indexed = target.scrape(api).value("kodama_search_messages");
+    if (indexed > 0) {
+      try (KeepAliveHttpClient http = new KeepAliveHttpClient(api, userToken)) {
+        http.get("/api/v1/search?q=anything");
+      } catch (IOException e) {
+        throw new ScenarioException("Search failed: " + e.getMessage());
+      }
+    }
+    return indexed >= storedMessages;
   }
 
   private DoubleSummaryStatistics gauges(Role role, String name) {
@@ -122,7 +167,7 @@ final class ScaleCluster implements AutoCloseable {
     return layout;
   }
 
-  /** Returns the first API server, which is never removed. */
+  /** Returns the API behind Nginx. */
   ServerUnderTest target() {
     return target;
   }

@@ -74,9 +74,9 @@ public final class SearchScenario implements Scenario {
         now ->
             run.reportProgress(
                 "writing history: %,d of %,d messages".formatted(now, history.messages())));
-    URI api = run.target().apis().getFirst();
+    URI api = run.target().searchReplicas().getFirst();
     double build = awaitIndex(run, history.messages(), api, allRoomsUser.token());
-    double share = run.target().scrape().value("kodama_search_bytes") / tableBytes(database);
+    double share = run.target().scrape(api).value("kodama_search_bytes") / tableBytes(database);
     List<ResultMetric> metrics = new ArrayList<>();
     metrics.add(ResultMetric.maximized("messages", "messages", (double) history.messages(), ""));
     metrics.add(ResultMetric.maximized("build", "indexed", build, "messages/s"));

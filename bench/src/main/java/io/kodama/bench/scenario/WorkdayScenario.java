@@ -110,7 +110,7 @@ public final class WorkdayScenario implements Scenario {
         Team.create(target.api().admin(), run.database(), users, messages, run::reportProgress);
     target.historyMigration().ifPresent(Runnable::run);
     String token = team.users().getFirst().accessToken();
-    for (URI api : target.apis()) {
+    for (URI api : target.searchReplicas()) {
       SearchScenario.awaitIndex(run, team.storedMessages(), api, token);
     }
     run.reportProgress("waiting for the search index to merge");

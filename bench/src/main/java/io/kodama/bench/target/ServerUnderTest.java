@@ -340,6 +340,13 @@ public final class ServerUnderTest implements AutoCloseable {
     return apis.isEmpty() ? List.of(api) : apis;
   }
 
+  /** Returns the API servers that hold a search index. Up to 0.3.0, all do and none reports it. */
+  public List<URI> searchReplicas() {
+    List<URI> holders =
+        apis().stream().filter(uri -> scrape(uri).value("kodama_search_replica") > 0).toList();
+    return holders.isEmpty() ? apis() : holders;
+  }
+
   /** Returns the base address of the API. */
   public URI apiUri() {
     return api;

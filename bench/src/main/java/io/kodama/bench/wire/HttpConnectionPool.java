@@ -132,6 +132,9 @@ public final class HttpConnectionPool {
     private int contentLength;
     private boolean gzipped;
 
+    /** Nginx closes a connection after 1,000 requests. */
+    private boolean closing;
+
     Channel channel() {
       return Objects.requireNonNull(channel);
     }
@@ -158,7 +161,9 @@ public final class HttpConnectionPool {
       Request request = Objects.requireNonNull(current, "a response without a request");
       status = 0;
       current = null;
-      if (waiting.isEmpty()) {
+      if (closing) {
+        context.close();
+      } else if (waiting.isEmpty()) {
         idleSince = System.nanoTime();
         idle.addFirst(this);
       } else {
@@ -183,6 +188,8 @@ public final class HttpConnectionPool {
           contentLength = Integer.parseInt(text, at + 16, text.indexOf('\r', at), 10);
         } else if (text.regionMatches(true, at, "content-encoding: gzip", 0, 22)) {
           gzipped = true;
+        } else if (text.regionMatches(true, at, "connection: close", 0, 17)) {
+          closing = true;
         } else if (text.regionMatches(true, at, "transfer-encoding: ", 0, 19)) {
           throw new IllegalStateException("chunked responses are not supported");
         }

@@ -8,10 +8,8 @@ import io.kodama.bench.wire.WebSocketConnector;
 import io.netty.channel.EventLoop;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -48,9 +46,10 @@ final class Simulation {
 
   boolean stopped;
 
+  /** The gateways of new connections. */
   List<URI> gateways;
-  private List<URI> apis;
-  private final Map<URI, HttpConnectionPool> pools = new HashMap<>();
+
+  private final List<HttpConnectionPool> apis;
   private int nextApi;
 
   Simulation(
@@ -64,7 +63,8 @@ final class Simulation {
     this.loop = sockets.nextLoop();
     this.gateways = target.gateways();
     boolean hasProxy = gateways.contains(target.apiUri());
-    this.apis = hasProxy ? List.of(target.apiUri()) : target.apis();
+    List<URI> servers = hasProxy ? List.of(target.apiUri()) : target.apis();
+    this.apis = servers.stream().map(api -> new HttpConnectionPool(sockets, loop, api)).toList();
     this.ledger = new PostLedger(ids);
     this.firstProfileCursor = fetchProfileCursor();
     this.clientsCache = mayCache && !firstProfileCursor.isEmpty();
@@ -81,17 +81,10 @@ final class Simulation {
     return reply.json().path("next_cursor").asText();
   }
 
-  /** Sets the servers of new connections and requests. */
-  void route(List<URI> newGateways, List<URI> newApis) {
-    gateways = newGateways;
-    apis = newApis;
-  }
-
   /** Returns the connections to the next API server, round-robin. */
   HttpConnectionPool http() {
     nextApi = (nextApi + 1) % apis.size();
-    return pools.computeIfAbsent(
-        apis.get(nextApi), api -> new HttpConnectionPool(sockets, loop, api));
+    return apis.get(nextApi);
   }
 
   boolean accepts(String feature) {

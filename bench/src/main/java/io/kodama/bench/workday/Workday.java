@@ -89,18 +89,19 @@ public final class Workday implements AutoCloseable {
 
   /** Starts connecting all users. Failed attempts are recorded as errors and retried. */
   public void connect() {
-    connect(simulation.users.size());
+    connect(simulation.gateways, simulation.users.size());
   }
 
   /**
-   * Starts connecting the first users to their gateways, and disconnects the others. Call only when
+   * Starts connecting the first users to these gateways, and disconnects the others. Call only when
    * {@link #isDrained}.
    *
    * @param users a multiple of the department size
    */
-  public void connect(int users) {
+  public void connect(List<URI> gateways, int users) {
     runOnLoop(
         () -> {
+          simulation.gateways = gateways;
           online = users;
           connecting = 0;
           connected = 0;
@@ -109,11 +110,6 @@ public final class Workday implements AutoCloseable {
     for (int i = 0; i < CONCURRENT_CONNECTS; i++) {
       simulation.loop.execute(this::connectNext);
     }
-  }
-
-  /** Sets the API servers, and the gateways of the next {@link #connect}. */
-  public void route(List<URI> gateways, List<URI> apis) {
-    runOnLoop(() -> simulation.route(gateways, apis));
   }
 
   private void connectNext() {
