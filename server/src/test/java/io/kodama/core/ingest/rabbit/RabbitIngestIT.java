@@ -192,7 +192,7 @@ class RabbitIngestIT extends IngestContractTest {
       }
     }
 
-    assertThat(broker.deadLetters()).isEmpty();
+    assertThat(metrics.scrape()).contains("kodama_messages_parked_total 0.0");
     assertThat(broker.peek("kodama.ingest.0", 2))
         .containsExactly(
             newer, IngestFrameCodec.frame(List.of(IngestFrameCodec.encode(draft(ROOM, 1)))));
