@@ -68,40 +68,102 @@ COMMENT ON TRIGGER log_rooms_deleted ON rooms IS 'Logs the topic rooms.';
 CREATE TRIGGER log_room_access AFTER UPDATE OF archived_at OR DELETE ON rooms FOR EACH ROW EXECUTE FUNCTION log_room_change('room_access');
 COMMENT ON TRIGGER log_room_access ON rooms IS 'Logs the topic room_access.';
 
-DO $$
-DECLARE
-  any_write CONSTANT text := 'INSERT OR UPDATE OR DELETE';
-  t record;
-BEGIN
-  FOR t IN SELECT * FROM (VALUES
-    ('room_access', 'room_members', 'UPDATE OF left_at', 'NEW.left_at IS NOT NULL'),
-    ('room_access', 'room_bans', 'INSERT OR UPDATE', NULL),
-    ('credentials', 'refresh_families', 'INSERT OR UPDATE', 'NEW.revoked_at IS NOT NULL'),
-    ('credentials', 'bot_tokens', 'INSERT OR UPDATE', 'NEW.ended_at IS NOT NULL'),
-    ('credentials', 'issued_tokens', 'INSERT OR UPDATE', 'NEW.revoked'),
-    ('credentials', 'users', 'INSERT OR UPDATE', 'NEW.standing_at IS NOT NULL'),
-    ('credentials', 'bots', 'INSERT OR UPDATE OF rights OR DELETE', NULL),
-    ('credentials', 'api_keys', any_write, NULL),
-    ('profiles', 'users', 'UPDATE', 'NEW.shown_at IS DISTINCT FROM OLD.shown_at'),
-    ('account_expiry', 'users', 'INSERT OR UPDATE OF expires_at, deactivated', 'NEW.expires_at IS NOT NULL'),
-    ('sending_rules', 'sending_rule_changes', any_write, NULL),
-    ('sending_rules', 'slow_mode_posts', 'INSERT OR UPDATE', NULL),
-    ('sending_rules', 'user_groups', any_write, NULL),
-    ('storage_usage', 'file_moves', 'INSERT', NULL),
-    ('storage_usage', 'team_settings', any_write, NULL),
-    ('calls', 'calls', any_write, NULL),
-    ('direct_pushes', 'direct_pushes', any_write, NULL),
-    ('group_sync_queue', 'group_sync_queue', any_write, NULL),
-    ('health_notifications', 'health_notifications', any_write, NULL),
-    ('letters', 'letters', any_write, NULL),
-    ('link_preview_jobs', 'link_preview_jobs', any_write, NULL),
-    ('push_notices', 'push_notices', any_write, NULL),
-    ('saved_messages', 'saved_messages', any_write, NULL),
-    ('scheduled_messages', 'scheduled_messages', any_write, NULL),
-    ('thumbnail_jobs', 'thumbnail_jobs', any_write, NULL)
-  ) AS v (topic, source, events, condition) LOOP
-    EXECUTE format('CREATE TRIGGER log_%s AFTER %s ON %I FOR EACH ROW %s EXECUTE FUNCTION log_change(%1$L)',
-      t.topic, t.events, t.source, 'WHEN (' || t.condition || ')');
-    EXECUTE format('COMMENT ON TRIGGER log_%s ON %I IS %L', t.topic, t.source, 'Logs the topic ' || t.topic || '.');
-  END LOOP;
-END $$;
+CREATE TRIGGER log_room_access AFTER UPDATE OF left_at ON room_members
+  FOR EACH ROW WHEN (NEW.left_at IS NOT NULL) EXECUTE FUNCTION log_change('room_access');
+COMMENT ON TRIGGER log_room_access ON room_members IS 'Logs the topic room_access.';
+
+CREATE TRIGGER log_room_access AFTER INSERT OR UPDATE ON room_bans
+  FOR EACH ROW EXECUTE FUNCTION log_change('room_access');
+COMMENT ON TRIGGER log_room_access ON room_bans IS 'Logs the topic room_access.';
+
+CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE ON refresh_families
+  FOR EACH ROW WHEN (NEW.revoked_at IS NOT NULL) EXECUTE FUNCTION log_change('credentials');
+COMMENT ON TRIGGER log_credentials ON refresh_families IS 'Logs the topic credentials.';
+
+CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE ON bot_tokens
+  FOR EACH ROW WHEN (NEW.ended_at IS NOT NULL) EXECUTE FUNCTION log_change('credentials');
+COMMENT ON TRIGGER log_credentials ON bot_tokens IS 'Logs the topic credentials.';
+
+CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE ON issued_tokens
+  FOR EACH ROW WHEN (NEW.revoked) EXECUTE FUNCTION log_change('credentials');
+COMMENT ON TRIGGER log_credentials ON issued_tokens IS 'Logs the topic credentials.';
+
+CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE ON users
+  FOR EACH ROW WHEN (NEW.standing_at IS NOT NULL) EXECUTE FUNCTION log_change('credentials');
+COMMENT ON TRIGGER log_credentials ON users IS 'Logs the topic credentials.';
+
+CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE OF rights OR DELETE ON bots
+  FOR EACH ROW EXECUTE FUNCTION log_change('credentials');
+COMMENT ON TRIGGER log_credentials ON bots IS 'Logs the topic credentials.';
+
+CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE OR DELETE ON api_keys
+  FOR EACH ROW EXECUTE FUNCTION log_change('credentials');
+COMMENT ON TRIGGER log_credentials ON api_keys IS 'Logs the topic credentials.';
+
+CREATE TRIGGER log_profiles AFTER UPDATE ON users
+  FOR EACH ROW WHEN (NEW.shown_at IS DISTINCT FROM OLD.shown_at) EXECUTE FUNCTION log_change('profiles');
+COMMENT ON TRIGGER log_profiles ON users IS 'Logs the topic profiles.';
+
+CREATE TRIGGER log_account_expiry AFTER INSERT OR UPDATE OF expires_at, deactivated ON users
+  FOR EACH ROW WHEN (NEW.expires_at IS NOT NULL) EXECUTE FUNCTION log_change('account_expiry');
+COMMENT ON TRIGGER log_account_expiry ON users IS 'Logs the topic account_expiry.';
+
+CREATE TRIGGER log_sending_rules AFTER INSERT OR UPDATE OR DELETE ON sending_rule_changes
+  FOR EACH ROW EXECUTE FUNCTION log_change('sending_rules');
+COMMENT ON TRIGGER log_sending_rules ON sending_rule_changes IS 'Logs the topic sending_rules.';
+
+CREATE TRIGGER log_sending_rules AFTER INSERT OR UPDATE ON slow_mode_posts
+  FOR EACH ROW EXECUTE FUNCTION log_change('sending_rules');
+COMMENT ON TRIGGER log_sending_rules ON slow_mode_posts IS 'Logs the topic sending_rules.';
+
+CREATE TRIGGER log_sending_rules AFTER INSERT OR UPDATE OR DELETE ON user_groups
+  FOR EACH ROW EXECUTE FUNCTION log_change('sending_rules');
+COMMENT ON TRIGGER log_sending_rules ON user_groups IS 'Logs the topic sending_rules.';
+
+CREATE TRIGGER log_storage_usage AFTER INSERT ON file_moves
+  FOR EACH ROW EXECUTE FUNCTION log_change('storage_usage');
+COMMENT ON TRIGGER log_storage_usage ON file_moves IS 'Logs the topic storage_usage.';
+
+CREATE TRIGGER log_storage_usage AFTER INSERT OR UPDATE OR DELETE ON team_settings
+  FOR EACH ROW EXECUTE FUNCTION log_change('storage_usage');
+COMMENT ON TRIGGER log_storage_usage ON team_settings IS 'Logs the topic storage_usage.';
+
+CREATE TRIGGER log_calls AFTER INSERT OR UPDATE OR DELETE ON calls
+  FOR EACH ROW EXECUTE FUNCTION log_change('calls');
+COMMENT ON TRIGGER log_calls ON calls IS 'Logs the topic calls.';
+
+CREATE TRIGGER log_direct_pushes AFTER INSERT OR UPDATE OR DELETE ON direct_pushes
+  FOR EACH ROW EXECUTE FUNCTION log_change('direct_pushes');
+COMMENT ON TRIGGER log_direct_pushes ON direct_pushes IS 'Logs the topic direct_pushes.';
+
+CREATE TRIGGER log_group_sync_queue AFTER INSERT OR UPDATE OR DELETE ON group_sync_queue
+  FOR EACH ROW EXECUTE FUNCTION log_change('group_sync_queue');
+COMMENT ON TRIGGER log_group_sync_queue ON group_sync_queue IS 'Logs the topic group_sync_queue.';
+
+CREATE TRIGGER log_health_notifications AFTER INSERT OR UPDATE OR DELETE ON health_notifications
+  FOR EACH ROW EXECUTE FUNCTION log_change('health_notifications');
+COMMENT ON TRIGGER log_health_notifications ON health_notifications IS 'Logs the topic health_notifications.';
+
+CREATE TRIGGER log_letters AFTER INSERT OR UPDATE OR DELETE ON letters
+  FOR EACH ROW EXECUTE FUNCTION log_change('letters');
+COMMENT ON TRIGGER log_letters ON letters IS 'Logs the topic letters.';
+
+CREATE TRIGGER log_link_preview_jobs AFTER INSERT OR UPDATE OR DELETE ON link_preview_jobs
+  FOR EACH ROW EXECUTE FUNCTION log_change('link_preview_jobs');
+COMMENT ON TRIGGER log_link_preview_jobs ON link_preview_jobs IS 'Logs the topic link_preview_jobs.';
+
+CREATE TRIGGER log_push_notices AFTER INSERT OR UPDATE OR DELETE ON push_notices
+  FOR EACH ROW EXECUTE FUNCTION log_change('push_notices');
+COMMENT ON TRIGGER log_push_notices ON push_notices IS 'Logs the topic push_notices.';
+
+CREATE TRIGGER log_saved_messages AFTER INSERT OR UPDATE OR DELETE ON saved_messages
+  FOR EACH ROW EXECUTE FUNCTION log_change('saved_messages');
+COMMENT ON TRIGGER log_saved_messages ON saved_messages IS 'Logs the topic saved_messages.';
+
+CREATE TRIGGER log_scheduled_messages AFTER INSERT OR UPDATE OR DELETE ON scheduled_messages
+  FOR EACH ROW EXECUTE FUNCTION log_change('scheduled_messages');
+COMMENT ON TRIGGER log_scheduled_messages ON scheduled_messages IS 'Logs the topic scheduled_messages.';
+
+CREATE TRIGGER log_thumbnail_jobs AFTER INSERT OR UPDATE OR DELETE ON thumbnail_jobs
+  FOR EACH ROW EXECUTE FUNCTION log_change('thumbnail_jobs');
+COMMENT ON TRIGGER log_thumbnail_jobs ON thumbnail_jobs IS 'Logs the topic thumbnail_jobs.';
