@@ -72,7 +72,7 @@ record DivisionSection(ScaleReport report, ScaleResults results) {
             .orElse(runs.getFirst());
     String comparison = most.layout().count(role) + " against " + base.layout().count(role);
     Function<Resource, Double> ratio =
-        resource -> most.perActionWithoutIdle(resource) / base.perActionWithoutIdle(resource);
+        resource -> ratio(most.perActionWithoutIdle(resource), base.perActionWithoutIdle(resource));
     report.table(
         "Costs per action without idle cost, by the number of " + role.label,
         row(
@@ -94,12 +94,17 @@ record DivisionSection(ScaleReport report, ScaleResults results) {
         report.metrics.add(
             ResultMetric.minimized(
                 role.kind() + "_" + resource.name().toLowerCase(Locale.ROOT) + "_ratio",
-                "%s per action with %s %s"
+                "%s per action, including idle cost, with %s %s"
                     .formatted(resource.label.replace(" ms", ""), comparison, role.label),
-                ratio.apply(resource),
+                most.perAction(resource) / base.perAction(resource),
                 "times"));
       }
     }
+  }
+
+  /** Returns NaN if noise has made an idle cost exceed the cost under load. */
+  private static double ratio(double cost, double base) {
+    return cost > 0 && base > 0 ? cost / base : Double.NaN;
   }
 
   private void addChart(String title, String unit, BiFunction<Role, Run, Double> value) {

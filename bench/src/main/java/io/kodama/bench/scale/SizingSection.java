@@ -25,6 +25,13 @@ record SizingSection(ScaleReport report, CostModel model) {
     addSizes();
     addBottlenecks();
     report.table(
+        "Understated in the sizing: noise hid the cost per action. Raise --users or --seconds.",
+        row("resource"),
+        Stream.of(Resource.values())
+            .filter(resource -> model.unitCost(resource, Term.ACTION) == 0)
+            .map(resource -> row(resource.label))
+            .toList());
+    report.table(
         "Fitted unit costs",
         row("", Stream.of(Term.values()).map(term -> term.label)),
         Stream.of(Resource.values())

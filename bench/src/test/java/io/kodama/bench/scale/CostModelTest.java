@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.kodama.bench.report.BenchmarkResult;
+import io.kodama.bench.report.ReportTable;
 import io.kodama.bench.target.MachineInfo;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +72,11 @@ class CostModelTest {
     assertThat(report.held()).isFalse();
     assertThat(report.findMetric("prediction_error").orElseThrow().value())
         .isCloseTo(50, within(0.1));
-    assertThat(report.findMetric("api_statements_ratio").orElseThrow().value()).isEqualTo(1);
+    assertThat(report.findMetric("api_statements_ratio").orElseThrow().value())
+        .isCloseTo(1.25, within(0.001));
+    assertThat(report.tables())
+        .flatMap(ReportTable::rows)
+        .contains(List.of("statements", "2", "2", "2", "2", "1", "1.25"));
     assertThat(report.summary()).contains("8 against 2 workers", "(Redis, calculated)");
   }
 }
