@@ -193,7 +193,9 @@ class ClusterServersIT {
 
     services.redis().kill();
     for (Server server : all) {
-      await().until(() -> get(server, "/health/ready").statusCode() == 503);
+      // The subscription of a gateway can fail before its command connection.
+      await().until(() -> get(server, "/health/ready").body().contains("\"redis\":false"));
+      assertThat(get(server, "/health/ready").statusCode()).isEqualTo(503);
       assertThat(get(server, "/health/ready").body())
           .contains("\"redis\":false", "\"database\":true", "\"rabbitmq\":true");
       assertThat(get(server, "/health/live").statusCode()).isEqualTo(200);
