@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * sessions, which outlast a pause and a Redis outage, and its samples in Redis, which outlast a
  * database failover.
  *
- * @param source tells an administrator where to find the process
+ * @param source the process ID or client address, for administrators
  */
 public record OldProcess(Release release, String source) {
 

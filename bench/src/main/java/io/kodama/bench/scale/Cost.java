@@ -1,6 +1,6 @@
 package io.kodama.bench.scale;
 
-/** What is counted for a process or a service. */
+/** A measured cost of a process or a service. */
 enum Cost {
   /** Without JIT compilation. */
   CPU("CPU ms"),

@@ -18,8 +18,7 @@ public final class MigrationScripts {
   public static FluentConfiguration flyway(String url, String user, String password) {
     FluentConfiguration flyway = Flyway.configure();
     // An index build would wait for the transaction that holds Flyway's lock. With a session
-    // lock,
-    // Flyway also commits a migration and its history row together.
+    // lock, Flyway also commits a migration and its history row together.
     flyway
         .getConfigurationExtension(PostgreSQLConfigurationExtension.class)
         .setTransactionalLock(false);
