@@ -230,7 +230,9 @@ public final class RabbitPublisher implements AutoCloseable {
         LOG.warn("RabbitMQ at {} is not confirming messages; trying another node", address());
         currentSession.connection().forceClose();
       }
-      work.release(); // retry rejected frames whose backoff has elapsed
+      if (depth() > 0) {
+        work.release(); // retry rejected frames whose backoff has elapsed
+      }
     } catch (RuntimeException | Error e) {
       job.failed(e);
     }

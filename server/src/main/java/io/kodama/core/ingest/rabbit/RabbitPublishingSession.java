@@ -39,7 +39,12 @@ public final class RabbitPublishingSession {
   /** How long a round waits for its last confirm. */
   private static final Duration ROUND_TIMEOUT = Duration.ofMillis(50);
 
-  private static final int DRAFTS_PER_LINGER_STEP = 8;
+  /**
+   * A long pause enlarges the next round, and with it the next pause. With a smaller step, one slow
+   * confirm starts that cycle at a few hundred drafts per second.
+   */
+  private static final int DRAFTS_PER_LINGER_STEP = 32;
+
   private static final int MAX_LINGER_FACTOR = 3;
   private static final Duration MIN_LINGER = Duration.ofMillis(3);
   private static final Duration MAX_LINGER = Duration.ofMillis(50);
