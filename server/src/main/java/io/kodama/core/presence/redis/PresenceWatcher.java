@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Notifies the listener of presence changes. A hint only identifies a user. The status is read
  * afterwards, in one command for all users who are due, so the last status reported is the latest
- * even if hints are late, duplicated or lost. All watched users are also refreshed periodically and
- * shortly after a loss. Statuses that all watchers already have are not reported.
+ * even if hints are late, duplicated or lost. All watched users are refreshed shortly after a loss.
+ * A periodic audit refreshes only one batch, because each gateway of a large cluster watches nearly
+ * all users. Statuses that all watchers already have are not reported.
  */
 final class PresenceWatcher implements AutoCloseable {
 
@@ -46,13 +47,14 @@ final class PresenceWatcher implements AutoCloseable {
   private final PresenceWatchlist watchlist = new PresenceWatchlist();
   private final PresenceChangeFeed feed;
   private final AtomicBoolean reconnected = new AtomicBoolean();
+  private final AtomicBoolean needsFullRefresh = new AtomicBoolean();
   private final AtomicBoolean refreshing = new AtomicBoolean();
   private volatile @Nullable Consumer<Status> listener;
   private final AtomicLong nextAuditNanos;
   private volatile long nextRepairNanos;
 
   /**
-   * @param auditPeriod how often all watched users are refreshed without a hint
+   * @param auditPeriod how often a batch of watched users is refreshed without a hint
    */
   PresenceWatcher(
       RedisClients redis,
@@ -119,6 +121,7 @@ final class PresenceWatcher implements AutoCloseable {
   /** Schedules a full refresh, because any status may have changed without a hint. */
   void scheduleFullRefresh() {
     nextAuditNanos.set(redis.nanoTime() + SETTLE_DELAY.toNanos());
+    needsFullRefresh.set(true);
   }
 
   /**
@@ -133,7 +136,11 @@ final class PresenceWatcher implements AutoCloseable {
     }
     long audit = nextAuditNanos.get();
     if (now - audit > 0 && nextAuditNanos.compareAndSet(audit, now + auditPeriod.toNanos())) {
-      watchlist.scheduleRefreshAll(now);
+      if (needsFullRefresh.getAndSet(false)) {
+        watchlist.scheduleRefreshAll(now);
+      } else {
+        watchlist.scheduleAudit(BATCH_SIZE, now);
+      }
     }
     if (refreshing.compareAndSet(false, true)) {
       refreshBatch();

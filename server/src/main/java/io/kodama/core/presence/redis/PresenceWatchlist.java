@@ -5,11 +5,11 @@ import io.kodama.model.UserId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * The users whose presence this process watches, the statuses that their watchers have received,
@@ -36,7 +36,8 @@ final class PresenceWatchlist {
     }
   }
 
-  private final Map<UserId, Reported> watched = new HashMap<>();
+  /** In the order of their next audit. */
+  private final SequencedMap<UserId, Reported> watched = new LinkedHashMap<>();
 
   /** The users to refresh, with the earliest time for each, roughly in that order. */
   private final Map<UserId, Long> due = new LinkedHashMap<>();
@@ -70,6 +71,15 @@ final class PresenceWatchlist {
 
   synchronized void scheduleRefreshAll(long nowNanos) {
     watched.keySet().forEach(user -> due.putIfAbsent(user, nowNanos));
+  }
+
+  /** Schedules a refresh of the users whose last audit was longest ago. */
+  synchronized void scheduleAudit(int limit, long nowNanos) {
+    for (int i = Math.min(limit, watched.size()); i > 0; i--) {
+      Map.Entry<UserId, Reported> oldest = watched.pollFirstEntry();
+      watched.putLast(oldest.getKey(), oldest.getValue());
+      due.putIfAbsent(oldest.getKey(), nowNanos);
+    }
   }
 
   /** Removes and returns the users who are due, up to the given number. */

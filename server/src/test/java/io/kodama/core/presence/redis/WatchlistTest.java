@@ -29,6 +29,20 @@ class WatchlistTest {
   }
 
   @Test
+  void shouldAuditUsersInTurnAndKeepTheirStatus() {
+    list.add(List.of(ALICE, BOB));
+    list.update(ONLINE);
+
+    for (UserId next : List.of(ALICE, BOB, ALICE)) {
+      list.scheduleAudit(1, 0);
+      assertThat(list.pollDue(10, 0)).containsExactly(next);
+    }
+    list.scheduleAudit(10, 0);
+    assertThat(list.pollDue(10, 0)).containsExactly(BOB, ALICE);
+    assertThat(list.update(ONLINE)).isFalse();
+  }
+
+  @Test
   void shouldReportStatusWhenWatcherReceivedDifferentOne() {
     list.add(List.of(ALICE));
     list.update(ONLINE);
