@@ -14,10 +14,13 @@ import io.kodama.core.worker.Worker;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.jobs.Job;
+import io.kodama.platform.operations.ProcessSample;
+import io.kodama.platform.operations.ProcessSampleRegistry;
 import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.runtime.RequestExecutor;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -68,7 +71,7 @@ record RoleStarter(CoreServices core, ServerPorts ports) {
   }
 
   /** Starts moving connections to less loaded gateways, if this is a cluster. */
-  void startRebalancing(Gateway gateway, SystemSampler samples) {
+  void startRebalancing(Gateway gateway) throws StartupException {
     RebalanceSettings settings = core.config().get(RebalanceSettings.GROUP);
     if (core.config().composition() == Composition.EMBEDDED || !settings.enabled()) {
       return;
@@ -79,9 +82,15 @@ record RoleStarter(CoreServices core, ServerPorts ports) {
             settings.threshold(),
             count -> gateway.requestReconnects(count, ConnectionRebalancer.INTERVAL),
             core.metrics());
+    ProcessSampleRegistry registry = ports.sampleBoard();
     core.jobs()
         .schedule(
-            REBALANCING, () -> rebalancer.runOnce(samples.processes(), core.clock().instant()));
+            REBALANCING,
+            () -> {
+              List<ProcessSample> processes =
+                  registry.list().exceptionally(_ -> List.of()).toCompletableFuture().join();
+              rebalancer.runOnce(processes, core.clock().instant());
+            });
   }
 
   void startWorker() throws StartupException {

@@ -171,7 +171,7 @@ public final class Server implements AutoCloseable {
       http = listen(startupTasks, gateway == null ? null : gateway::handle, site);
       if (gateway != null) {
         lifecycle.onStop("connections", gateway::drain);
-        roles.startRebalancing(gateway, samples);
+        roles.startRebalancing(gateway);
       }
       lifecycle.onStop("readiness", readiness::drain);
       health.awaitReady();

@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Samples this process every two seconds and keeps the aggregate of all processes for the last 15
- * minutes. Slots follow the wall clock so that processes agree on them. A slot is aggregated one
- * interval after its end, when all processes have published. Sampling uses one thread; reads are
- * thread-safe.
+ * Samples this process every two seconds. An API server also keeps the aggregate of all processes
+ * for the last 15 minutes. Slots follow the wall clock so that processes agree on them. A slot is
+ * aggregated one interval after its end, when all processes have published. Sampling uses one
+ * thread; reads are thread-safe.
  */
 public final class SystemSampler {
 
@@ -73,7 +73,7 @@ public final class SystemSampler {
     jobs.schedule(JOB, this::runOnce);
   }
 
-  /** Returns the newest sample of each process. */
+  /** Returns the newest sample of each process. Empty unless this is an API server. */
   public List<ProcessSample> processes() {
     return processes;
   }
@@ -88,6 +88,10 @@ public final class SystemSampler {
   /** Aggregates the previous slot and posts the sample for the current one. */
   void runOnce() {
     Instant slot = slot(clock.instant().plusMillis(INTERVAL.toMillis() / 4));
+    if (!identity.roles().contains("api")) {
+      publish(slot); // reading every sample in every process would have a quadratic cost
+      return;
+    }
     registry
         .list()
         .whenComplete(

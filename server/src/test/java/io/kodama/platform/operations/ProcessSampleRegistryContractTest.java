@@ -28,9 +28,9 @@ public abstract class ProcessSampleRegistryContractTest {
   void shouldAggregateProcessCountersIntoSlots() {
     ProcessSample.Identity identity =
         new ProcessSample.Identity(
-            "gateway-1",
+            "node-1",
             "host",
-            List.of("gateway"),
+            List.of("gateway", "api"),
             "1",
             Instant.parse("2026-05-01T12:00:00.123Z"));
     AtomicLong now = new AtomicLong(Instant.parse("2026-05-01T12:00:02.017Z").toEpochMilli());
@@ -62,6 +62,28 @@ public abstract class ProcessSampleRegistryContractTest {
       assertThat(process.condition().failing()).containsExactly("redis");
       assertThat(process.condition().heapUsedBytes()).isPositive();
       assertThat(process.upkeep()).isEqualTo(MAINTENANCE);
+    }
+  }
+
+  @Test
+  void shouldOnlyPublishWithoutApiRole() {
+    InstantSource clock = InstantSource.fixed(Instant.parse("2026-05-02T12:00:02Z"));
+    var identity =
+        new ProcessSample.Identity(
+            "node-1", "host", List.of("gateway", "worker"), "1", clock.instant());
+    ProcessSampleRegistry board = board(clock);
+    try (Metrics metrics = new Metrics()) {
+      SystemSampler samples =
+          new SystemSampler(identity, List::of, () -> MAINTENANCE, metrics, board, clock);
+
+      samples.runOnce();
+
+      await()
+          .until(
+              () ->
+                  board.list().toCompletableFuture().join().stream()
+                      .anyMatch(sample -> sample.identity().equals(identity)));
+      assertThat(samples.after(Instant.EPOCH)).isEmpty();
     }
   }
 }
