@@ -101,7 +101,7 @@ final class ScaleCommand implements Callable<Integer> {
 
   @Option(
       names = "--quota",
-      description = "Cores of each gateway. Default: what each of 4 uses for 3/5 of --max-users.")
+      description = "Cores of each gateway. Default: what each of 4 uses for 2/5 of --max-users.")
   private double quota;
 
   @Option(

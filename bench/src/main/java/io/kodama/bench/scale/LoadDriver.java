@@ -45,6 +45,8 @@ record LoadDriver(
     drain();
     workday.connect(ScaleCluster.urls(gateways), connections);
     Waiting.until("all users are connected", () -> workday.connected() == connections);
+    // Otherwise thousands of presence changes would fall into the next measurement.
+    Waiting.until("all other users are offline", () -> cluster.hasOnline(connections));
   }
 
   /** Raises the load in steps to that of the given users, because cold JVMs would be overloaded. */

@@ -22,34 +22,36 @@ record QuotaExperiment(LoadDriver driver, CpuQuotas quotas, ScaleResults results
     int expected = plan.maxUsers() * 3 / 5;
     driver.arrange(Layout.MINIMAL.with(Role.GATEWAY, GATEWAYS), expected);
     driver.warmUp(expected);
-    double quota = plan.quota() > 0 ? plan.quota() : calibrate(expected);
-
-    // The two and the one are different processes, so that both have had the same warm-up.
+    // A throttled gateway batches more, so it holds more users than the quota was calibrated for.
+    double quota = plan.quota() > 0 ? plan.quota() : calibrate(plan.maxUsers() * 2 / 5);
     List<ClusterComponent> all = driver.cluster().processes(Role.GATEWAY);
-    for (List<ClusterComponent> gateways : List.of(all, all.subList(1, 3), all.subList(3, 4))) {
-      for (int i = 0; i < plan.trials(); i++) {
-        OptionalInt users = results.search(gateways.size()).next(expected, plan.maxUsers());
-        if (users.isEmpty()) {
-          break;
+    // The searches take turns, so that a change of the machine's speed affects them alike.
+    for (int round = 0; round < plan.trials(); round++) {
+      for (int count = GATEWAYS; count > 0; count /= 2) {
+        OptionalInt users =
+            results.search(count).next(expected * count / GATEWAYS, plan.maxUsers());
+        if (users.isPresent()) {
+          add(trial(all.subList(0, count), quota, users.getAsInt()));
         }
-        Trial trial = trial(gateways, quota, users.getAsInt());
-        driver
-            .progress()
-            .report(
-                "%d x %.3f cores, %,d users: p95 %.0f ms, throttled %.0f %%, machine %.0f %% busy: %s\n"
-                    .formatted(
-                        trial.gateways(),
-                        quota,
-                        trial.users(),
-                        trial.p95Millis(),
-                        100 * trial.throttled(),
-                        100 * trial.machineBusy(),
-                        trial.verdict()));
-        results.trials.add(trial);
-        save.run();
       }
-      expected = Math.ceilDiv(results.trials.getLast().users(), 2);
     }
+  }
+
+  private void add(Trial trial) {
+    driver
+        .progress()
+        .report(
+            "%d x %.3f cores, %,d users: p95 %.0f ms, throttled %.0f %%, machine %.0f %% busy: %s\n"
+                .formatted(
+                    trial.gateways(),
+                    trial.quota(),
+                    trial.users(),
+                    trial.p95Millis(),
+                    100 * trial.throttled(),
+                    100 * trial.machineBusy(),
+                    trial.verdict()));
+    results.trials.add(trial);
+    save.run();
   }
 
   /** Returns the cores that each gateway uses without a quota. */

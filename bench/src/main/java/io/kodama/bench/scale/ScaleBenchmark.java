@@ -87,6 +87,7 @@ public final class ScaleBenchmark {
     results.notes.add(
         "Gateways with a quota hold their users if no error occurs and p95 is at most %,d ms."
             .formatted(plan.bound().toMillis()));
+    results.notes.add("Additional JVM options: " + String.join(" ", ScaleCluster.JVM_OPTIONS));
     Optional.ofNullable(System.getenv("KODAMA_JAVA_OPTS"))
         .ifPresent(options -> results.notes.add("KODAMA_JAVA_OPTS: " + options));
   }

@@ -28,6 +28,21 @@ final class ScaleCluster implements AutoCloseable {
   /** Enough for the default pools of the largest layout. */
   private static final int MAX_CONNECTIONS = 500;
 
+  /**
+   * Puts every JVM into the same steady state within seconds. By default, a JVM's speed depends for
+   * many minutes on the traffic that it has seen, which favors few processes over many. A fixed
+   * heap avoids full collections after users have moved.
+   */
+  static final List<String> JVM_OPTIONS =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:CompileThresholdScaling=0.1",
+          "-XX:ReservedCodeCacheSize=128m",
+          "-Xms384m",
+          "-XX:NewSize=16m",
+          "-XX:MaxNewSize=16m",
+          "-XX:+DisableExplicitGC");
+
   private final Path folder;
   private final int searchReplicas;
   private final ServerUnderTest target;
@@ -43,10 +58,14 @@ final class ScaleCluster implements AutoCloseable {
     Map<String, String> settings = ServerUnderTest.settings(key, overrides);
     settings.put("ingest.partitions", String.valueOf(Layout.MAX_PROCESSES));
     settings.put("gateway.rebalance", "false"); // the generator assigns the gateways
+    settings.putIfAbsent("presence.grace", "3s"); // shortens the wait after users have left
     searchReplicas = Integer.parseInt(settings.getOrDefault("search.replicas", "2"));
     cluster =
         LocalCluster.minimal(
-            folder, ProcessCpu.withPermanentCompilerThreads(program), settings, new Wiring());
+            folder,
+            ProcessCpu.withPermanentCompilerThreads(program.withOptions(JVM_OPTIONS)),
+            settings,
+            new Wiring());
     target = ServerUnderTest.at(URI.create(cluster.apiUrl()), key);
   }
 
@@ -161,6 +180,15 @@ final class ScaleCluster implements AutoCloseable {
     return urls(processes(role)).stream()
         .mapToDouble(url -> target.scrape(url).value(name))
         .summaryStatistics();
+  }
+
+  /** Returns whether exactly this many users are online, including those in their grace period. */
+  boolean hasOnline(int users) {
+    return cluster
+        .redis()
+        .execute("ZCARD kodama:presence:online", 64)
+        .lines()
+        .anyMatch((":" + users)::equals);
   }
 
   Layout layout() {

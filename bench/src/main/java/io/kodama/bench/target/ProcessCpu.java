@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,9 +26,7 @@ public final class ProcessCpu {
 
   /** Keeps idle compiler threads alive, because the time of an exited thread cannot be read. */
   public static ServerProgram withPermanentCompilerThreads(ServerProgram program) {
-    List<String> arguments = new ArrayList<>(program.javaArguments());
-    arguments.addFirst("-XX:-UseDynamicNumberOfCompilerThreads");
-    return new ServerProgram(arguments);
+    return program.withOptions(List.of("-XX:-UseDynamicNumberOfCompilerThreads"));
   }
 
   /** Returns a component's process and its descendants. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How to launch the server: from the release jar, or from the test class path before a jar is
@@ -19,6 +20,11 @@ public record ServerProgram(List<String> javaArguments) {
 
   public ServerProgram {
     javaArguments = List.copyOf(javaArguments);
+  }
+
+  /** Returns this program with additional JVM options, which override the launcher's. */
+  public ServerProgram withOptions(List<String> options) {
+    return new ServerProgram(Stream.concat(options.stream(), javaArguments.stream()).toList());
   }
 
   /**
