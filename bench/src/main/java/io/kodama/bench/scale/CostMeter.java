@@ -75,10 +75,10 @@ final class CostMeter implements AutoCloseable {
   }
 
   private void readCpu(Costs costs) {
-    // Its work is the same with any number of processes, so it shows changes of the machine's
-    // speed.
     costs.add(
-        "load generator", Cost.CPU, (double) ProcessCpu.own(ProcessHandle.current()).toMillis());
+        MachineSpeed.GENERATOR,
+        Cost.CPU,
+        (double) ProcessCpu.own(ProcessHandle.current()).toMillis());
     names.forEach(
         (pid, name) -> {
           ProcessHandle process =

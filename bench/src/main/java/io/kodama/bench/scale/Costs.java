@@ -29,6 +29,16 @@ record Costs(Map<String, Map<Cost, Double>> components) {
         .sum();
   }
 
+  Costs multiplyCpu(double factor) {
+    Costs result = none();
+    components.forEach(
+        (name, costs) ->
+            costs.forEach(
+                (cost, value) ->
+                    result.add(name, cost, cost == Cost.CPU ? value * factor : value)));
+    return result;
+  }
+
   Costs ratesSince(Costs earlier, double seconds) {
     Costs rates = none();
     components.forEach(

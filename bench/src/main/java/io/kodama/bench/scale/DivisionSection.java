@@ -35,14 +35,16 @@ record DivisionSection(ScaleReport report, ScaleResults results) {
             Resource.RABBIT_CPU)) {
       addChart("Per action: " + resource.label, "", (_, run) -> run.perActionWithoutIdle(resource));
     }
+    MachineSpeed speed = MachineSpeed.fit(results.runs);
     report.table(
-        "All runs in their order: costs per action, including idle cost",
+        "All runs in their order: uncorrected costs per action, including idle cost",
         row(
             "processes",
             "users",
             "actions/s",
             "p95, ms",
             "errors",
+            "machine speed",
             Stream.of(Resource.values()).map(resource -> resource.label)),
         results.runs.stream()
             .map(
@@ -53,6 +55,7 @@ record DivisionSection(ScaleReport report, ScaleResults results) {
                         run.actions(),
                         run.p95Millis(),
                         run.errors(),
+                        speed.during(run),
                         Stream.of(Resource.values()).map(run::perAction)))
             .toList());
     for (Role role : Role.values()) {

@@ -25,12 +25,13 @@ public final class ScaleReport {
     ScaleReport report = new ScaleReport();
     report.notes.addAll(results.problems);
     new QuotaSection(report, results).add();
-    CostModel.fit(results.runs)
+    CostModel.fit(results.correctedRuns())
         .ifPresent(model -> new SizingSection(report, model).add(results.runsOf(Part.CHECK)));
     new DivisionSection(report, results).add();
     report.notes.addAll(results.notes);
     report.notes.add(
-        "Processes are given as gateways/API servers/workers. CPU time excludes JIT compilation."
+        "Processes are given as gateways/API servers/workers. CPU time excludes JIT compilation,"
+            + " and is corrected for the machine's speed except in the table of all runs."
             + " p95 is the highest of opening a room, posting and delivery. For the method and its"
             + " limits, see docs/internals/scale-out.md.");
     return new BenchmarkResult(

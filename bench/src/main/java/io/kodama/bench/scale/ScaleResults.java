@@ -40,9 +40,14 @@ public final class ScaleResults {
     JSON.writeValue(Files.createDirectories(folder).resolve(FILE).toFile(), this);
   }
 
-  /** Returns the runs of a part, with the fewest processes first. */
+  /** Returns the runs with their CPU times corrected by {@link MachineSpeed}. */
+  List<Run> correctedRuns() {
+    return runs.stream().map(MachineSpeed.fit(runs)::correct).toList();
+  }
+
+  /** Returns the corrected runs of a part, with the fewest processes first. */
   List<Run> runsOf(Part part) {
-    return runs.stream()
+    return correctedRuns().stream()
         .filter(run -> run.part() == part)
         .sorted(Comparator.comparingInt(run -> run.layout().total()))
         .toList();
