@@ -12,6 +12,9 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +38,11 @@ public final class SystemSampler {
   private static final Job JOB =
       Job.of("process-sampling", INTERVAL, Job.Option.DELAYED, Job.Option.ALIGNED)
           .formerly("samples");
+
+  /** A sample replaces the previous one, which the API servers read at the start of the slot. */
+  private static final Executor AFTER_AGGREGATION =
+      CompletableFuture.delayedExecutor(INTERVAL.toMillis() / 4, TimeUnit.MILLISECONDS);
+
   private final ProcessSample.Identity identity;
   private final Supplier<List<String>> failing;
   private final Supplier<MaintenanceStatus> maintenanceStatus;
@@ -89,7 +97,8 @@ public final class SystemSampler {
   void runOnce() {
     Instant slot = slot(clock.instant().plusMillis(INTERVAL.toMillis() / 4));
     if (!identity.roles().contains("api")) {
-      publish(slot); // reading every sample in every process would have a quadratic cost
+      // Reading every sample in every process would have a quadratic cost.
+      AFTER_AGGREGATION.execute(() -> publish(slot));
       return;
     }
     registry
