@@ -116,6 +116,7 @@ public final class Server implements AutoCloseable {
       if (config.composition() != Composition.EMBEDDED) {
         jobs.useLeases(ports.stores().database());
         ports.stores().database().commitMonitor().pollSlowly();
+        ports.stores().database().keepIdleConnections();
       }
       MaintenanceMonitor maintenance = startMaintenance(ports);
       AccessTokens tokens = startupTasks.tokens();

@@ -50,6 +50,8 @@ public class Database implements AutoCloseable {
    */
   private static final Duration IDLE_CONNECTION_TIMEOUT = Duration.ofMinutes(1);
 
+  private static final Duration CLUSTER_IDLE_CONNECTION_TIMEOUT = Duration.ofMinutes(10);
+
   private static final Set<String> RETRYABLE_SQL_STATES = Set.of("40001", "40P01");
   private static final Set<String> RETRYABLE_CONSTRAINTS =
       Set.of("messages_message_id_key", "messages_client_key", "push_devices_address");
@@ -89,6 +91,14 @@ public class Database implements AutoCloseable {
     hikari.setAutoCommit(false);
     hikari.setPoolName(name);
     return hikari;
+  }
+
+  /**
+   * Keeps idle connections between bursts. A process of a cluster rarely needs its whole pool, and
+   * a new connection must plan every statement again.
+   */
+  public void keepIdleConnections() {
+    pool.getHikariConfigMXBean().setIdleTimeout(CLUSTER_IDLE_CONNECTION_TIMEOUT.toMillis());
   }
 
   /**
