@@ -2,7 +2,7 @@
 SELECT rev, layout FROM sidebars WHERE user_id = :user_id
 
 -- name: insert_sidebar
-INSERT INTO sidebars (user_id, rev, layout) SELECT user_id, :rev::bigint + 1, :layout FROM users WHERE user_id = :user_id AND NOT former
+INSERT INTO sidebars (user_id, rev, layout) SELECT user_id, :rev::bigint + 1, :layout FROM users WHERE user_id = :user_id AND NOT former FOR KEY SHARE
 ON CONFLICT DO NOTHING
 
 -- name: update_sidebar

@@ -31,10 +31,11 @@ INSERT INTO group_sync_queue (room_id, user_id, revoked) SELECT :room_id, user_i
 
 -- name: import_block
 INSERT INTO user_blocks (user_id, blocked_id, created_at)
-SELECT :user_id, :blocked_id, :time WHERE (SELECT count(*) FROM users WHERE user_id IN (:user_id, :blocked_id) AND NOT former) = 2
+SELECT :user_id, :blocked_id, :time
+WHERE (SELECT count(*) FROM (SELECT FROM users WHERE user_id IN (:user_id, :blocked_id) AND NOT former FOR KEY SHARE) u) = 2
 ON CONFLICT DO NOTHING
 
 -- name: import_ban
 INSERT INTO room_bans (room_id, user_id, banned_at, until)
-SELECT :room_id, user_id, :time, nullif(:until::timestamptz, 'epoch') FROM users WHERE user_id = :user_id AND NOT former
+SELECT :room_id, user_id, :time, nullif(:until::timestamptz, 'epoch') FROM users WHERE user_id = :user_id AND NOT former FOR KEY SHARE
 ON CONFLICT DO NOTHING

@@ -14,7 +14,7 @@ ORDER BY s.send_at, s.scheduled_id
 
 -- name: import_email_preference
 INSERT INTO email_recipients (user_id, enabled, language)
-SELECT user_id, :enabled, :language FROM users WHERE user_id = :user_id AND NOT former
+SELECT user_id, :enabled, :language FROM users WHERE user_id = :user_id AND NOT former FOR KEY SHARE
 ON CONFLICT DO NOTHING
 
 -- name: import_saved

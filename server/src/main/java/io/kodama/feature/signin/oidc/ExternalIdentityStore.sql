@@ -4,7 +4,7 @@ FROM identities i JOIN users u ON u.user_id = i.user_id WHERE i.issuer = :issuer
 
 -- name: insert_identity
 INSERT INTO identities (identity_id, issuer, subject, user_id, provider, label, created_at)
-SELECT :identity_id, :issuer, :subject, user_id, :provider, :label, :now FROM users WHERE user_id = :user_id AND NOT former
+SELECT :identity_id, :issuer, :subject, user_id, :provider, :label, :now FROM users WHERE user_id = :user_id AND NOT former FOR KEY SHARE
 ON CONFLICT DO NOTHING
 
 -- name: list_identities
@@ -12,7 +12,7 @@ SELECT identity_id, provider, label, created_at, last_used_at, gave_admin FROM i
 
 -- name: insert_pending_link
 INSERT INTO expected_identities (identity_id, provider, subject, email, user_id, created_at)
-SELECT :identity_id, :provider, :subject, :email, user_id, :now FROM users WHERE user_id = :user_id AND NOT former
+SELECT :identity_id, :provider, :subject, :email, user_id, :now FROM users WHERE user_id = :user_id AND NOT former FOR KEY SHARE
 ON CONFLICT DO NOTHING
 
 -- name: list_pending_links
