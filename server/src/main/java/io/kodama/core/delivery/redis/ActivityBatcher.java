@@ -27,8 +27,8 @@ final class ActivityBatcher implements AutoCloseable {
   }
 
   /** Returns whether an envelope is one of this gateway's own batches. */
-  boolean isOwn(HintEnvelope envelope) {
-    return envelope.publisher() == id || envelope.publisher() == ~id;
+  boolean isOwn(byte[] envelope) {
+    return HintEnvelope.isFrom(envelope, id) || HintEnvelope.isFrom(envelope, ~id);
   }
 
   synchronized void add(List<RoomSignal> signals) {

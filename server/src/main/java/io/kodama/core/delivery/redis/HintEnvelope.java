@@ -22,6 +22,12 @@ record HintEnvelope(long publisher, long number, List<ReceivedHint> hints, boole
     return new WireWriter(1024).octet(VERSION).fixed(publisher).varint(number);
   }
 
+  /** Checks the publisher of an envelope without decoding its items. */
+  static boolean isFrom(byte[] bytes, long publisher) {
+    WireReader in = new WireReader(bytes);
+    return bytes.length > Long.BYTES && in.octet() == VERSION && in.fixed() == publisher;
+  }
+
   /** Decodes an envelope. Returns empty if it has another version or is malformed. */
   static Optional<HintEnvelope> decode(byte[] bytes) {
     try {

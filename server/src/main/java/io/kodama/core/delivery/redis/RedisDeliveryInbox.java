@@ -139,7 +139,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
     @Override
     public void onMessage(String channel, byte[] message) {
       HintQueue queue = hintQueue;
-      if (queue != null) {
+      if (queue != null && !activity.isOwn(message)) {
         boolean isBroadcast = channel.equals(RedisDeliveryKeys.gatewayChannel(GatewayAddress.ALL));
         HintQueue.Hint hint = receiver -> onEnvelope(message, isBroadcast, receiver);
         if (message.length > MAX_INLINE_BYTES || !queue.deliverIfIdle(hint)) {
@@ -263,9 +263,7 @@ public final class RedisDeliveryInbox implements DeliveryInbox {
       reportLoss();
       return;
     }
-    if (activity.isOwn(envelope)) {
-      return;
-    }
+
     boolean isConsecutive =
         gapDetector.recordAndCheck(envelope.publisher(), envelope.number(), isBroadcast);
     if (!isConsecutive || !envelope.isComplete()) {
