@@ -102,6 +102,7 @@ public final class Gateway implements AutoCloseable {
             ports.messages(),
             ports.changes(),
             ports.profiles(),
+            periods.feedRetention(),
             virtualThreads,
             metrics);
     MessageChangeDispatcher revisions =

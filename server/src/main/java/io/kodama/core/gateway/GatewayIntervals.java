@@ -14,6 +14,7 @@ import java.time.Duration;
  * @param appearances see {@link ProfileChangePoller}
  * @param watchers how often a changed number of live event subscribers is published
  * @param calls how often calls are reconciled with the database
+ * @param feedRetention see {@link RoomFeeds#releaseLater}
  */
 record GatewayIntervals(
     Duration tick,
@@ -22,7 +23,8 @@ record GatewayIntervals(
     Duration departures,
     Duration appearances,
     Duration watchers,
-    Duration calls) {
+    Duration calls,
+    Duration feedRetention) {
 
   static final GatewayIntervals DEFAULT =
       new GatewayIntervals(
@@ -32,5 +34,6 @@ record GatewayIntervals(
           RemovalReconciler.JOB.interval(),
           ProfileChangePoller.JOB.interval(),
           LiveEventService.COUNTS.interval(),
-          CallRouter.JOB.interval());
+          CallRouter.JOB.interval(),
+          Duration.ofSeconds(10));
 }

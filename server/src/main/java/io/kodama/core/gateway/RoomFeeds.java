@@ -63,6 +63,7 @@ public final class RoomFeeds {
   private final MessageStore store;
   private final MessageChangeStore changes;
   private final ProfileStore profiles;
+  private final Duration retention;
   private final Executor virtualThreads;
   private final Metrics metrics;
 
@@ -71,12 +72,14 @@ public final class RoomFeeds {
       MessageStore store,
       MessageChangeStore changes,
       ProfileStore profiles,
+      Duration retention,
       Executor virtualThreads,
       Metrics metrics) {
     this.inbox = inbox;
     this.store = store;
     this.changes = changes;
     this.profiles = profiles;
+    this.retention = retention;
     this.virtualThreads = virtualThreads;
     this.metrics = metrics;
   }
@@ -121,6 +124,16 @@ public final class RoomFeeds {
               });
     }
     return held;
+  }
+
+  /**
+   * Releases the feeds of a closed connection after some seconds. A client that reconnects to this
+   * gateway then needs no new bus subscription and no second read of its rooms.
+   */
+  void releaseLater(Collection<RoomFeed> held, LoopShard shard) {
+    if (!held.isEmpty()) {
+      shard.executeAfter(retention, () -> release(held));
+    }
   }
 
   /** Releases retained feeds. */

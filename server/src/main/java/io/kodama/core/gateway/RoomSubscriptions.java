@@ -131,7 +131,7 @@ final class RoomSubscriptions {
 
   void unsubscribeAll() {
     subscriptions.values().forEach(shard::unsubscribe);
-    feeds.release(subscriptions.values().stream().map(RoomSubscription::feed).toList());
+    feeds.releaseLater(subscriptions.values().stream().map(RoomSubscription::feed).toList(), shard);
     subscriptions.clear();
     pending.clear();
   }

@@ -100,9 +100,10 @@ final class GatewayFixture implements AutoCloseable {
 
   private static final Duration FAST_INTERVAL = Duration.ofMillis(20);
   private static final GatewayIntervals MANUAL =
-      new GatewayIntervals(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER);
+      new GatewayIntervals(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, Duration.ZERO);
   private static final GatewayIntervals FAST =
       new GatewayIntervals(
+          FAST_INTERVAL,
           FAST_INTERVAL,
           FAST_INTERVAL,
           FAST_INTERVAL,
@@ -243,6 +244,15 @@ final class GatewayFixture implements AutoCloseable {
    */
   GatewayFixture another(GatewayConfig config, UnaryOperator<IngestLog> logDecorator) {
     return new GatewayFixture(this, config, logDecorator, MANUAL);
+  }
+
+  /** Starts another gateway that keeps the feeds of closed connections. */
+  GatewayFixture anotherRetainingFeeds() {
+    return new GatewayFixture(
+        this,
+        defaults(),
+        log -> log,
+        new GatewayIntervals(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER));
   }
 
   /** Starts another gateway whose timers and pollers run every few milliseconds. */

@@ -144,6 +144,23 @@ class GatewayLimitsIT {
   }
 
   @Test
+  void shouldReuseFeedsAfterReconnect() throws IOException {
+    try (GatewayFixture fixture = shared.anotherRetainingFeeds()) {
+      UserId user = fixture.user();
+      RoomId room = fixture.group(List.of(user));
+      fixture.connect(user).close();
+      await().until(() -> fixture.metrics.scrape().contains("kodama_gateway_connections 0.0"));
+      int reads = fixture.gatewayRooms.calls("listPositions");
+
+      try (RawConnection again = fixture.connect(user)) {
+        assertThat(fixture.gatewayRooms.calls("listPositions")).isEqualTo(reads + 1);
+        again.send(send(room, "back again"));
+        again.await(ServerFrame.Live.class, TIMEOUT);
+      }
+    }
+  }
+
+  @Test
   void shouldReleaseAllStateAfterDisconnect() throws IOException {
     try (GatewayFixture fixture = shared.another(GatewayFixture.defaults())) {
       List<UserId> users = fixture.users(10);
