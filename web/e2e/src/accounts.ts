@@ -26,14 +26,15 @@ export async function registeredInBrowser(url: string, username: string): Promis
 }
 
 function signedIn(url: string, { user, accessToken: token }: StoredSession): Account {
-  return {
-    ...user,
-    token,
-    api: new KodamaApi({
-      baseUrl: url,
-      tokens: { accessToken: async () => ({ value: token, expiresAtMs: Number.MAX_VALUE }) },
-    }),
-  };
+  return { ...user, token, api: apiFor(url, token) };
+}
+
+/** Returns a client for an access token or an API key. */
+export function apiFor(baseUrl: string, token: string): KodamaApi {
+  return new KodamaApi({
+    baseUrl,
+    tokens: { accessToken: async () => ({ value: token, expiresAtMs: Number.MAX_VALUE }) },
+  });
 }
 
 export function direct(from: Account, to: Account): Promise<Room> {
@@ -47,17 +48,31 @@ export function sendMany(
   roomId: string,
   contents: readonly string[],
 ): Promise<void> {
+  const frames = contents.map((content) => ({ room_id: roomId, content }));
+  return sendFrames(url, from, frames);
+}
+
+/** The fields of a `send` frame. */
+export interface SendFrame {
+  readonly room_id: string;
+  readonly content: string;
+  readonly thread_seq?: number;
+}
+
+/** Like `sendMany`, for any rooms and threads. */
+export function sendFrames(
+  url: string,
+  from: { readonly token: string },
+  frames: readonly SendFrame[],
+): Promise<void> {
   const window = 500;
   return new Promise((resolve, reject) => {
     const socket = new WebSocket(`${url.replace("http", "ws")}/ws`, "kodama.v1");
     let sent = 0;
     let acked = 0;
     const send = () => {
-      while (sent < contents.length && sent - acked < window) {
-        const content = contents[sent++];
-        socket.send(
-          JSON.stringify({ type: "send", client_id: randomUUID(), room_id: roomId, content }),
-        );
+      while (sent < frames.length && sent - acked < window) {
+        socket.send(JSON.stringify({ type: "send", client_id: randomUUID(), ...frames[sent++] }));
       }
     };
     socket.once("open", () =>
@@ -78,7 +93,7 @@ export function sendMany(
           socket.close();
         }
       }
-      if (acked === contents.length) {
+      if (acked === frames.length) {
         socket.close();
         resolve();
       }

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { KodamaApi, type Message, ProblemError } from "@kodama/client";
-import type { Account } from "../../src/accounts.js";
+import { type Account, apiFor } from "../../src/accounts.js";
 import { API_KEY } from "../../src/server.js";
 
 /** A seeded generator (mulberry32). */
@@ -167,10 +167,7 @@ export class World {
  * password.
  */
 async function createUsers(url: string): Promise<Account[]> {
-  const { admin } = new KodamaApi({
-    baseUrl: url,
-    tokens: { accessToken: async () => ({ value: API_KEY, expiresAtMs: undefined }) },
-  });
+  const { admin } = apiFor(url, API_KEY);
   const users = await admin.createUsers(
     ["Ann", "Ken", "Mei"].map((displayName) => ({
       username: `u${randomUUID().replaceAll("-", "").slice(0, 12)}`,
