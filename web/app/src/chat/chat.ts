@@ -9,6 +9,7 @@ import {
 import { onPageLeave } from "../browser/pageLeave";
 import { currentTranslator } from "../i18n/i18n";
 import { describeError } from "../requests/errors";
+import { reportReconnect } from "../requests/reconnects";
 import type { AvatarSource } from "../ui/avatars";
 import { applyEvents } from "./store/events";
 import { GroupMemberLoader } from "./store/groupMembers";
@@ -130,6 +131,7 @@ export class Chat {
       ...this.roomCache.listen(),
       onPageLeave(() => this.refresher.flush()),
       this.#flushOnPageHide(),
+      this.#reportReconnects(),
       this.messageCache.listen(),
       ...applyEvents(this),
       ...trackSlowMode(client, store),
@@ -195,6 +197,19 @@ export class Chat {
 
   notify(text: string): void {
     this.store.setState({ toast: { key: ++this.#toastCount, text } });
+  }
+
+  #reportReconnects(): () => void {
+    const { connection } = this.client;
+    let wasInterrupted = false;
+    return connection.subscribe(() => {
+      const { status } = connection.get();
+      if (status === "online" && wasInterrupted) {
+        reportReconnect();
+      }
+      // Only a first attempt that succeeds is not a reconnect.
+      wasInterrupted ||= status === "online" || status === "waiting";
+    });
   }
 
   /**
