@@ -39,10 +39,11 @@ const FEATURES: Dependencies = {
   drafts: [],
   emoji: [],
   importexport: [],
+  inbox: ["messages"],
   integrations: [],
   invitations: [],
   mcp: ["integrations", "signin"],
-  mentions: ["messages"],
+
   messages: ["drafts", "emoji", "moderation", "notifications", "users"],
   moderation: ["users"],
   notifications: ["users"],

@@ -20,7 +20,7 @@ const MaintenanceSummary = lazyComponent(
 );
 const AdminPage = lazyComponent(withAdminTexts(() => import("../features/admin/AdminPage")));
 const OnboardingPage = lazyComponent(() => import("../features/invitations/OnboardingPage"));
-const ForYouPage = lazyComponent(() => import("../features/mentions/ForYouPage"));
+const ForYouPage = lazyComponent(() => import("../features/inbox/ForYouPage"));
 const ThreadList = lazyComponent(() => import("../features/threads/ThreadList"));
 const SavedPage = lazyComponent(() => import("../features/saved/SavedPage"));
 const ScheduledMessages = lazyComponent(() => import("../features/scheduled/ScheduledMessages"));
@@ -61,7 +61,7 @@ export function MainPane({ route, width }: { readonly route: Route; readonly wid
           }
         />
       );
-    case "foryou":
+    case "inbox":
       return <ForYouPage threadsSlot={<ThreadList />} />;
     case "later":
       return <SavedPage scheduledSlot={<ScheduledMessages />} />;

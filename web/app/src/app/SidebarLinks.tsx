@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { type Route, useRoute } from "../browser/router";
 import { useChat } from "../chat/context";
 import { useServerList } from "../chat/store/serverList";
-import { useUnreadActivity } from "../features/mentions/useUnreadActivity";
+import { useUnreadActivity } from "../features/inbox/useUnreadActivity";
 import { useT } from "../i18n/i18n";
 import { cx } from "../ui/classes";
 import { Link } from "../ui/Link";
@@ -19,8 +19,8 @@ export function SidebarLinks({ rail }: { readonly rail: boolean }) {
     <ul className="pt-1 max-md:hidden">
       <li>
         <SidebarLink
-          to={{ page: "foryou" }}
-          label={t("foryou.title")}
+          to={{ page: "inbox" }}
+          label={t("inbox.title")}
           count={mentions + threads}
           isNew
           rail={rail}
@@ -45,9 +45,9 @@ export function SidebarTabs() {
   return (
     <>
       <Tab
-        to={{ page: "foryou" }}
-        label={t("foryou.title")}
-        badge={count > 0 ? { count, label: t("foryou.new", { count }) } : undefined}
+        to={{ page: "inbox" }}
+        label={t("inbox.title")}
+        badge={count > 0 ? { count, label: t("inbox.new", { count }) } : undefined}
       >
         <AtSign size={23} strokeWidth={1.75} aria-hidden="true" />
       </Tab>
@@ -99,7 +99,7 @@ function SidebarLink({
       )}
       {count > 0 && rail && isNew && (
         <span className="absolute top-1 right-1.5 size-1.75 rounded-full bg-ink">
-          <span className="sr-only">{t("foryou.new", { count })}</span>
+          <span className="sr-only">{t("inbox.new", { count })}</span>
         </span>
       )}
     </Link>
@@ -111,7 +111,7 @@ function Count({ count }: { readonly count: number }) {
   return (
     <>
       <span aria-hidden="true">{count}</span>
-      <span className="sr-only">{t("foryou.new", { count })}</span>
+      <span className="sr-only">{t("inbox.new", { count })}</span>
     </>
   );
 }

@@ -2,8 +2,9 @@ import { useEffect, useState } from "react";
 import { useChat, useChatState } from "../chat/context";
 
 const DURATION_MS = 5_000;
+const ACTION_DURATION_MS = 15_000;
 
-/** Shows a toast at the bottom of the page for a few seconds. It stays visible while hovered. */
+/** Shows a toast at the bottom of the page for a few seconds. It stays visible while hovered or focused. */
 export function Toasts() {
   const chat = useChat();
   const notice = useChatState((state) => state.toast);
@@ -12,7 +13,10 @@ export function Toasts() {
     if (notice === null || held) {
       return;
     }
-    const timer = setTimeout(() => chat.store.setState({ toast: null }), DURATION_MS);
+    const timer = setTimeout(
+      () => chat.store.setState({ toast: null }),
+      notice.action ? ACTION_DURATION_MS : DURATION_MS,
+    );
     return () => clearTimeout(timer);
   }, [chat, notice, held]);
   return (
@@ -20,14 +24,29 @@ export function Toasts() {
       role="status"
       onPointerEnter={() => setHeld(true)}
       onPointerLeave={() => setHeld(false)}
+      onFocus={() => setHeld(true)}
+      onBlur={() => setHeld(false)}
       className="fixed bottom-20 left-1/2 z-60 w-max max-w-[90vw] -translate-x-1/2"
     >
       {notice && (
         <p
           key={notice.key}
-          className="rise rounded-xl bg-ink px-4 py-3 text-sm font-medium wrap-anywhere text-paper shadow-lift"
+          className="rise flex items-center gap-3 rounded-xl bg-ink px-4 py-3 text-sm font-medium wrap-anywhere text-paper shadow-lift"
         >
-          {notice.text}
+          <span>{notice.text}</span>
+          {notice.action && (
+            <button
+              type="button"
+              onClick={() => {
+                setHeld(false);
+                chat.store.setState({ toast: null });
+                notice.action?.run();
+              }}
+              className="-my-3 -mr-2 min-h-11 shrink-0 rounded-lg px-2 font-bold underline -outline-offset-4 outline-paper"
+            >
+              {notice.action.label}
+            </button>
+          )}
         </p>
       )}
     </div>

@@ -8,9 +8,20 @@ export type Panel = "about" | "thread";
 /** The pages at `/PAGE/CODE`. */
 type LinkPage = "invite" | "reset" | "authorize";
 
+export type RoomRoute = Extract<Route, { page: "room" }>;
+
+export interface InboxRoute {
+  readonly page: "inbox";
+  /** Absent for everything that is unread. */
+  readonly filter?: "mentions" | "threads" | "drafts" | undefined;
+  /** The room or thread in the side panel. */
+  readonly context?: RoomRoute | undefined;
+}
+
 /** A location in the app. Each route has a URL that can be reloaded and shared. */
 export type Route =
   | { readonly page: "home" }
+  | InboxRoute
   | {
       readonly page: "room";
       readonly roomId: string;
@@ -25,7 +36,7 @@ export type Route =
 
 const PAGES = [
   "search",
-  "foryou",
+
   "later",
   "people",
   "manage",
@@ -41,8 +52,19 @@ const PAGES = [
 const SEQ = "([1-9]\\d{0,14})";
 const ROOM = new RegExp(`^/r/([^/]+)(?:/(?:(about)|thread/${SEQ}(?:/${SEQ})?|${SEQ}))?/?$`);
 
+const INBOX = /^\/(inbox|foryou)(?:\/(mentions|threads|drafts))?(\/.*)?$/;
+
 export function parseRoute(address: string): Route {
   const path = address.startsWith(`${BASE}/`) ? address.slice(BASE.length) : address;
+  const [, inbox, filter, rest = ""] = INBOX.exec(path) ?? [];
+  if (inbox) {
+    const context = parseRoute(BASE + rest);
+    return {
+      page: "inbox",
+      filter: inbox === "foryou" ? "mentions" : (filter as InboxRoute["filter"]),
+      context: context.page === "room" ? context : undefined,
+    };
+  }
   const [, id, about, root, reply, seq] = ROOM.exec(path) ?? [];
   if (id) {
     try {
@@ -78,6 +100,8 @@ function locationOf(route: Route): string {
   switch (route.page) {
     case "home":
       return "/";
+    case "inbox":
+      return `/inbox${route.filter ? `/${route.filter}` : ""}${route.context ? locationOf(route.context) : ""}`;
     case "room": {
       const path = `/r/${encodeURIComponent(route.roomId)}`;
       const { panel, root, seq } = route;
@@ -97,11 +121,30 @@ function locationOf(route: Route): string {
 /** The window event for a navigation to the current address, such as a second click on a pin. */
 export const REVISIT_EVENT = "revisit";
 
+let intercept: ((route: Route) => boolean) | undefined;
+
+/** Lets the open page handle navigations itself, by returning true. Returns a function that ends this. */
+export function interceptNavigation(handler: (route: Route) => boolean): () => void {
+  intercept = handler;
+  return () => {
+    intercept = undefined;
+  };
+}
+
+/** Whether the current address shows the inbox. On phones, the home page is the room list. */
+export function isAtInbox(): boolean {
+  const { page } = parseRoute(location.pathname);
+  return page === "inbox" || (page === "home" && matchMedia("(width >= 44rem)").matches);
+}
+
 /**
  * Navigates to a route. Use `up` for a parent page, such as from a room to the list: it goes back
  * if the user came from there, so that the browser's Back button does not return to the child page.
  */
 export function navigate(route: Route, how: "push" | "replace" | "up" = "push"): void {
+  if (intercept?.(route)) {
+    return;
+  }
   if (pathOf(route) === location.pathname) {
     dispatchEvent(new Event(REVISIT_EVENT));
   }

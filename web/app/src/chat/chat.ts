@@ -23,7 +23,7 @@ import { RoomCache } from "./store/roomCache";
 import { RoomList } from "./store/roomList";
 import { SavedMessageStore } from "./store/saved";
 import { trackSlowMode } from "./store/slowMode";
-import { type ChatStore, createChatStore } from "./store/store";
+import { type ChatStore, createChatStore, type Toast } from "./store/store";
 import { ThreadStore } from "./store/threads";
 import { syncUserState } from "./store/userState";
 import { UserCache } from "./store/users";
@@ -195,8 +195,8 @@ export class Chat {
     }
   }
 
-  notify(text: string): void {
-    this.store.setState({ toast: { key: ++this.#toastCount, text } });
+  notify(text: string, action?: Toast["action"]): void {
+    this.store.setState({ toast: { key: ++this.#toastCount, text, action } });
   }
 
   #reportReconnects(): () => void {

@@ -2,8 +2,8 @@ import { texts as admin } from "../features/admin/texts/en";
 import { texts as attachments } from "../features/attachments/texts/en";
 import { texts as calls } from "../features/calls/texts/en";
 import { texts as composer } from "../features/composer/texts/en";
+import { texts as inbox } from "../features/inbox/texts/en";
 import { texts as invitations } from "../features/invitations/texts/en";
-import { texts as mentions } from "../features/mentions/texts/en";
 import { texts as messages } from "../features/messages/texts/en";
 import { texts as notifications } from "../features/notifications/texts/en";
 import { texts as rooms } from "../features/rooms/texts/en";
@@ -28,7 +28,7 @@ export const en = {
   ...common,
   ...composer,
   ...invitations,
-  ...mentions,
+  ...inbox,
   ...messages,
   ...notifications,
   ...rooms,

@@ -4,10 +4,10 @@ import { texts as calls } from "../features/calls/texts/enLazy";
 import { texts as compliance } from "../features/compliance/texts/enLazy";
 import { texts as composer } from "../features/composer/texts/enLazy";
 import { texts as emoji } from "../features/emoji/texts/enLazy";
+import { texts as inbox } from "../features/inbox/texts/enLazy";
 import { texts as integrations } from "../features/integrations/texts/enLazy";
 import { texts as invitations } from "../features/invitations/texts/enLazy";
 import { texts as mcp } from "../features/mcp/texts/enLazy";
-import { texts as mentions } from "../features/mentions/texts/enLazy";
 import { texts as messages } from "../features/messages/texts/enLazy";
 import { texts as moderation } from "../features/moderation/texts/enLazy";
 import { texts as notifications } from "../features/notifications/texts/enLazy";
@@ -32,7 +32,7 @@ export const enLazy = {
   ...integrations,
   ...invitations,
   ...mcp,
-  ...mentions,
+  ...inbox,
   ...messages,
   ...moderation,
   ...notifications,

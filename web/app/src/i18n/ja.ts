@@ -2,8 +2,8 @@ import { texts as admin } from "../features/admin/texts/ja";
 import { texts as attachments } from "../features/attachments/texts/ja";
 import { texts as calls } from "../features/calls/texts/ja";
 import { texts as composer } from "../features/composer/texts/ja";
+import { texts as inbox } from "../features/inbox/texts/ja";
 import { texts as invitations } from "../features/invitations/texts/ja";
-import { texts as mentions } from "../features/mentions/texts/ja";
 import { texts as messages } from "../features/messages/texts/ja";
 import { texts as notifications } from "../features/notifications/texts/ja";
 import { texts as rooms } from "../features/rooms/texts/ja";
@@ -25,7 +25,7 @@ export const ja: InitialTexts = {
   ...common,
   ...composer,
   ...invitations,
-  ...mentions,
+  ...inbox,
   ...messages,
   ...notifications,
   ...rooms,

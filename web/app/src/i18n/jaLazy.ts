@@ -4,10 +4,10 @@ import { texts as calls } from "../features/calls/texts/jaLazy";
 import { texts as compliance } from "../features/compliance/texts/jaLazy";
 import { texts as composer } from "../features/composer/texts/jaLazy";
 import { texts as emoji } from "../features/emoji/texts/jaLazy";
+import { texts as inbox } from "../features/inbox/texts/jaLazy";
 import { texts as integrations } from "../features/integrations/texts/jaLazy";
 import { texts as invitations } from "../features/invitations/texts/jaLazy";
 import { texts as mcp } from "../features/mcp/texts/jaLazy";
-import { texts as mentions } from "../features/mentions/texts/jaLazy";
 import { texts as messages } from "../features/messages/texts/jaLazy";
 import { texts as moderation } from "../features/moderation/texts/jaLazy";
 import { texts as notifications } from "../features/notifications/texts/jaLazy";
@@ -33,7 +33,7 @@ export const jaLazy: LazyTexts = {
   ...integrations,
   ...invitations,
   ...mcp,
-  ...mentions,
+  ...inbox,
   ...messages,
   ...moderation,
   ...notifications,

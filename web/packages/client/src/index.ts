@@ -19,6 +19,8 @@ export { AdminGroupsApi } from "./api/groups/admin-groups-api.js";
 export { GroupsApi } from "./api/groups/groups-api.js";
 export type * from "./api/groups/types.js";
 export type * from "./api/importexport/types.js";
+export { InboxApi } from "./api/inbox/inbox-api.js";
+export type * from "./api/inbox/types.js";
 export { AdminBotsApi } from "./api/integrations/admin-bots-api.js";
 export { BotsApi } from "./api/integrations/bots-api.js";
 export type * from "./api/integrations/types.js";

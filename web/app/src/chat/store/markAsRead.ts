@@ -1,31 +1,173 @@
-import type { Room } from "@kodama/client";
+import type { FollowedThread, ReadPositions, Room } from "@kodama/client";
+import { currentTranslator } from "../../i18n/i18n";
 import type { Chat } from "../chat";
+import { perChat } from "../perChat";
+import { readUpTo, withMentions } from "./rooms";
+import { findThread } from "./threads";
 
-/** Marks a room's messages and all its mentions as read. Its threads keep their markers. */
-export async function markRoomRead(chat: Chat, { roomId, lastSeq }: Room): Promise<void> {
-  chat.reads.held.delete(roomId);
-  chat.reads.room(roomId, lastSeq);
-  await chat.client.api.markMentionsRead(roomId, { all: true });
-  await chat.rooms.loadOne(roomId);
+const MAX_UNDO_STEPS = 50;
+
+const historyOf = perChat(() => ({
+  /** Newest last. */
+  undoSteps: [] as (() => Promise<unknown>)[],
+  /** Requests run in order, so that an undo cannot overtake or follow the wrong one. */
+  queue: Promise.resolve(true),
+}));
+
+function enqueue(chat: Chat, request: () => Promise<unknown>): Promise<boolean> {
+  const history = historyOf(chat);
+  history.queue = history.queue.then(() => chat.attempt(request));
+  return history.queue;
 }
 
-/** Marks all mentions and followed threads as read. Rooms keep their markers. */
-export async function markAllRead(chat: Chat): Promise<void> {
-  const { api } = chat.client;
-  const rooms = [...chat.store.getState().rooms.values()];
-  for (const { roomId } of rooms.filter((room) => room.unreadMentions)) {
-    await api.markMentionsRead(roomId, { all: true });
-    await chat.rooms.loadOne(roomId);
-  }
-  let remaining = rooms.reduce((sum, room) => sum + (room.unreadThreads ?? 0), 0);
-  let cursor: string | undefined;
-  do {
-    const page = await api.threads.list({ limit: 200, cursor });
-    for (const { message } of page.threads.filter(({ unread }) => unread > 0)) {
-      chat.reads.thread(message.roomId, message.seq, message.replies?.lastSeq ?? 0);
-      remaining--;
+/** Returns the positions of everything that the page knows in a room. */
+export function knownPositions(room: Room, withThreads: boolean): ReadPositions {
+  const { roomId, lastSeq, mentions = [], unreadThreads } = room;
+  return {
+    roomId,
+    seq: lastSeq,
+    // A room lists only its newest mentions, and `allMentions` omits one that an edit has just added.
+    ...(mentions.length > 0 && { allMentions: true, mentions: mentions.map(({ seq }) => seq) }),
+    ...(withThreads && !!unreadThreads && { allThreads: true }),
+  };
+}
+
+/** Marks the messages and mentions of rooms as read. Their threads keep their markers. */
+export function markRoomsRead(chat: Chat, rooms: readonly Room[]): Promise<void> {
+  return markRead(
+    chat,
+    rooms.map((room) => knownPositions(room, false)),
+  );
+}
+
+/**
+ * Marks positions as read with one request, and offers Undo. The change shows at once. If the
+ * request fails, the change is reverted and a toast shows the reason.
+ */
+export async function markRead(
+  chat: Chat,
+  rooms: readonly ReadPositions[],
+  onRevert?: () => void,
+): Promise<void> {
+  const t = currentTranslator();
+  const { inbox } = chat.client.api;
+  const { undoSteps } = historyOf(chat);
+  const restore = applyLocally(chat, rooms);
+  const revert = () => {
+    restore();
+    onRevert?.();
+  };
+  let previous: readonly ReadPositions[] = [];
+  const marked = enqueue(chat, async () => {
+    previous = (await inbox.markRead({ rooms })).rooms;
+  });
+  const undo = async () => {
+    if (!(await marked)) {
+      return;
     }
-    cursor = page.nextCursor;
-  } while (cursor !== undefined && remaining > 0);
-  chat.refresher.flush();
+    revert();
+    if (!(await enqueue(chat, () => inbox.markUnread({ rooms: previous })))) {
+      applyLocally(chat, rooms);
+      undoSteps.push(undo);
+      offerUndo(t("inbox.undoFailed"));
+    }
+  };
+  const offerUndo = (text: string) =>
+    chat.notify(text, { label: t("inbox.undo"), run: () => undoMarkRead(chat) });
+  undoSteps.push(undo);
+  undoSteps.splice(0, undoSteps.length - MAX_UNDO_STEPS);
+  offerUndo(t("inbox.marked", { count: rooms.length }));
+  if (!(await marked)) {
+    revert();
+    chat.rooms.loadSoon(); // The server may have applied a request whose response was lost.
+  }
+}
+
+/** Undoes the latest `markRead` of this page that is not undone yet. */
+export async function undoMarkRead(chat: Chat): Promise<void> {
+  chat.store.setState({ toast: null });
+  await historyOf(chat).undoSteps.pop()?.();
+}
+
+/** Returns a function that reverts the change, and keeps what has arrived since. */
+function applyLocally(chat: Chat, list: readonly ReadPositions[]): () => void {
+  const before = chat.store.getState().rooms;
+  const byRoom = new Map(list.map((positions) => [positions.roomId, positions]));
+  const updateRooms = (update: (room: Room, positions: ReadPositions) => Room) => {
+    const rooms = new Map(chat.store.getState().rooms);
+    for (const [roomId, positions] of byRoom) {
+      const room = rooms.get(roomId);
+      if (room) {
+        chat.rooms.touch(roomId);
+        rooms.set(roomId, update(room, positions));
+      }
+    }
+    chat.store.setState({ rooms });
+  };
+
+  const readThreads: FollowedThread[] = [];
+  for (const thread of chat.threads.list.items) {
+    const { roomId, seq: rootSeq } = thread.message;
+    const seq = threadMarker(byRoom.get(roomId), rootSeq);
+    if (seq && thread.unread > 0) {
+      readThreads.push(thread);
+      chat.threads.read(roomId, rootSeq, seq);
+    }
+  }
+  updateRooms(withPositionsRead);
+
+  return () => {
+    chat.threads.list.change((threads) =>
+      threads.map((thread) => {
+        const { readSeq, unread } =
+          findThread(readThreads, thread.message.roomId, thread.message.seq) ?? thread;
+        return readSeq < thread.readSeq
+          ? { ...thread, readSeq, unread: unread + thread.unread }
+          : thread;
+      }),
+    );
+    updateRooms((room, positions) =>
+      withPositionsUnread(room, positions, before.get(room.roomId) ?? room),
+    );
+  };
+}
+
+function threadMarker(positions: ReadPositions | undefined, rootSeq: number): number | undefined {
+  return positions?.allThreads
+    ? positions.seq
+    : positions?.threads?.find(({ threadSeq }) => threadSeq === rootSeq)?.seq;
+}
+
+function withPositionsRead(
+  room: Room,
+  { seq = 0, mentions, threads = [], allThreads }: ReadPositions,
+): Room {
+  const unseen = (room.mentions ?? []).filter((mention) => !mentions?.includes(mention.seq));
+  return {
+    ...withMentions(readUpTo(room, seq), unseen),
+    unreadThreads: allThreads ? 0 : Math.max(0, (room.unreadThreads ?? 0) - threads.length),
+  };
+}
+
+function withPositionsUnread(
+  room: Room,
+  { seq, mentions, threads, allThreads }: ReadPositions,
+  before: Room,
+): Room {
+  const unseen = [
+    ...(room.mentions ?? []).filter((mention) => !mentions?.includes(mention.seq)),
+    ...(before.mentions ?? []).filter((mention) => mentions?.includes(mention.seq)),
+  ];
+  return {
+    ...withMentions(
+      room,
+      unseen.sort((a, b) => b.seq - a.seq),
+    ),
+    ...(seq !== undefined &&
+      before.readSeq < room.readSeq && {
+        readSeq: before.readSeq,
+        unread: before.unread + room.unread,
+      }),
+    ...((threads || allThreads) && { unreadThreads: before.unreadThreads ?? 0 }),
+  };
 }

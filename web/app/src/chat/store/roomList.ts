@@ -13,6 +13,8 @@ const MAX_PAGE_SIZE = 500;
 
 /** Loads the user's rooms into the store, and creates, joins and leaves rooms. */
 export class RoomList {
+  /** Set if the first screen needs all rooms. */
+  skipsShortPage = false;
   readonly #api: KodamaApi;
   readonly #store: ChatStore;
   readonly #users: UserCache;
@@ -89,6 +91,12 @@ export class RoomList {
 
   /** Fetches the room list. A failure is retried. */
   async load(): Promise<void> {
+    // The list replaces the waiting requests for single rooms, of which a bulk change causes hundreds.
+    for (const { roomId, role } of this.#store.getState().rooms.values()) {
+      if (role !== null) {
+        this.#refresher.cancel(`room ${roomId}`);
+      }
+    }
     this.#listRequest = this.#refresher.runNow("rooms", this.#fetchAll).catch(() => {
       this.#store.setState((state) => ({
         roomsStatus: state.roomsStatus === "ready" ? "ready" : "failed",
@@ -114,7 +122,7 @@ export class RoomList {
     const { rooms, roomsStatus } = store.getState();
     const requested = Math.max(MIN_LOADED_ROOMS, rooms.size);
     // A page load starts with a short page, so that the first rooms show sooner.
-    const isLong = roomsStatus === "ready" && rooms.size >= DEFAULT_PAGE_SIZE;
+    const isLong = roomsStatus === "ready" ? rooms.size >= DEFAULT_PAGE_SIZE : this.skipsShortPage;
     const listed = new Set<string>();
     let cursor: string | undefined;
     do {

@@ -18,6 +18,8 @@ import type { Rooms } from "./rooms";
 export interface Toast {
   readonly key: number;
   readonly text: string;
+  /** A button, such as Undo. */
+  readonly action?: { readonly label: string; readonly run: () => unknown } | undefined;
 }
 
 /** A bot's response to a slash command, or its ephemeral message. It is lost on reload. */

@@ -29,14 +29,16 @@ interface ToolsProps {
   readonly messages: readonly Message[];
   /** The root message, if the messages belong to a thread. */
   readonly rootSeq?: number | undefined;
+  /** The CSS selector of the messages' container, outside a room's page. That page renders the dialogs. */
+  readonly pane?: string | undefined;
   readonly emojiSlot: EmojiSlot;
 }
 
 /**
  * Message actions: a toolbar on the hovered message, a sheet on phones, and keyboard shortcuts.
  */
-export default function MessageTools({ room, messages, rootSeq, emojiSlot }: ToolsProps) {
-  const part = rootSeq === undefined ? "#main" : "[data-part=panel]";
+export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot }: ToolsProps) {
+  const part = pane ?? (rootSeq === undefined ? "#main" : "[data-part=panel]");
   const bar = useRef<HTMLDivElement>(null);
   const active = useActiveMessage(bar, part);
   const [heldSeq, setHeldSeq] = useState<number | null>(null);
@@ -87,7 +89,7 @@ export default function MessageTools({ room, messages, rootSeq, emojiSlot }: Too
         )}
       </Suspense>
       {/* A thread is always open together with its room, which renders the dialogs of both. */}
-      {rootSeq === undefined && <MessageDialogs />}
+      {rootSeq === undefined && !pane && <MessageDialogs />}
     </>
   );
 }

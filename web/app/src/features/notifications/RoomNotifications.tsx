@@ -1,7 +1,7 @@
 import type { NotificationLevel, Room, RoomNotificationSettings } from "@kodama/client";
 import { Bell, BellOff, CheckCheck } from "lucide-react";
 import { useChat, useChatState } from "../../chat/context";
-import { markRoomRead } from "../../chat/store/markAsRead";
+import { markRoomsRead } from "../../chat/store/markAsRead";
 import { withUpdate } from "../../chat/store/rooms";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
@@ -69,7 +69,7 @@ export default function RoomNotifications({ room }: { readonly room: Room }) {
             kind="quiet"
             size="small"
             busy={marking.busy}
-            onClick={() => void marking.run(() => markRoomRead(chat, room))}
+            onClick={() => void marking.run(() => markRoomsRead(chat, [room]))}
             className="-ml-2.5"
           >
             <CheckCheck size={18} strokeWidth={1.75} aria-hidden="true" />

@@ -14,14 +14,14 @@ export default function ThreadList() {
     <ServerListView
       name="threads"
       list={threads.list}
-      label={t("foryou.threads")}
+      label={t("inbox.threads")}
       isLive
       keyOf={({ message }) => message.messageId}
       emptySlot={
         <Empty
           icon={<MessagesSquare size={22} aria-hidden="true" />}
-          title={t("foryou.threads.none")}
-          hint={t("foryou.threads.hint")}
+          title={t("inbox.threads.none")}
+          hint={t("inbox.threads.hint")}
         />
       }
     >

@@ -37,6 +37,8 @@ interface Slots {
   readonly messageSlots: MessageSlots;
   readonly Header: ComponentType<HeaderSlotProps>;
   readonly Tools: ComponentType<RoomSlotProps>;
+  /** Whether the room is in the side panel of another page, which supplies the title. */
+  readonly embedded?: boolean;
 }
 
 /** Shows the room for a route: its conversation, a prompt to join, or a not-found message. */
@@ -99,6 +101,7 @@ function Conversation({
   messageSlots,
   Header,
   Tools,
+  embedded,
 }: { readonly room: Room; readonly seq: number | undefined } & Slots) {
   const t = useT();
   const chat = useChat();
@@ -158,9 +161,15 @@ function Conversation({
     [setScrollTarget],
   );
 
+  const Root = embedded ? "div" : "main";
   return (
-    <main id="main" tabIndex={-1} className="flex min-w-0 flex-1 flex-col outline-none">
-      <ConversationHeader room={room} />
+    <Root
+      id={embedded ? undefined : "main"}
+      data-conversation
+      tabIndex={-1}
+      className="flex min-w-0 flex-1 flex-col outline-none"
+    >
+      {!embedded && <ConversationHeader room={room} />}
       <Suspense>{hasCall && <OngoingCall room={room} />}</Suspense>
       <Header room={room} onGo={(seq) => setScrollTarget({ seq })} />
       <GoToMessageContext value={go}>
@@ -182,13 +191,17 @@ function Conversation({
           </CoveredContext>
         </MessageSlotsContext>
       </GoToMessageContext>
-      <Tools room={room} messages={view.messages} />
+      <Tools
+        room={room}
+        messages={view.messages}
+        pane={embedded ? "[data-part=panel]" : undefined}
+      />
       <TypingIndicator roomId={roomId} />
       <Suspense>
         <DeliveryWarnings room={room} />
       </Suspense>
       <ComposerArea room={room} />
       <Announcer roomId={roomId} view={view} />
-    </main>
+    </Root>
   );
 }

@@ -21,7 +21,9 @@ export interface RoomSlotProps {
   readonly room: Room;
   readonly messages: readonly Message[];
   /** The root message, if the messages belong to a thread. */
-  readonly rootSeq?: number;
+  readonly rootSeq?: number | undefined;
+  /** The CSS selector of the messages' container, outside a room's page. */
+  readonly pane?: string | undefined;
 }
 
 /** The props of the slot below the room's title. */

@@ -10,6 +10,7 @@ import { ComplianceMethods } from "./compliance/methods.js";
 import { EmojiApi } from "./emoji/emoji-api.js";
 import { GroupsApi } from "./groups/groups-api.js";
 import { ImportExportMethods } from "./importexport/methods.js";
+import { InboxApi } from "./inbox/inbox-api.js";
 import { BotsApi } from "./integrations/bots-api.js";
 import { WebhookMethods } from "./integrations/methods.js";
 import { InvitationMethods } from "./invitations/methods.js";
@@ -73,6 +74,8 @@ export class KodamaApi extends ApiBase {
   readonly changes: MessageChangesApi;
   /** The threads that the caller follows. */
   readonly threads: ThreadsApi;
+  /** Reading and marking many rooms at once. */
+  readonly inbox: InboxApi;
   /** Attachments. */
   readonly files: FilesApi;
   /** Custom emoji. */
@@ -103,6 +106,7 @@ export class KodamaApi extends ApiBase {
     this.access = new AccessApi(http);
     this.changes = new MessageChangesApi(http);
     this.threads = new ThreadsApi(http);
+    this.inbox = new InboxApi(http);
     this.files = new FilesApi(http);
     this.emoji = new EmojiApi(http);
     this.bots = new BotsApi(http);

@@ -94,7 +94,9 @@ export function highlight(message: HTMLElement): void {
 }
 
 function show(seq: number, timeout: number, frame: { current: number }): void {
-  const message = document.querySelector<HTMLElement>(`#main [role=log] [data-seq="${seq}"]`);
+  const message = document.querySelector<HTMLElement>(
+    `[data-conversation] [role=log] [data-seq="${seq}"]`,
+  );
   if (message) {
     highlight(message);
   } else if (timeout > 0) {

@@ -2,7 +2,7 @@ import { AtSign } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { savedPosition } from "../../browser/readingPosition";
 import { useChat, useChatState } from "../../chat/context";
-import { markAllRead } from "../../chat/store/markAsRead";
+import { markRoomsRead } from "../../chat/store/markAsRead";
 import { isUnreadMention } from "../../chat/store/mentions";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
@@ -37,20 +37,22 @@ export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: Reac
   const part = chosen ?? first;
   const option = (value: Tab) => ({
     value,
-    label: unread[value] > 0 ? `${t(`foryou.${value}`)} ${unread[value]}` : t(`foryou.${value}`),
+    label: unread[value] > 0 ? `${t(`inbox.${value}`)} ${unread[value]}` : t(`inbox.${value}`),
   });
   return (
     <Page
-      title={t("foryou.title")}
+      title={t("inbox.title")}
       actionsSlot={
         unread.mentions + unread.threads > 0 && (
           <Button
             kind="quiet"
             size="small"
             busy={marking.busy}
-            onClick={() => void marking.run(() => markAllRead(chat))}
+            onClick={() =>
+              void marking.run(() => markRoomsRead(chat, [...chat.store.getState().rooms.values()]))
+            }
           >
-            {t("foryou.markAllRead")}
+            {t("inbox.markAllRead")}
           </Button>
         )
       }
@@ -59,7 +61,7 @@ export default function ForYouPage({ threadsSlot }: { readonly threadsSlot: Reac
       <div className="pb-3">
         <SegmentedControl
           compact
-          label={t("foryou.title")}
+          label={t("inbox.title")}
           value={part}
           options={TABS.map(option)}
           onChange={(next) => {
@@ -82,13 +84,13 @@ function MentionList() {
       isLive
       name="mentions"
       list={mentions.list}
-      label={t("foryou.mentions")}
+      label={t("inbox.mentions")}
       keyOf={({ messageId }) => messageId}
       emptySlot={
         <Empty
           icon={<AtSign size={22} aria-hidden="true" />}
-          title={t("foryou.mentions.none")}
-          hint={t("foryou.mentions.hint")}
+          title={t("inbox.mentions.none")}
+          hint={t("inbox.mentions.hint")}
         />
       }
     >

@@ -1,0 +1,36 @@
+import { withQuery } from "../../http/http-client.js";
+import type { CallOptions } from "../../http/types.js";
+import { ApiBase } from "../api-base.js";
+import type { InboxMessages, InboxQuery, ReadPositionList } from "./types.js";
+
+/** Reads the new messages of many rooms and threads, and marks them as read, in one request each. */
+export class InboxApi extends ApiBase {
+  /** Returns the first messages of each range. Marks nothing as read. */
+  messages(
+    { ranges = [], messages = [], limit }: InboxQuery,
+    options?: CallOptions,
+  ): Promise<InboxMessages> {
+    const query = {
+      ranges:
+        ranges
+          .map(({ roomId, threadSeq = 0, afterSeq }) => `${roomId}.${threadSeq}.${afterSeq}`)
+          .join() || undefined,
+      messages: messages.map(({ roomId, seq }) => `${roomId}.${seq}`).join() || undefined,
+      limit,
+    };
+    return this.http.get(withQuery("/inbox/messages", query), options);
+  }
+
+  /**
+   * Moves read markers forward and marks mentions as read. Later messages stay unread. Returns the
+   * previous state of everything that changed: pass it to `markUnread` to undo the call.
+   */
+  markRead(positions: ReadPositionList, options?: CallOptions): Promise<ReadPositionList> {
+    return this.http.post("/inbox/read", positions, options);
+  }
+
+  /** Moves read markers back and marks mentions as unread. */
+  markUnread(positions: ReadPositionList, options?: CallOptions): Promise<void> {
+    return this.http.post("/inbox/unread", positions, options);
+  }
+}
