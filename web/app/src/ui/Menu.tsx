@@ -1,3 +1,4 @@
+import { ChevronLeft, ChevronRight } from "lucide-react";
 import {
   type ComponentProps,
   cloneElement,
@@ -14,7 +15,15 @@ import {
 import { cx } from "./classes";
 import { Floating } from "./Floating";
 
-const Close = createContext<() => void>(() => undefined);
+const MenuContext = createContext({
+  /** The label of the submenu that replaces the items at this level. */
+  submenu: null as string | null,
+  show: (_submenu: string | null): void => undefined,
+  close: (): void => undefined,
+});
+
+const ITEM =
+  "flex min-h-11 w-full items-center gap-3 rounded-lg px-3 text-left outline-offset-[-2px] hover:bg-wash focus:bg-wash md:min-h-8.5 md:px-2.5";
 
 /**
  * A dropdown menu. Arrow keys, Home, End and initial letters move through it, and Escape and Tab
@@ -36,10 +45,7 @@ export function Menu({
    * How the menu was opened, or null if it is closed. Opening by keyboard focuses the first item.
    */
   const [open, setOpen] = useState<"byPointer" | "byKey" | null>(null);
-  const close = () => {
-    setOpen(null);
-    button.current?.focus();
-  };
+
   const buttonSlot = cloneElement(trigger, {
     id,
     ref: button,
@@ -54,17 +60,15 @@ export function Menu({
     },
   });
   const menuSlot = open !== null && (
-    <Close value={close}>
-      <Items
-        button={button}
-        align={align}
-        labelledBy={id}
-        focusesFirst={open === "byKey"}
-        onLeave={() => setOpen(null)}
-      >
-        {children}
-      </Items>
-    </Close>
+    <MenuPopup
+      control={button}
+      align={align}
+      aria-labelledby={id}
+      focusesFirst={open === "byKey"}
+      onClose={() => setOpen(null)}
+    >
+      {children}
+    </MenuPopup>
   );
   return (
     <>
@@ -74,40 +78,51 @@ export function Menu({
   );
 }
 
-function Items({
-  button,
-  align,
-  labelledBy,
-  focusesFirst,
-  onLeave,
+/** An open menu. Use it directly for a context menu. */
+export function MenuPopup({
+  control,
+  align = "start",
+  focusesFirst = false,
+  onClose,
   children,
-}: {
-  readonly button: { readonly current: HTMLElement | null };
-  readonly align: "start" | "end";
-  readonly labelledBy: string;
-  readonly focusesFirst: boolean;
-  /** Called when the user interacts outside the menu. */
-  readonly onLeave: () => void;
+  ...name
+}: Pick<ComponentProps<"div">, "aria-label" | "aria-labelledby"> & {
+  /** The anchor. It regains the focus, unless the user interacts outside the menu. */
+  readonly control: { readonly current: HTMLElement | null };
+  readonly align?: "start" | "end";
+  readonly focusesFirst?: boolean;
+  readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
-  const close = use(Close);
+  const [{ submenu, previous }, setLevel] = useState<Record<"submenu" | "previous", string | null>>(
+    { submenu: null, previous: null },
+  );
+  const show = (next: string | null) => setLevel({ submenu: next, previous: submenu });
+  const close = () => {
+    onClose();
+    control.current?.focus();
+  };
   const menu = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const list = menu.current;
-    if (list) {
-      (focusesFirst ? items(list)[0] : list)?.focus({ preventScroll: true });
-    }
-  }, [focusesFirst]);
+    const all = menu.current ? items(menu.current) : [];
+    // The first item of a submenu leads back.
+    const target = submenu ? all[1] : all.find((item) => item.textContent === previous);
+    (target ?? (focusesFirst ? all[0] : menu.current))?.focus({ preventScroll: true });
+  }, [focusesFirst, submenu, previous]);
   return (
     <Floating
+      key={submenu} // Each level has its own size and position.
       ref={menu}
-      control={button}
+      control={control}
       align={align}
-      onLeave={onLeave}
+      onLeave={onClose}
       role="menu"
-      aria-labelledby={labelledBy}
+      {...(submenu ? { "aria-label": submenu } : name)}
       onKeyDown={(event) => {
-        if (event.key === "Escape") {
+        if (submenu && ["Escape", "ArrowLeft"].includes(event.key)) {
+          event.preventDefault();
+          show(null);
+        } else if (event.key === "Escape") {
           event.preventDefault();
           close();
         } else if (event.key === "Tab") {
@@ -118,7 +133,7 @@ function Items({
       }}
       className="quiet-scroll max-h-(--available-height) min-w-56 overflow-y-auto rounded-xl p-1.5"
     >
-      {children}
+      <MenuContext value={{ submenu, show, close }}>{children}</MenuContext>
     </Floating>
   );
 }
@@ -163,8 +178,8 @@ export function MenuItem({
   readonly onSelect: () => void;
   readonly children: ReactNode;
 }) {
-  const close = use(Close);
-  return (
+  const { submenu, close } = use(MenuContext);
+  return submenu ? null : (
     <button
       type="button"
       role="menuitem"
@@ -174,10 +189,7 @@ export function MenuItem({
         close();
         onSelect();
       }}
-      className={cx(
-        "flex min-h-11 w-full items-center gap-3 rounded-lg px-3 text-left outline-offset-[-2px] hover:bg-wash focus:bg-wash md:min-h-8.5 md:px-2.5",
-        danger && "text-danger",
-      )}
+      className={cx(ITEM, danger && "text-danger")}
     >
       <span className={cx("flex w-4.5 justify-center", !danger && "text-ink-soft")}>{icon}</span>
       <span className="flex-1">{children}</span>
@@ -191,5 +203,48 @@ export function MenuItem({
 }
 
 export function MenuSeparator() {
-  return <hr className="mx-2 my-1.5 border-line" />;
+  return use(MenuContext).submenu ? null : <hr className="mx-2 my-1.5 border-line" />;
+}
+
+/**
+ * An item that replaces the menu's items with its children, which also fits on a phone. → opens it,
+ * and ← or Escape returns. Submenus cannot be nested.
+ */
+export function Submenu({
+  label,
+  icon,
+  children,
+}: {
+  readonly label: string;
+  readonly icon?: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const menu = use(MenuContext);
+  const isOpen = menu.submenu === label;
+  return menu.submenu && !isOpen ? null : (
+    <>
+      <button
+        type="button"
+        role="menuitem"
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        tabIndex={-1}
+        onClick={() => menu.show(isOpen ? null : label)}
+        onKeyDown={({ key }) => key === "ArrowRight" && menu.show(label)}
+        className={cx(ITEM, isOpen && "font-semibold")}
+      >
+        <span className="flex w-4.5 justify-center text-ink-soft">
+          {isOpen ? <ChevronLeft size={17} aria-hidden="true" /> : icon}
+        </span>
+        <span className="flex-1">{label}</span>
+        {!isOpen && <ChevronRight size={15} aria-hidden="true" />}
+      </button>
+      {isOpen && (
+        <MenuContext value={{ ...menu, submenu: null }}>
+          <MenuSeparator />
+          {children}
+        </MenuContext>
+      )}
+    </>
+  );
 }

@@ -1,7 +1,7 @@
 import { render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
-import { Menu, MenuItem, MenuSeparator } from "./Menu";
+import { Menu, MenuItem, MenuSeparator, Submenu } from "./Menu";
 
 function show() {
   const chosen = vi.fn();
@@ -10,6 +10,9 @@ function show() {
       <Menu trigger={<button type="button">More</button>}>
         <MenuItem onSelect={() => chosen("copy")}>Copy</MenuItem>
         <MenuItem onSelect={() => chosen("edit")}>Edit</MenuItem>
+        <Submenu label="Move">
+          <MenuItem onSelect={() => chosen("archive")}>Archive</MenuItem>
+        </Submenu>
         <MenuSeparator />
         <MenuItem onSelect={() => chosen("delete")}>Delete</MenuItem>
       </Menu>
@@ -56,6 +59,23 @@ test.each(["{Escape}", "{Tab}"])("%s leaves it", async (key) => {
   expect(screen.queryByRole("menu")).toBeNull();
   expect(key === "{Tab}" ? screen.getByRole("button", { name: "Next" }) : button).toHaveFocus();
 });
+
+test.each(["{ArrowLeft}", "{Escape}", "{Home}{Enter}"])(
+  "%s returns from a submenu",
+  async (keys) => {
+    const { chosen, button, item } = show();
+    await userEvent.click(button);
+    await userEvent.keyboard("m{ArrowRight}");
+    expect(screen.getByRole("menu", { name: "Move" })).toHaveTextContent(/^MoveArchive$/);
+    expect(item("Archive")).toHaveFocus();
+
+    await userEvent.keyboard(keys);
+    expect(item("Move")).toHaveFocus();
+    await userEvent.keyboard("{Enter}{Enter}");
+    expect(chosen).toHaveBeenCalledExactlyOnceWith("archive");
+    expect(button).toHaveFocus();
+  },
+);
 
 test("a click outside closes the menu", async () => {
   const { button } = show();

@@ -12,6 +12,7 @@ import { lazyComponent } from "../../ui/lazy";
 import { Menu, MenuItem } from "../../ui/Menu";
 import { Popover } from "../../ui/Popover";
 import { messageShortcutKey, onShortcuts } from "../../ui/shortcuts";
+import { useLongPress } from "../../ui/useLongPress";
 import { startEdit, useEditing } from "../drafts/editing";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { MessageDialogs } from "./dialogs/MessageDialogs";
@@ -20,7 +21,7 @@ import { type EmojiSlot, type MessageAction, messageActions } from "./messageAct
 import { toggleReaction } from "./messageChanges";
 import { isWritable } from "./permissions";
 import { reactionName } from "./Reactions";
-import { messageAt, useActiveMessage, useLongPress } from "./useActiveMessage";
+import { type ActiveMessage, messageAt, useActiveMessage } from "./useActiveMessage";
 
 const MessageSheet = lazyComponent(() => import("./MessageSheet"));
 
@@ -41,8 +42,11 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
   const part = pane ?? (rootSeq === undefined ? "#main" : "[data-part=panel]");
   const bar = useRef<HTMLDivElement>(null);
   const active = useActiveMessage(bar, part);
-  const [heldSeq, setHeldSeq] = useState<number | null>(null);
-  useLongPress(setHeldSeq, part);
+  const [pressed, setPressed] = useState<ActiveMessage | null>(null);
+  useLongPress(
+    useCallback((target: EventTarget | null) => messageAt(target, part), [part]),
+    setPressed,
+  );
   const find = useCallback(
     (seq: number | undefined | null) =>
       messages.find((message) => message.seq === seq && message.messageType !== "deleted"),
@@ -56,7 +60,7 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
     return () => area?.removeAttribute("data-message-tools");
   }, [part]);
   const message = find(active?.seq);
-  const held = find(heldSeq);
+  const held = find(pressed?.seq);
   const isEdited = useEditing(message?.messageId ?? "") !== null;
   const barSlot =
     active &&
@@ -84,7 +88,7 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
             rootSeq={rootSeq}
             message={held}
             emojiSlot={emojiSlot}
-            onClose={() => setHeldSeq(null)}
+            onClose={() => setPressed(null)}
           />
         )}
       </Suspense>
