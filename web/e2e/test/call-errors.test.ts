@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { expect, inject, test } from "vitest";
-import { account, direct } from "../src/accounts.js";
+import { type Account, account, direct } from "../src/accounts.js";
 import { button, composer, NEW_CONTEXT, Visitor } from "../src/browser.js";
 import { answerCall, callBar, callers, startCall, turnOnCamera } from "../src/calls.js";
 import { sharedBrowser } from "../src/chromium.js";
@@ -28,20 +28,46 @@ function failNextCapture(page: Page, errorName: string): Promise<void> {
   }, errorName);
 }
 
-test.each([
-  ["a denied permission", "127.0.0.1", "Microphone access is blocked"],
-  ["plain HTTP", "chat.test", "Calls need HTTPS"],
-])("%s is explained, and starts no call", async (_, host, text) => {
+async function openWithoutPermission(user: Account, path: string, host = "127.0.0.1") {
   const browser = await sharedBrowser([
     "--use-fake-device-for-media-stream",
     "--use-fake-ui-for-media-stream=deny",
     "--host-resolver-rules=MAP chat.test 127.0.0.1",
     "--no-proxy-server",
   ]);
-  const { ann, path } = await directRoom();
   const visitor = await Visitor.openIn(browser, url.replace("127.0.0.1", host));
+  await visitor.signIn(user, path);
+  return visitor;
+}
+
+test("a user who denies the microphone joins muted and receives audio", async () => {
+  const { ann, ken, path } = await directRoom();
+  const [caller, { page }] = await Promise.all([open(ann, path), openWithoutPermission(ken, path)]);
+  const players = await page.evaluateHandle(() => {
+    const created: HTMLAudioElement[] = [];
+    window.Audio = class extends Audio {
+      constructor() {
+        super();
+        created.push(this);
+      }
+    };
+    return created;
+  });
+  await startCall(caller);
+  await answerCall(page);
+  await alert(page, "Microphone access is blocked").waitFor();
+  await callBar(page).getByText("Connected", { exact: true }).waitFor();
+  await callBar(caller).getByRole("img", { name: "Muted" }).waitFor();
+  await expect
+    .poll(() => players.evaluate((all) => all.some((one) => one.currentTime > 0)))
+    .toBe(true);
+});
+
+test("plain HTTP is explained, and starts no call", async () => {
+  const text = "Calls need HTTPS";
+  const { ann, path } = await directRoom();
+  const visitor = await openWithoutPermission(ann, path, "chat.test");
   const { page } = visitor;
-  await visitor.signIn(ann, path);
   await startCall(page);
   await alert(page, text).waitFor();
   expect(visitor.requested.filter((address) => address.endsWith("/call"))).toEqual([]);
@@ -50,7 +76,7 @@ test.each([
   await composer(page).and(page.locator(":focus")).waitFor();
 });
 
-test("a missing microphone prevents a call, but a busy camera does not end one", async () => {
+test("a call continues with a missing microphone or a busy camera", async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Launch", memberIds: [] });
   const page = await open(ann, `/r/${roomId}`);
@@ -58,8 +84,9 @@ test("a missing microphone prevents a call, but a busy camera does not end one",
   await startCall(page);
   await alert(page, "No microphone was found").waitFor();
 
-  await startCall(page);
   await callBar(page).getByText("Calling…").waitFor();
+  await button(page, "Unmute").click();
+  await button(page, "Mute").waitFor();
   expect(await page.getByRole("alert").count()).toBe(0);
   await failNextCapture(page, "NotReadableError");
   await turnOnCamera(page);

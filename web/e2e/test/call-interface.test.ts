@@ -45,14 +45,14 @@ test("a call rings on all devices until it is declined, and can be returned", as
   await startCall(caller);
   await incomingCall(callee).getByText("Ann Lee").waitFor();
   await expect.poll(() => ringtones(callee)).toEqual(["incoming"]);
-  await button(phone, "拒否").click();
-  await incomingCall(callee).waitFor({ state: "detached" });
-  await expect.poll(() => ringtones(callee)).toEqual([]);
 
   // The phone previews only unread rooms.
   await sidebar(callee).getByRole("link", { name: "Later" }).click();
   await callee.getByRole("heading", { name: "Later", level: 1 }).waitFor();
-  await leaveCall(caller);
+  await button(phone, "拒否").click();
+  await incomingCall(callee).waitFor({ state: "detached" });
+  await expect.poll(() => ringtones(callee)).toEqual([]);
+  await caller.getByText("Your call was declined.").waitFor();
   await message(caller, "No answer").waitFor();
   expect(await button(caller, "Call back").count()).toBe(0);
   await phone.getByRole("link", { name: "不在着信" }).waitFor();

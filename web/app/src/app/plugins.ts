@@ -3,6 +3,7 @@ import { uploadsPlugin } from "../features/attachments/plugin";
 import { callsPlugin } from "../features/calls/store";
 import { draftsPlugin } from "../features/drafts/plugin";
 import { ephemeralPlugin } from "../features/integrations/bots/commandResponses";
+import { applyLargeChannelDefault } from "../features/notifications/largeChannels";
 import { offlinePlugin } from "../features/offline/plugin";
 import { sidebarPlugin } from "../features/rooms/sidebarLayout";
 import { scheduledPlugin } from "../features/scheduled/scheduledList";
@@ -13,6 +14,7 @@ export const PLUGINS: readonly ChatPlugin[] = [
   callsPlugin,
   draftsPlugin,
   ephemeralPlugin,
+  { start: (chat) => [applyLargeChannelDefault(chat)] },
   scheduledPlugin,
   offlinePlugin,
   searchPlugin,

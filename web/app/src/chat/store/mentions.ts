@@ -44,17 +44,25 @@ export class MentionStore {
     const isMention = (message: Message) =>
       mentionsUser(message, this.#selfId) ||
       !!message.mentions?.some(({ userId }) => userId === this.#selfId);
-    const isListed = this.list.items.some(({ messageId }) => messageId === message.messageId);
+    const listed = this.list.items.find(({ messageId }) => messageId === message.messageId);
+    // A keyword match is not visible in the message. A `state` frame announces its removal.
+    const isKeywordMatch =
+      !!listed &&
+      !isMention(listed) &&
+      !hasGroupMention(listed) &&
+      message.messageType !== "deleted";
+    const belongs = isKeywordMatch || isMention(message);
     const isOutdated = hasGroupMention(message)
       ? hasNewText || message.editedAt
-      : isListed !== isMention(message) || (isListed && message.editedAt);
+      : !!listed !== belongs || (listed && message.editedAt);
     if (isOutdated) {
       this.list.loadSoon();
     }
+    const isRemoved = (item: Message) =>
+      item.messageType === "deleted" ||
+      (item.messageId === listed?.messageId && !belongs && !hasGroupMention(item));
     this.list.change((messages) =>
-      withUpdatedMessage(messages, message).filter(
-        (item) => isMention(item) || hasGroupMention(item),
-      ),
+      withUpdatedMessage(messages, message).filter((item) => !isRemoved(item)),
     );
   }
 }

@@ -148,6 +148,9 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
   }
 
   function onState({ changed, roomId }: StateChange): void {
+    if (changed === "mentions" && store.getState().notificationSettings?.keywords?.length) {
+      mentions.list.loadSoon(); // The server matches keywords after it has delivered the message.
+    }
     if (roomId !== undefined && /^(mentions|room_settings)$/.test(changed)) {
       rooms.invalidate(roomId);
     } else if (roomId !== undefined && changed === "threads") {

@@ -5,7 +5,6 @@ import { useT } from "../../i18n/i18n";
 import { CallBar } from "./bar/CallBar";
 import { CallAlert } from "./CallAlert";
 import { joinRequestedCall } from "./joinCall";
-import type { CallFailure } from "./media/types";
 import { ownCallOf } from "./store";
 
 /**
@@ -24,7 +23,7 @@ export default function CallLayer() {
       {failure && (
         <div data-part="call" className="m-2 shrink-0 md:mb-0">
           <CallAlert
-            text={t(failureKey(failure))}
+            text={t(`call.failure.${failure}`)}
             action={t("app.close")}
             onAction={() => own.setState({ failure: undefined })}
           />
@@ -32,17 +31,4 @@ export default function CallLayer() {
       )}
     </>
   );
-}
-
-function failureKey(failure: CallFailure) {
-  switch (failure) {
-    case "denied":
-      return "call.microphone.denied";
-    case "no_microphone":
-      return "call.microphone.missing";
-    case "microphone_busy":
-      return "call.microphone.busy";
-    default:
-      return `call.failure.${failure}` as const;
-  }
 }

@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createStore } from "zustand";
-import { hangUpWhenAlone, RING_MS } from "./hangUp";
+import { member, OTHER, room, SELF } from "../../../test/values";
+import { createChatStore } from "../../chat/store/store";
+import { hangUpWhenAlone, RING_MS, watchDecline } from "./hangUp";
 import type { CallSnapshot, RemoteParticipant } from "./media/types";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -43,4 +45,24 @@ test.each([
   const { leave } = watch(peerId, initial);
   vi.advanceTimersByTime(RING_MS);
   expect(leave).not.toHaveBeenCalled();
+});
+
+test.each([
+  ["a direct call", room({ peer: member(OTHER) }), "c", 1],
+  ["an earlier direct call", room({ peer: member(OTHER) }), "old", 0],
+  ["a group call", room(), "c", 0],
+])("a decline of %s that overtakes the join response", (_, known, callId, hangUps) => {
+  const state = createStore(() => ({ phase: "joining" }) as CallSnapshot);
+  const store = createChatStore(member(SELF));
+  const onDeclined = vi.fn();
+  watchDecline({ state, roomId: "r1" }, store, onDeclined);
+  store.setState({
+    rooms: new Map([["r1", known]]),
+    calls: new Map([
+      ["r1", { roomId: "r1", callId, state: "ringing", participants: [], declinedBy: [OTHER] }],
+    ]),
+  });
+  state.setState({ phase: "joined", callId: "c" });
+  state.setState({ peers: [] });
+  expect(onDeclined).toHaveBeenCalledTimes(hangUps);
 });

@@ -1,3 +1,4 @@
+import type { ChatStore } from "../../chat/store/store";
 import type { MediaCall } from "./media/mediaCall";
 
 /** How long the server lets a call ring. */
@@ -26,4 +27,30 @@ export function hangUpWhenAlone(
       timer ??= setTimeout(() => call.leave(), RING_MS);
     }
   });
+}
+
+/** Calls `onDeclined` once if the other user of a direct room declines the call. */
+export function watchDecline(
+  call: Pick<MediaCall, "state" | "roomId">,
+  store: ChatStore,
+  onDeclined: () => void,
+): void {
+  // The frame can arrive before the response to the join, so both stores are watched.
+  const subscriptions = [call.state.subscribe(check), store.subscribe(check)];
+  function check(): void {
+    const { phase, callId } = call.state.getState();
+    const { calls, rooms } = store.getState();
+    const frame = calls.get(call.roomId);
+    const peerId = rooms.get(call.roomId)?.peer?.userId ?? "";
+    const isDeclined =
+      phase === "joined" && frame?.callId === callId && frame?.declinedBy?.includes(peerId);
+    if (isDeclined || phase === "ended") {
+      for (const unsubscribe of subscriptions) {
+        unsubscribe();
+      }
+    }
+    if (isDeclined) {
+      onDeclined();
+    }
+  }
 }

@@ -1,5 +1,5 @@
 import type { Chat } from "../../chat/chat";
-import { hangUpWhenAlone } from "./hangUp";
+import { hangUpWhenAlone, watchDecline } from "./hangUp";
 import { MediaCall } from "./media/mediaCall";
 import { ownCallOf } from "./store";
 
@@ -28,6 +28,10 @@ export function joinRequestedCall(chat: Chat): void {
 
   // After an answer from a notification, the room may not be loaded yet.
   hangUpWhenAlone(call, () => chat.store.getState().rooms.get(call.roomId)?.peer?.userId);
+  watchDecline(call, chat.store, () => {
+    call.leave();
+    own.setState({ failure: "declined" });
+  });
 }
 
 /** Waits for the server, because the call's own request could arrive after the token is revoked. */

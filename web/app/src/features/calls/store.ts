@@ -13,7 +13,7 @@ interface OwnCall {
   /** When the first other participant connected, by this device's clock. */
   readonly connectedAt?: number | undefined;
   /** Why the last call failed, until the user dismisses the message. */
-  readonly failure?: CallFailure | undefined;
+  readonly failure?: CallFailure | "declined" | undefined;
 }
 
 /** The call of this tab. A tab is in at most one call. */

@@ -1,9 +1,9 @@
 import { Bell, X } from "lucide-react";
-import { useEffect, useState } from "react";
 import { readStorage, writeStorage } from "../../browser/storage";
 import { useChat } from "../../chat/context";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button, IconButton } from "../../ui/Button";
 import { hasKeyboard } from "../../ui/focus";
 import { enablePush, pushState } from "./push";
@@ -18,17 +18,12 @@ export function NotificationPrompt() {
   const t = useT();
   const { api, userId } = useChat().client;
   const language = useLanguage((state) => state.language);
-  const [offered, setOffered] = useState(false);
+  const { value: offered, set: setOffered } = useLoad(
+    async () => readStorage(PROMPTED_KEY) === null && (await pushState(userId)) === "off",
+    [userId],
+    { refresh: false },
+  );
   const turning = useAction();
-  useEffect(() => {
-    let isShown = true;
-    if (readStorage(PROMPTED_KEY) === null) {
-      void pushState(userId).then((state) => isShown && setOffered(state === "off"));
-    }
-    return () => {
-      isShown = false;
-    };
-  }, [userId]);
   const answer = () => {
     writeStorage(PROMPTED_KEY, "yes");
     setOffered(false);

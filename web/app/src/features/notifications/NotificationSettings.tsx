@@ -1,9 +1,9 @@
 import type { NotificationSettings as Settings } from "@kodama/client";
-import { useEffect, useState } from "react";
 import { type Sound, setPreferences, usePreferences } from "../../browser/preferences";
 import { useChat, useChatState } from "../../chat/context";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { SegmentedControl } from "../../ui/SegmentedControl";
@@ -11,6 +11,9 @@ import { Setting, Switch } from "../../ui/Setting";
 import { WeekdayPicker } from "../../ui/WeekdayPicker";
 import { TestNotification } from "./diagnostics/TestNotification";
 import { EmailSetting } from "./EmailSetting";
+import { KeywordSetting } from "./KeywordSetting";
+import { LargeChannelSetting } from "./LargeChannelSetting";
+import { PauseSetting } from "./PauseSetting";
 import { disablePush, enablePush, type PushState, pushState } from "./push";
 import { playSound } from "./sound";
 
@@ -48,7 +51,12 @@ export default function NotificationSettings() {
           onChange={(level) => save({ ...settings, level })}
         />
       )}
+      {settings?.level === "all" && settings.largeChannelLevel && (
+        <LargeChannelSetting level={settings.largeChannelLevel} />
+      )}
+      {settings !== null && <KeywordSetting keywords={settings.keywords ?? []} />}
       <SoundChoice />
+      <PauseSetting />
       {settings !== null && <QuietHours settings={settings} onChange={save} />}
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
       <EmailSetting />
@@ -62,12 +70,9 @@ function DeviceSettings() {
   const t = useT();
   const language = useLanguage((state) => state.language);
   const { api, userId } = chat.client;
-  const [state, setState] = useState<PushState | null>(null);
+  const { value: state, set: setState } = useLoad(() => pushState(userId), [userId]);
   const changing = useAction();
-  useEffect(() => {
-    void pushState(userId).then(setState);
-  }, [userId]);
-  if (state === null) {
+  if (state === undefined) {
     return null;
   }
   const isOn = state === "on";

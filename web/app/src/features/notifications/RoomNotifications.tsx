@@ -9,6 +9,7 @@ import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { SegmentedControl } from "../../ui/SegmentedControl";
+import { defaultLevel } from "./largeChannels";
 
 const MUTE_HOURS = 8;
 
@@ -20,7 +21,7 @@ export default function RoomNotifications({ room }: { readonly room: Room }) {
   const { api } = chat.client;
   const { roomId, notificationSettings: settings = {} } = room;
   // The account's level applies unless the room overrides it.
-  const general = useChatState((state) => state.notificationSettings?.level ?? "all");
+  const general = useChatState((state) => defaultLevel(room, state.notificationSettings));
   const saving = useAction();
   const marking = useAction();
   const error = saving.error ?? marking.error;

@@ -12,6 +12,11 @@ const sent = {
   own: undefined,
   now: NOON,
 } as const;
+const large = {
+  ...sent,
+  room: room({ roomType: "channel", membersCount: 101 }),
+  general: { level: "all", largeChannelLevel: "mentions" },
+} as const;
 const called = {
   ...sent,
   message: message(1, { content: "@ann, hello", mentions: [{ from: 0, to: 4, userId: SELF }] }),
@@ -29,6 +34,14 @@ test.each([
     true,
   ],
   ["a room that is chosen", { ...sent, general: { level: "none" }, own: { level: "all" } }, true],
+  ["a large channel", large, false],
+  ["a large channel with its own level", { ...large, own: { level: "all" } }, true],
+  ["a pause", { ...called, general: { level: "all", pausedUntil: "2026-01-15T04:00:00Z" } }, false],
+  [
+    "a past pause",
+    { ...sent, general: { level: "all", pausedUntil: "2026-01-15T02:00:00Z" } },
+    true,
+  ],
   ["a muted room", { ...called, own: { mutedUntil: "2026-01-15T04:00:00Z" } }, false],
   ["a room that was muted", { ...sent, own: { mutedUntil: "2026-01-15T02:00:00Z" } }, true],
 ] as const)("%s: %#", (_, facts, expected) => {

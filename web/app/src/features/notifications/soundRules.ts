@@ -9,13 +9,14 @@ import { hasGroupMention, isUnreadMention, mentionsUser } from "../../chat/store
 import { isMuted } from "../../chat/store/muted";
 import type { ChatState, ChatStore } from "../../chat/store/store";
 import { localTimeAt } from "../users/workingHours";
+import { defaultLevel } from "./largeChannels";
 
-/** A group mention that the server confirms later than this plays no sound. */
+/** A mention that the server confirms later than this plays no sound. */
 const CONFIRMATION_TIMEOUT_MS = 15_000;
 
 /**
- * Calls `play` once if a new message should play a sound. For `@handle` and `@here`, that may be
- * known only after the room's unread mentions have been fetched.
+ * Calls `play` once if a new message should play a sound. For `@handle`, `@here` and keywords, that
+ * may be known only after the room's unread mentions have been fetched.
  */
 export function whenAudible(message: Message, store: ChatStore, play: () => void): void {
   const isAudible = ({ rooms, self, blocked, notificationSettings: general }: ChatState) => {
@@ -35,7 +36,7 @@ export function whenAudible(message: Message, store: ChatStore, play: () => void
   };
   if (isAudible(store.getState())) {
     play();
-  } else if (hasGroupMention(message)) {
+  } else if (hasGroupMention(message) || store.getState().notificationSettings?.keywords?.length) {
     const stop = store.subscribe((state) => {
       if (isUnreadMention(state.rooms.get(message.roomId), message.seq)) {
         stop();
@@ -65,10 +66,16 @@ export function shouldPlaySound({
   readonly own: RoomNotificationSettings | undefined;
   readonly now: Date;
 }): boolean {
-  if (message.userId === self.userId || isMuted(own, now.getTime()) || isQuietHours(general, now)) {
+  const isPaused = Date.parse(general.pausedUntil ?? "") > now.getTime();
+  if (
+    message.userId === self.userId ||
+    isPaused ||
+    isMuted(own, now.getTime()) ||
+    isQuietHours(general, now)
+  ) {
     return false;
   }
-  switch (own?.level ?? general.level) {
+  switch (own?.level ?? defaultLevel(room, general)) {
     case "all":
       return true;
     case "mentions":

@@ -4,11 +4,11 @@ import { member, message, OTHER, room, SELF } from "../../../test/values";
 import { createChatStore } from "../../chat/store/store";
 import { whenAudible } from "./soundRules";
 
-function receive(change: Partial<Message>, blocked: readonly string[] = []) {
+function receive(change: Partial<Message>, blocked: readonly string[] = [], keywords?: string[]) {
   const store = createChatStore(member(SELF));
   store.setState({
     blocked: new Set(blocked),
-    notificationSettings: { level: "mentions" } as NotificationSettings,
+    notificationSettings: { level: "mentions", keywords } as NotificationSettings,
   });
   const play = vi.fn();
   whenAudible(message(2, change), store, play);
@@ -22,6 +22,13 @@ test("a group mention sounds once, after the server has listed it", () => {
   listMention(1);
   expect(play).not.toHaveBeenCalled();
   listMention(2);
+  listMention(2);
+  expect(play).toHaveBeenCalledOnce();
+});
+
+test("a keyword sounds after the server has listed it", () => {
+  const { play, listMention } = receive({}, [], ["deploy"]);
+  expect(play).not.toHaveBeenCalled();
   listMention(2);
   expect(play).toHaveBeenCalledOnce();
 });

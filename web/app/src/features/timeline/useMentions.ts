@@ -1,21 +1,18 @@
 import type { Mention, Message } from "@kodama/client";
 import { useMemo } from "react";
 import { useChat, useChatState } from "../../chat/context";
-import { hasGroupMention, isUnreadMention, mentionsUser } from "../../chat/store/mentions";
+import { isUnreadMention, mentionsUser } from "../../chat/store/mentions";
 import { useServerList } from "../../chat/store/serverList";
 import { OTHER_USERS } from "../users/UserMention";
 
 /**
- * Whether a message mentions the user. For `@handle` and `@here`, the server's lists decide: the
- * room's unread mentions, and the loaded mentions of the "For you" page.
+ * Whether a message mentions the user. For `@handle`, `@here` and keywords, the server's lists
+ * decide: the room's unread mentions, and the loaded list of mentions.
  */
 export function useIsMention(message: Message | undefined): boolean {
   const isListed = useServerList(
     useChat().mentions.list,
-    (listed) =>
-      !!message &&
-      hasGroupMention(message) &&
-      listed.some(({ messageId }) => messageId === message.messageId),
+    (listed) => !!message && listed.some(({ messageId }) => messageId === message.messageId),
   );
   return useChatState(
     ({ self, rooms }) =>

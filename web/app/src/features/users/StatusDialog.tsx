@@ -1,6 +1,7 @@
 import { SmilePlus } from "lucide-react";
 import { type FormEvent, type ReactNode, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
+import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
@@ -32,11 +33,15 @@ export function StatusDialog({
   const present = useChatState((state) => state.self.status);
   const [emoji, setEmoji] = useState(present?.emoji);
   const [text, setText] = useState(present?.text ?? "");
-  const [until, setUntil] = useState<ExpiryOption>("today");
+  const dates = useDates();
+  const [storedEnd] = useState(present?.until);
+  const [until, setUntil] = useState<ExpiryOption | "stored">(
+    storedEnd ? "stored" : present ? "never" : "today",
+  );
   const saving = useAction();
   const isEmpty = emoji === undefined && text.trim() === "";
   const put = async (clear: boolean) => {
-    const end = expiryTime(until, new Date());
+    const end = until === "stored" ? storedEnd : expiryTime(until, new Date());
     const status = {
       ...(emoji !== undefined && { emoji }),
       ...(text.trim() !== "" && { text: text.trim() }),
@@ -109,9 +114,10 @@ export function StatusDialog({
             <span>{t("status.until")}</span>
             <select
               value={until}
-              onChange={(event) => setUntil(event.target.value as ExpiryOption)}
+              onChange={(event) => setUntil(event.target.value as typeof until)}
               className="h-10 rounded-lg border border-edge bg-raise px-3 font-normal md:h-9"
             >
+              {storedEnd && <option value="stored">{dates.dateTime(new Date(storedEnd))}</option>}
               {EXPIRY_OPTIONS.map((item) => (
                 <option key={item} value={item}>
                   {t(`status.until.${item}`)}

@@ -8,6 +8,8 @@ export interface RoomCall extends Call {
   readonly state: "ringing" | "active" | "ended";
   /** Whether this device should ring. */
   readonly ring?: boolean;
+  /** The ids of the users who declined and have not joined since. */
+  readonly declinedBy?: readonly string[];
 }
 
 /** A signalling message from another participant, such as an SDP offer or an ICE candidate. */

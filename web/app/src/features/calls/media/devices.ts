@@ -34,7 +34,7 @@ export async function listDevices(): Promise<CallSnapshot["devices"]> {
 
 /**
  * Opens a source as a stream of one track. Uses the default device if `deviceId` is unplugged. A busy
- * microphone is replaced too, because the user cannot join, and choose another, without one.
+ * microphone is replaced too, so that the user does not join muted.
  */
 export async function capture(source: Source, deviceId?: string): Promise<MediaStream> {
   if (source === "screen") {

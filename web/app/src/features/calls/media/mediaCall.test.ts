@@ -93,12 +93,39 @@ test.each([
 
 test.each([
   ["NotAllowedError", "denied"],
-  ["NotFoundError", "no_microphone"],
-  ["NotReadableError", "microphone_busy"],
-])("does not ring if the microphone fails with %s", async (name, failure) => {
+  ["NotFoundError", "missing"],
+  ["NotReadableError", "busy"],
+])("joins muted if the microphone fails with %s", async (name, reason) => {
   getUserMedia.mockRejectedValue(new DOMException("", name));
-  expectEnded(await start(), failure);
-  expect(join).not.toHaveBeenCalled();
+  expect((await start()).state.getState()).toMatchObject({
+    phase: "joined",
+    self: { muted: true },
+    problem: { source: "microphone", reason },
+  });
+  expect(getUserMedia).toHaveBeenCalledOnce();
+});
+
+test("holds a wake lock during the call, and again after the page was hidden", async () => {
+  const release = vi.fn(async () => undefined);
+  const request = vi.fn(async () => ({ release }));
+  Object.assign(navigator, { wakeLock: { request } });
+  const visibility = vi.spyOn(document, "visibilityState", "get");
+  onTestFinished(() => visibility.mockRestore());
+  const become = (state: DocumentVisibilityState) => {
+    visibility.mockReturnValue(state);
+    document.dispatchEvent(new Event("visibilitychange"));
+  };
+  const call = await start();
+  become("hidden");
+  expect(request).toHaveBeenCalledOnce();
+  expect(release).not.toHaveBeenCalled();
+
+  become("visible");
+  call.leave(); // before the browser has granted the second lock
+  become("visible");
+  await advance();
+  expect(request).toHaveBeenCalledTimes(2);
+  expect(release).toHaveBeenCalledTimes(2);
 });
 
 test.each([

@@ -7,14 +7,9 @@ import { Mesh } from "./mesh";
 import { Playback } from "./playback";
 import { SpeakingDetector } from "./speaking";
 import type { CallFailure, CallSnapshot, DeviceKind, JoinOptions, Source } from "./types";
+import { keepScreenAwake } from "./wakeLock";
 
 export { canShareScreen } from "./devices";
-
-const MICROPHONE_FAILURES = {
-  denied: "denied",
-  missing: "no_microphone",
-  busy: "microphone_busy",
-} as const;
 
 const INITIAL: CallSnapshot = {
   phase: "joining",
@@ -69,6 +64,7 @@ export class MediaCall {
       onEnded: (failure) => this.#end(failure),
     });
     this.#listen(window, "pagehide", () => this.leave());
+    this.#listen(window, "click", () => this.#playback.resume());
     // Deferred, so that the caller can subscribe before the first change.
     queueMicrotask(() => void this.#start(options));
   }
@@ -133,6 +129,7 @@ export class MediaCall {
     }
   }
 
+  /** If only the microphone fails, the user joins muted. */
   async #openMicrophone(): Promise<CallFailure | undefined> {
     if (!globalThis.isSecureContext) {
       return "insecure";
@@ -141,8 +138,7 @@ export class MediaCall {
       return "unsupported";
     }
     await this.#local.turnOn("microphone");
-    const { problem } = this.state.getState();
-    return problem?.source === "microphone" ? MICROPHONE_FAILURES[problem.reason] : undefined;
+    return undefined;
   }
 
   #onJoined({ callId, meetingUrl, iceServers, iceTransportPolicy }: JoinedCall): void {
@@ -156,7 +152,10 @@ export class MediaCall {
     } else if (!this.#speaking) {
       this.#speaking = new SpeakingDetector(() => this.#publish());
       // A user who asked for a meeting has no microphone yet if a call started first.
-      void this.#local.turnOn("microphone");
+      if (!this.#local.muted) {
+        void this.#local.turnOn("microphone");
+      }
+      keepScreenAwake(this.#lifetime.signal);
     }
     this.#mesh.forEachPeer((peer) => peer.greet());
     this.state.setState({ phase: "joined", callId, meetingUrl });

@@ -18,6 +18,15 @@ export class Playback {
     }
   }
 
+  /** Call it during a user gesture. Without a microphone, the browser may have blocked autoplay. */
+  resume(): void {
+    for (const player of this.#players.values()) {
+      if (player.paused) {
+        player.play().catch(() => undefined);
+      }
+    }
+  }
+
   /** The empty id selects the system's default speaker. */
   setSpeaker(speakerId: string): void {
     this.#speakerId = speakerId;

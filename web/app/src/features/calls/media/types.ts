@@ -4,9 +4,6 @@ export type CallFailure =
   | "insecure"
   /** The browser has no WebRTC. */
   | "unsupported"
-  | "denied"
-  | "no_microphone"
-  | "microphone_busy"
   | "full"
   /** The user may not start a call in this room. */
   | "not_allowed"

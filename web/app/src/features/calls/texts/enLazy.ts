@@ -26,10 +26,11 @@ export const texts = {
   "call.speaker": "Speaker",
   "call.microphone": "Microphone",
   "call.microphone.denied":
-    "Microphone access is blocked. Allow it in your browser’s settings for this site, then try again.",
-  "call.microphone.missing": "No microphone was found. Connect one, then try again.",
+    "Microphone access is blocked, so you can only listen. To speak, allow it in your browser’s settings for this site, then unmute.",
+  "call.microphone.missing":
+    "No microphone was found, so you can only listen. To speak, connect one, then unmute.",
   "call.microphone.busy":
-    "The microphone could not be started. Close other apps that use it, then try again.",
+    "The microphone could not be started. Close other apps that use it, then unmute.",
   "call.camera": "Camera",
   "call.camera.on": "Turn on camera",
   "call.camera.off": "Turn off camera",
@@ -52,6 +53,7 @@ export const texts = {
     "Calls need HTTPS, because browsers block the microphone on plain HTTP. Ask your administrator to set up HTTPS.",
   "call.failure.unsupported":
     "This browser does not support calls. Turn on WebRTC, or use another browser.",
+  "call.failure.declined": "Your call was declined.",
   "call.failure.full": "This call is full. You can join when a participant leaves.",
   "call.failure.not_allowed": "You cannot start a call in this conversation.",
   "call.failure.gone": "The call has ended, or you no longer have access to it.",

@@ -29,11 +29,11 @@ export const texts: Translated<typeof english> = {
   "call.speaker": "スピーカー",
   "call.microphone": "マイク",
   "call.microphone.denied":
-    "マイクの使用がブロックされています。ブラウザのサイト設定で許可してから、もう一度お試しください。",
+    "マイクがブロックされているため、聞くだけで参加しています。話すには、ブラウザーのサイト設定でマイクを許可し、ミュートを解除してください。",
   "call.microphone.missing":
-    "マイクが見つかりません。マイクを接続してから、もう一度お試しください。",
+    "マイクが見つからないため、聞くだけで参加しています。話すには、マイクを接続し、ミュートを解除してください。",
   "call.microphone.busy":
-    "マイクを起動できません。マイクを使用中のアプリを閉じてから、もう一度お試しください。",
+    "マイクを起動できませんでした。マイクを使っているアプリを閉じて、ミュートを解除してください。",
   "call.camera": "カメラ",
   "call.camera.on": "カメラをオンにする",
   "call.camera.off": "カメラをオフにする",
@@ -56,6 +56,7 @@ export const texts: Translated<typeof english> = {
     "通話にはHTTPSが必要です。HTTPのページではマイクを使用できません。管理者にHTTPSの設定を依頼してください。",
   "call.failure.unsupported":
     "このブラウザは通話に対応していません。WebRTCを有効にするか、別のブラウザをお使いください。",
+  "call.failure.declined": "相手が応答を辞退しました。",
   "call.failure.full": "この通話は満員です。参加者が退出すると参加できます。",
   "call.failure.not_allowed": "この会話では通話を開始できません。",
   "call.failure.gone": "通話が終了したか、参加する権限がなくなりました。",

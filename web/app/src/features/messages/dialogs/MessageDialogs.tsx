@@ -18,6 +18,7 @@ const DIALOGS: Record<MessageDialog, ComponentType<MessageDialogProps>> = {
   confirmations: (props) => <ReadersDialog {...props} kind="confirmations" />,
   forward: lazyComponent(() => import("./ForwardDialog")),
   remind: lazyComponent(() => import("./ReminderDialog")),
+  voters: lazyComponent(() => import("./VotersDialog")),
   closePoll: lazyComponent(() => import("./ClosePollDialog")),
   diagnostics: ({ message, onClose }) => (
     <DiagnosticsDialog roomId={message.roomId} seq={message.seq} onClose={onClose} />

@@ -8,6 +8,7 @@ export type MessageDialog =
   | "forward"
   | "remind"
   | "closePoll"
+  | "voters"
   | "diagnostics";
 
 /** The open dialog and its message. Empty while no dialog is open. */

@@ -36,7 +36,7 @@ export function DeliveryReport({ delivery }: { readonly delivery: MessageDeliver
   return (
     <div className="space-y-2">
       <p className="phrases rounded-xl bg-wash px-3.5 py-2.5">
-        {t(`diagnostics.status.${status}`)}
+        {t(`diagnostics.status.${delivery.pausedUntil ? "paused" : status}`)}
       </p>
       <p className="text-fine text-ink-soft">
         {t(delivery.read ? "diagnostics.stored.read" : "diagnostics.stored.unread", {

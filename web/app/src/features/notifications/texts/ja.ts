@@ -6,5 +6,6 @@ export const texts: Translated<typeof english> = {
   "notify.offer.phone": "このスマートフォンで通知を受け取る",
   "notify.later": "今はしない",
   "notify.turnOn": "オンにする",
+  "availability.title": "ステータスと通知",
   "diagnostics.title": "通知されなかった理由",
 };

@@ -9,6 +9,7 @@ import { parseInline } from "../../../markdown/parse";
 import type { Inline } from "../../../markdown/tree";
 import { AvatarStack } from "../../../ui/AvatarStack";
 import { cx } from "../../../ui/classes";
+import { showMessageDialog } from "../../messages/dialogs/openDialog";
 import { useReactorNames } from "../../messages/Reactions";
 import { useOptimisticChoice } from "./useOptimisticChoice";
 
@@ -61,7 +62,18 @@ export function Poll({
           onToggle={isReadOnly || poll.closed ? undefined : () => toggle(index)}
         />
       ))}
-      <p className="text-fine text-ink-faint">{notes.filter(Boolean).join(" · ")}</p>
+      <div className="flex min-h-7 flex-wrap items-center justify-between gap-x-3">
+        <p className="text-fine text-ink-faint">{notes.filter(Boolean).join(" · ")}</p>
+        {!poll.anonymous && total > 0 && (
+          <button
+            type="button"
+            onClick={() => showMessageDialog("voters", message)}
+            className="min-h-7 rounded-md text-fine font-semibold text-accent-text select-none hover:underline"
+          >
+            {t("poll.voters.show")}
+          </button>
+        )}
+      </div>
     </fieldset>
   );
 }

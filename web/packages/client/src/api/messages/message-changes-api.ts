@@ -2,7 +2,7 @@ import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { messagePath, roomPath } from "../paths.js";
-import type { ResponseOptions } from "../polls/types.js";
+import type { ResponseOptions, VoterPage } from "../polls/types.js";
 import type {
   ChangePage,
   ChangeRange,
@@ -105,6 +105,18 @@ export class MessageChangesApi extends ApiBase {
   ): Promise<void> {
     const body = { options: indexes, content: options?.seenContent };
     return this.http.put(`${messagePath(roomId, seq)}/vote`, body, options);
+  }
+
+  /** Lists the voters of the option with this index. Fails with `not_allowed` if anonymous. */
+  voters(
+    roomId: string,
+    seq: number,
+    option: number,
+    range: PageRange = {},
+    options?: CallOptions,
+  ): Promise<VoterPage> {
+    const path = withQuery(`${messagePath(roomId, seq)}/poll/voters`, { option, ...range });
+    return this.http.get(path, options);
   }
 
   /** Ends voting permanently. For the author and room admins. */

@@ -7,6 +7,7 @@ import type {
   DeviceDelivery,
   EmailNotificationChange,
   EmailNotificationSettings,
+  LargeChannelLevel,
   MessageDelivery,
   NotificationSettings,
   PushCapabilities,
@@ -47,10 +48,30 @@ export abstract class NotificationMethods extends ApiBase {
     return this.http.get("/users/me/notifications", options);
   }
 
+  /** Replaces the level and the quiet hours. Ignores the other fields. */
   setNotificationSettings(settings: NotificationSettings, options?: CallOptions): Promise<void> {
     const { level, quietHours } = settings;
     const body = { level, quiet_hours: quietHours ? toWire(quietHours) : null };
     return this.http.put("/users/me/notifications", body, options);
+  }
+
+  /** Replaces the words and phrases that count as a mention of the caller in new messages. */
+  setNotificationKeywords(keywords: readonly string[], options?: CallOptions): Promise<void> {
+    return this.http.put("/users/me/notifications/keywords", { keywords }, options);
+  }
+
+  /** Pauses push notifications, email and ringing on all devices, for at most a year. */
+  pauseNotifications(until: string, options?: CallOptions): Promise<void> {
+    return this.http.put("/users/me/notifications/pause", { until }, options);
+  }
+
+  resumeNotifications(options?: CallOptions): Promise<void> {
+    return this.http.delete("/users/me/notifications/pause", options);
+  }
+
+  /** `default` selects `mentions`, unless the user has already made another choice. */
+  setLargeChannelLevel(level: LargeChannelLevel | "default", options?: CallOptions): Promise<void> {
+    return this.http.put("/users/me/notifications/large-channels", { level }, options);
   }
 
   roomNotificationSettings(

@@ -46,7 +46,16 @@ export interface NotificationSettings {
       }
     | null
     | undefined;
+  /** Set with `setNotificationKeywords`; absent if there are none. */
+  readonly keywords?: readonly string[] | undefined;
+  /** Set with `pauseNotifications`; absent unless notifications are paused. */
+  readonly pausedUntil?: string | undefined;
+  /** Set with `setLargeChannelLevel`; absent until then, which means `all`. */
+  readonly largeChannelLevel?: LargeChannelLevel | undefined;
 }
+
+/** Replaces the account's level `all` in channels with more than 100 members. */
+export type LargeChannelLevel = "all" | "mentions";
 
 export interface RoomNotificationSettings {
   /** `null` selects the user's default level. */
@@ -87,6 +96,8 @@ export interface MessageDelivery {
     | "thread_not_followed"
     | "too_old"
     | "unknown";
+  /** The planned end of the pause that caused the status `notifications_off`. */
+  readonly pausedUntil?: string;
   readonly devices: readonly DeviceDelivery[];
 }
 

@@ -23,6 +23,12 @@ export interface PollOption {
   readonly mine?: boolean;
 }
 
+/** The voters of one option, most recent first. */
+export interface VoterPage {
+  readonly userIds: readonly string[];
+  readonly nextCursor?: string;
+}
+
 export interface Confirmations {
   readonly count: number;
   /** Whether the caller has confirmed; absent if the server did not specify it. */

@@ -1,0 +1,27 @@
+import type { LargeChannelLevel } from "@kodama/client";
+import { useT } from "../../i18n/i18n";
+import { ErrorNotice } from "../../ui/Notice";
+import { Setting, Switch } from "../../ui/Setting";
+import { LARGE_CHANNEL_MEMBERS } from "./largeChannels";
+import { useSettingsChange } from "./useSettingsChange";
+
+/** Whether the level "All messages" also applies to large channels. */
+export function LargeChannelSetting({ level }: { readonly level: LargeChannelLevel }) {
+  const t = useT();
+  const { save, error } = useSettingsChange();
+  const change = (isOn: boolean) => {
+    const largeChannelLevel = isOn ? "all" : "mentions";
+    void save({ largeChannelLevel }, (api) => api.setLargeChannelLevel(largeChannelLevel));
+  };
+  return (
+    <>
+      <Setting
+        label={t("notify.large")}
+        hint={t("notify.large.hint", { members: LARGE_CHANNEL_MEMBERS })}
+      >
+        <Switch label={t("notify.large")} isOn={level === "all"} onChange={change} />
+      </Setting>
+      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+    </>
+  );
+}

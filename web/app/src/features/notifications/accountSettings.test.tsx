@@ -1,0 +1,58 @@
+import { act, screen } from "@testing-library/react";
+import { afterEach, expect, test, vi } from "vitest";
+import { click, fill, showInChat } from "../../../test/show";
+import { room } from "../../../test/values";
+import type { Chat } from "../../chat/chat";
+import { KeywordSetting } from "./KeywordSetting";
+import { applyLargeChannelDefault } from "./largeChannels";
+import { PauseSetting } from "./PauseSetting";
+
+const STATE = { notificationSettings: { level: "all" } } as const;
+const press = (name: string) => act(async () => click(name));
+
+afterEach(() => void vi.useRealTimers());
+
+test("a pause can be resumed, and ends by itself", async () => {
+  vi.useFakeTimers({ now: new Date(2026, 4, 4, 22) });
+  const api = { pauseNotifications: vi.fn(), resumeNotifications: vi.fn() };
+  showInChat(<PauseSetting />, api, STATE);
+
+  await press("Until tomorrow");
+  expect(api.pauseNotifications).toHaveBeenCalledWith(new Date(2026, 4, 5, 8).toISOString());
+  await press("Resume notifications");
+  expect(api.resumeNotifications).toHaveBeenCalledOnce();
+  expect(screen.queryByText(/^Paused/)).toBeNull();
+
+  await press("30 minutes");
+  screen.getByText(/^Paused/);
+  act(() => void vi.advanceTimersByTime(30 * 60_000));
+  expect(screen.queryByText(/^Paused/)).toBeNull();
+});
+
+test("adds and removes keywords, and keeps the text after a failure", async () => {
+  const save = vi.fn().mockRejectedValueOnce(new Error("offline"));
+  showInChat(<KeywordSetting keywords={["deploy"]} />, { setNotificationKeywords: save }, STATE);
+
+  fill("Keywords", "障害、on call, deploy,");
+  await press("Add keyword");
+  await press("Add keyword");
+  expect(save.mock.calls).toEqual(Array(2).fill([["deploy", "障害", "on call"]]));
+  expect(screen.getByLabelText("Keywords")).toHaveProperty("value", "");
+
+  await press("Remove deploy");
+  expect(save).toHaveBeenLastCalledWith([]);
+});
+
+test("requests the default for large channels once, when the user is in one", () => {
+  const setLargeChannelLevel = vi.fn(async () => undefined);
+  const chat = showInChat(null, { setLargeChannelLevel }, STATE);
+  applyLargeChannelDefault(chat as unknown as Chat);
+  const grow = (membersCount: number) =>
+    chat.store.setState({ rooms: new Map([["r1", room({ roomType: "channel", membersCount })]]) });
+
+  grow(100);
+  expect(setLargeChannelLevel).not.toHaveBeenCalled();
+  grow(101);
+  grow(102);
+  expect(setLargeChannelLevel.mock.calls).toEqual([["default"]]);
+});
