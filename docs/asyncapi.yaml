@@ -1010,7 +1010,13 @@ components:
             const: true
             description: |
               Present while the device should ring: until the user joins or declines on any device, or for 45 seconds. Never present in
-              a channel or a muted room, during quiet hours, or if the user has blocked the caller.
+              a channel or a muted room, during quiet hours or a notification pause, or if the user has blocked the caller.
+          declined_by:
+            type: array
+            items: {$ref: "openapi.yaml#/components/schemas/Id"}
+            description: |
+              The users who declined while the call rang for them, and have not joined since. Absent if there are none, or if the call has
+              ended. The call stays open, so the caller's client should leave a declined direct call.
           meeting_url: {type: string, description: "The link of an external meeting, which the client opens instead of using WebRTC."}
       examples:
         - payload:

@@ -3169,6 +3169,39 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/poll/voters:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    get:
+      operationId: listVoters
+      x-permission: read
+      tags: [messages]
+      summary: List the voters of a poll option
+      description: |
+        Returns 403 for an anonymous poll, and 404 for a message without a poll. The list omits deleted users and, for a guest, users
+        whose name the guest may not see, so it can be shorter than the option's `count`.
+      parameters:
+        - {name: option, in: query, description: The index of the option., schema: {type: integer, minimum: 0, maximum: 19, default: 0}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 100}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of voters, by descending user ID.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/VoterPage"}
+              examples:
+                page:
+                  value: {user_ids: ["18236051738625", "18236051738624"]}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
   /rooms/{room_id}/messages/{seq}/poll/close:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -4223,7 +4256,7 @@ paths:
       summary: List mentions
       description: |
         Returns messages in the caller's rooms that mention the caller, newest first. This includes `@all` mentions by other users. A
-        message leaves the list as soon as an edit or deletion removes the mention.
+        message leaves the list as soon as an edit or deletion removes the mention. Messages that match the caller's keywords are listed too.
       parameters:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
@@ -4880,6 +4913,119 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
+  /users/me/notifications/keywords:
+    put:
+      operationId: putNotificationKeywords
+      x-permission: user_write
+      tags: [notifications]
+      summary: Set notification keywords
+      description: |
+        Replaces the caller's keywords. Another user's new or edited message that contains one counts as a mention in `GET /mentions`,
+        in the room's unread mentions, and for push notifications and email. The message's own `mentions` do not change. The server matches
+        shortly after delivery, and then sends a `state` frame with `changed: mentions`.
+        Matching ignores case, width, accents and the difference between hiragana and katakana. In scripts with spaces, only whole words
+        match. Keywords that match the same texts are stored once.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [keywords]
+              properties:
+                keywords: {type: array, maxItems: 50, items: {type: string, minLength: 1, maxLength: 50}}
+            examples:
+              typical:
+                value: {keywords: [deploy, 障害]}
+      responses:
+        "204": {description: The setting is updated.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
+  /users/me/notifications/pause:
+    put:
+      operationId: pauseNotifications
+      x-permission: user_write
+      tags: [notifications]
+      summary: Pause notifications
+      description: |
+        Until the given time, messages cause no push notification and calls do not ring. Email and reminders wait for the end of the pause.
+        The time must be at most a year from now. A past time ends the pause.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [until]
+              properties:
+                until: {type: string, format: date-time}
+            examples:
+              typical:
+                value: {until: "2026-05-01T13:00:00Z"}
+      responses:
+        "204": {description: The setting is updated.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: resumeNotifications
+      x-permission: user_write
+      tags: [notifications]
+      summary: Resume notifications
+      responses:
+        "204": {description: Notifications are not paused.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
+  /users/me/notifications/large-channels:
+    put:
+      operationId: putLargeChannelLevel
+      x-permission: user_write
+      tags: [notifications]
+      summary: Set the notification level for large channels
+      description: |
+        Sets the level that replaces the caller's level `all` in channels with more than 100 members. A room's own level takes precedence.
+        `default` keeps an existing value. Otherwise it stores `mentions`, or `all` if the caller has saved settings with the level `all`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [level]
+              properties:
+                level: {type: string, enum: [all, mentions, default]}
+            examples:
+              typical:
+                value: {level: mentions}
+      responses:
+        "204": {description: The setting is updated.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -9553,6 +9699,13 @@ components:
       maxLength: 32
       description: |
         One emoji or a word, without whitespace, control characters or `/`. Variation selectors are ignored when comparing emoji.
+    VoterPage:
+      type: object
+      required: [user_ids]
+      properties:
+        user_ids: {type: array, items: {$ref: "#/components/schemas/Id"}}
+        next_cursor: {type: string, description: Absent on the last page.}
+
     ReactorPage:
       type: object
       required: [reactions]
@@ -9694,6 +9847,18 @@ components:
       required: [level]
       properties:
         level: {$ref: "#/components/schemas/Notify"}
+        keywords:
+          type: array
+          items: {type: string}
+          description: Absent if there are none. Ignored in a request; use `PUT /users/me/notifications/keywords`.
+        paused_until:
+          type: string
+          format: date-time
+          description: Absent unless notifications are paused. Ignored in a request; use `PUT /users/me/notifications/pause`.
+        large_channel_level:
+          type: string
+          enum: [all, mentions]
+          description: Absent until it is set, which means `all`. Ignored in a request; use `PUT /users/me/notifications/large-channels`.
         quiet_hours:
           description: |
             A daily period without notifications. When it ends, the server sends notifications for messages that are still unread.
@@ -9760,6 +9925,7 @@ components:
           description: |
             The result, or the rule that suppressed the notification when the message was stored. docs/admin/troubleshooting.md
             explains each value. Treat other values as `unknown`.
+        paused_until: {type: string, format: date-time, description: The planned end of the pause that caused the status `notifications_off`.}
         devices: {type: array, items: {$ref: "#/components/schemas/DeviceDelivery"}}
     MessageDeliveryList:
       type: object

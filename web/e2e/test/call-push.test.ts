@@ -87,10 +87,9 @@ test("Decline stops the ringing with no page open, and the missed call notifies"
   ).toEqual(["Answer", "Decline"]);
 
   await dispatch(worker, "notificationclick", { action: "decline" });
-  expect(await receive()).toMatchObject({ kind: "call_stop", reason: "declined" });
-  await expect.poll(() => shown(worker)).toEqual([]);
+  await caller.getByText("Your call was declined.").waitFor();
+// The caller hangs up at once, so the two pushes arrive in any order.
+expect([await receive(), await receive()]).toContainEqual(expect.objectContaining({ kind: "call_stop", reason: "declined" }));
 
-  await leaveCall(caller);
-  await receive();
-  expect(await shown(worker)).toMatchObject([{ title: "Ken", body: "Missed call" }]);
+  await expect.poll(() => shown(worker)).toMatchObject([{ title: "Ken", body: "Missed call" }]);
 });

@@ -132,7 +132,8 @@ export const CALLS = {
   getMessage: (api) => api.changes.message("5", 12),
   editMessage: (api, { content, rev }: { content: string; rev: number }) =>
     api.changes.edit("5", 12, content, rev),
-  listReactions: (api) => api.changes.reactions("5", 12, { reaction: "👍" }),
+  listVoters: (api) => api.changes.voters("5", 12, 1),
+listReactions: (api) => api.changes.reactions("5", 12, { reaction: "👍" }),
   listPins: (api) => api.changes.pins("5"),
   listChanges: (api) => api.changes.since("5", { afterRev: 0 }),
   sendFile: (api) => api.files.send("5", new Blob(["a"]), { name: "花見.jpg" }),
@@ -163,7 +164,10 @@ export const CALLS = {
   getNotificationSettings: (api) => api.notificationSettings(),
   putNotificationSettings: (api, body: Parameters<Api["setNotificationSettings"]>[0]) =>
     api.setNotificationSettings(body),
-  getRoomNotificationSettings: (api) => api.roomNotificationSettings("5"),
+  putNotificationKeywords: (api, body: { keywords: string[] }) => api.setNotificationKeywords(body.keywords),
+pauseNotifications: (api, body: { until: string }) => api.pauseNotifications(body.until),
+putLargeChannelLevel: (api, body: { level: Parameters<Api["setLargeChannelLevel"]>[0] }) => api.setLargeChannelLevel(body.level),
+getRoomNotificationSettings: (api) => api.roomNotificationSettings("5"),
   putRoomNotificationSettings: (api, body: Parameters<Api["setRoomNotificationSettings"]>[1]) =>
     api.setRoomNotificationSettings("5", body),
   getStats: (api) => api.stats(),

@@ -23,7 +23,7 @@ export interface PollOption {
   readonly mine?: boolean;
 }
 
-/** The voters of one option, most recent first. */
+/** A page of the voters of one option. */
 export interface VoterPage {
   readonly userIds: readonly string[];
   readonly nextCursor?: string;

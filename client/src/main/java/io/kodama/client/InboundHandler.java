@@ -137,6 +137,11 @@ final class InboundHandler implements FrameHandler {
   }
 
   @Override
+  public void onCallDeclined(RoomCall call, List<String> userIds) {
+    dispatcher.dispatch(listener -> listener.onCallDeclined(call, userIds));
+  }
+
+  @Override
   public void onSignal(CallSignal signal) {
     dispatcher.dispatch(listener -> listener.onSignal(signal));
   }

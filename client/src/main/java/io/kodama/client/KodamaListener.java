@@ -10,6 +10,7 @@ import io.kodama.client.frame.Post;
 import io.kodama.client.frame.RoomCall;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.http.ProblemException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,9 @@ public interface KodamaListener {
    * Calls#current}.
    */
   default void onCall(RoomCall call) {}
+
+  /** Called after each {@link #onCall} while any users have declined and not joined since. */
+  default void onCallDeclined(RoomCall call, List<String> userIds) {}
 
   /** Called with the signals of each sender in order, at most once. */
   default void onSignal(CallSignal signal) {}

@@ -124,6 +124,11 @@ final class WelcomeCollector implements FrameHandler {
   }
 
   @Override
+  public void onCallDeclined(RoomCall call, List<String> userIds) {
+    buffered.add(handler -> handler.onCallDeclined(call, userIds));
+  }
+
+  @Override
   public void onSignal(CallSignal signal) {
     buffered.add(handler -> handler.onSignal(signal));
   }

@@ -60,7 +60,7 @@ public final class Features {
     var attachments = add(new AttachmentsFeature(core));
     var integrations = add(new IntegrationsFeature(core));
     var streams = add(new StreamsFeature(core));
-    add(new PollsFeature());
+    add(new PollsFeature(core));
     add(new ReactionsFeature(core));
     add(new ThreadsFeature(core));
     add(new PinsFeature(core));

@@ -111,6 +111,7 @@ record MarkerScenario(
     user.call("PUT /devices/" + marker + "/push", "{'kind':'log'}");
     user.call("PUT /users/me/notifications", "{'level':'all'}");
     user.call("PUT /rooms/" + room + "/notifications", "{'level':'all'}");
+    user.call("PUT /users/me/notifications/keywords", "{'keywords':['%s']}", marker);
     user.call("PATCH /users/me/notifications/email", "{'language':'ja'}");
   }
 

@@ -42,6 +42,9 @@ final class FrameFields {
           "participants",
           "read_markers");
 
+  private static final Set<String> STRING_ARRAY_FIELDS =
+      Set.of("user_ids", "features", "declined_by");
+
   /** The message fields that hold objects. */
   private static final Set<String> OBJECT_FIELDS =
       Set.of("replies", "poll", "confirmations", "forwarded", "call");
@@ -103,7 +106,7 @@ final class FrameFields {
       values.put(name, objects(name, in));
     } else if (posts && name.equals("preview")) {
       values.put(name, new IntList(numbers(in)));
-    } else if (posts && (name.equals("user_ids") || name.equals("features"))) {
+    } else if (posts && STRING_ARRAY_FIELDS.contains(name)) {
       values.put(name, texts(name, in));
     } else {
       in.skipChildren();

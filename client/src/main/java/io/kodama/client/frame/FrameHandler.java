@@ -50,6 +50,9 @@ public interface FrameHandler {
 
   default void onCall(RoomCall call) {}
 
+  /** Called after each {@link #onCall} while any users have declined and not joined since. */
+  default void onCallDeclined(RoomCall call, List<String> userIds) {}
+
   default void onSignal(CallSignal signal) {}
 
   /** Called for an error that rejects a signal. By default, it calls {@link #onOther}. */

@@ -52,7 +52,14 @@ final class FrameReader {
       case "sidebar" -> handler.onSidebar(in.number("rev"));
       case "ephemeral" -> handler.onEphemeral(ephemeral(in));
       case "event" -> handler.onEvent(event(in));
-      case "call" -> handler.onCall(call(in));
+      case "call" -> {
+        RoomCall call = call(in);
+        List<String> declined = in.texts("declined_by");
+        handler.onCall(call);
+        if (!declined.isEmpty()) {
+          handler.onCallDeclined(call, declined);
+        }
+      }
       case "signal" ->
           handler.onSignal(
               new CallSignal(in.text("call_id"), in.text("from"), in.textOr("data", "null")));

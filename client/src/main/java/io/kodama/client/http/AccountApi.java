@@ -1,7 +1,9 @@
 package io.kodama.client.http;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +69,34 @@ public final class AccountApi {
     transport.call("PUT", "/users/me/notifications", settings);
   }
 
+  public NotificationOptions notificationOptions() {
+    return transport.call("GET", "/users/me/notifications", null, NotificationOptions.class);
+  }
+
+  /** Replaces the words and phrases that count as a mention of the caller in new messages. */
+  public void setKeywords(List<String> keywords) {
+    transport.call("PUT", "/users/me/notifications/keywords", Map.of("keywords", keywords));
+  }
+
+  /** Pauses push notifications, email and ringing on all devices, for at most a year. */
+  public void pauseNotifications(Instant until) {
+    transport.call("PUT", "/users/me/notifications/pause", Map.of("until", until.toString()));
+  }
+
+  public void resumeNotifications() {
+    transport.call("DELETE", "/users/me/notifications/pause", null);
+  }
+
+  /**
+   * Sets the level that replaces {@code all} in channels with more than 100 members.
+   *
+   * @param level {@code all}, {@code mentions}, or {@code default} for {@code mentions} unless the
+   *     user has made another choice
+   */
+  public void setLargeChannelLevel(String level) {
+    transport.call("PUT", "/users/me/notifications/large-channels", Map.of("level", level));
+  }
+
   public EmailNotificationSettings emailNotifications() {
     return transport.call(
         "GET", "/users/me/notifications/email", null, EmailNotificationSettings.class);
@@ -84,6 +114,13 @@ public final class AccountApi {
   public MessageDelivery delivery(String roomId, long seq) {
     String path = KodamaApi.roomPath(roomId) + "/messages/" + seq + "/delivery";
     return transport.call("GET", path, null, MessageDelivery.class);
+  }
+
+  /** Returns the planned end of the pause that suppressed a message's notification, if one did. */
+  public Optional<Instant> deliveryPause(String roomId, long seq) {
+    record Pause(@Nullable Instant pausedUntil) {}
+    String path = KodamaApi.roomPath(roomId) + "/messages/" + seq + "/delivery";
+    return Optional.ofNullable(transport.call("GET", path, null, Pause.class).pausedUntil());
   }
 
   /** Notifies each of the caller's subscribed devices. Blocks for up to 15 seconds. */

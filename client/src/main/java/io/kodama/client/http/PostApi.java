@@ -146,6 +146,20 @@ public final class PostApi {
         Map.of("options", options, "content", seenContent));
   }
 
+  /**
+   * Lists the voters of the option with this index. Fails with {@code not_allowed} if the poll is
+   * anonymous.
+   */
+  public VoterPage voters(
+      String roomId, long seq, int option, @Nullable Integer limit, @Nullable String cursor) {
+    QueryBuilder path =
+        new QueryBuilder(messagePath(roomId, seq) + "/poll/voters")
+            .with("option", option)
+            .with("limit", limit)
+            .with("cursor", cursor);
+    return transport.call("GET", path, null, VoterPage.class);
+  }
+
   /** Ends voting permanently. For the author and room admins. */
   public void closePoll(String roomId, long seq) {
     transport.call("POST", messagePath(roomId, seq) + "/poll/close", null);

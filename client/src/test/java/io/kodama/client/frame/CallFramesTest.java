@@ -81,6 +81,11 @@ class CallFramesTest {
           }
 
           @Override
+          public void onCallDeclined(RoomCall call, List<String> userIds) {
+            userIds.forEach(((ObjectNode) parsed.getFirst()).putArray("declined_by")::add);
+          }
+
+          @Override
           public void onSignal(CallSignal signal) {
             parsed.add(WireJson.typed("signal", signal));
           }

@@ -59,6 +59,19 @@ final class ExampleCalls {
           entry(
               "putNotificationSettings",
               (api, b) -> withoutResult(() -> api.account().setNotifications(notifications(b)))),
+          entry(
+              "putNotificationKeywords",
+              (api, b) -> withoutResult(() -> api.account().setKeywords(List.of("deploy", "障害")))),
+          entry(
+              "pauseNotifications",
+              (api, b) ->
+                  withoutResult(
+                      () -> api.account().pauseNotifications(Instant.parse(text(b, "until"))))),
+          entry(
+              "putLargeChannelLevel",
+              (api, b) ->
+                  withoutResult(() -> api.account().setLargeChannelLevel(text(b, "level")))),
+          entry("listVoters", (api, b) -> api.posts().voters("5", 12, 1, 2, null)),
           entry("getUser", (api, b) -> api.user("1")),
           entry("getSelf", (api, b) -> api.me()),
           entry("changeSelf", (api, b) -> api.rename(text(b, "display_name"))),

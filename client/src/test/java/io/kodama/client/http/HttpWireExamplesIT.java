@@ -11,6 +11,7 @@ import io.kodama.client.fake.WireJson;
 import io.kodama.client.frame.Post;
 import io.kodama.client.http.ExampleCalls.ApiCall;
 import io.kodama.client.http.StubServer.StubResponse;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -68,6 +70,9 @@ class HttpWireExamplesIT {
           "unread_mentions",
           "unread_threads",
           "notification_settings",
+          "keywords",
+          "paused_until",
+          "large_channel_level",
           "last_message");
 
   /** Profile fields that this client does not send. It only changes the display name. */
@@ -139,6 +144,19 @@ class HttpWireExamplesIT {
       }
       assertThat(differences(meaning, read)).isEmpty();
     }
+  }
+
+  @Test
+  void shouldReadKeywordsAndPauses() {
+    AccountApi account = KodamaApi.at(server.uri()).account();
+    Instant until = Instant.parse("2026-05-01T13:00:00Z");
+    StubResponse paused = StubResponse.json(200, "{\"paused_until\":\"" + until + "\"}");
+
+    server.respondWith(paused);
+    assertThat(account.notificationOptions())
+        .isEqualTo(new NotificationOptions(List.of(), until, null));
+    server.respondWith(paused);
+    assertThat(account.deliveryPause("5", 12)).contains(until);
   }
 
   /** Compares a result with an example. A list result corresponds to the response's only field. */

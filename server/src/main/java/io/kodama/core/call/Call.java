@@ -1,5 +1,7 @@
 package io.kodama.core.call;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param version 1 when the call starts, and one more with every change, including its end
  * @param participants in the order of joining; empty once the call has ended
  * @param ringing the users whose devices ring
+ * @param declined the users who declined and have not joined since, in order
  * @param meetingUrl the link of an external meeting, or null for a WebRTC call
  */
 public record Call(
@@ -22,6 +25,7 @@ public record Call(
     State state,
     List<Participant> participants,
     Set<UserId> ringing,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<UserId> declined,
     @Nullable String meetingUrl) {
 
   /** The {@code state} of a {@code call} frame. */
@@ -41,6 +45,7 @@ public record Call(
   public Call {
     participants = List.copyOf(participants);
     ringing = Set.copyOf(ringing);
+    declined = List.copyOf(declined);
   }
 
   public boolean hasParticipant(String sessionId) {
@@ -54,6 +59,7 @@ public record Call(
 
   /** Returns this call as ended in the given version. */
   public Call endedAt(long lastVersion) {
-    return new Call(id, roomId, lastVersion, State.ENDED, List.of(), Set.of(), meetingUrl);
+    return new Call(
+        id, roomId, lastVersion, State.ENDED, List.of(), Set.of(), List.of(), meetingUrl);
   }
 }

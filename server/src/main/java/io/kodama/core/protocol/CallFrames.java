@@ -2,6 +2,7 @@ package io.kodama.core.protocol;
 
 import com.fasterxml.jackson.core.io.SerializedString;
 import io.kodama.core.call.Call;
+import io.kodama.model.UserId;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
@@ -31,6 +32,13 @@ public final class CallFrames {
           json.writeEndArray();
           if (ring) {
             json.writeBooleanField("ring", true);
+          }
+          if (!call.declined().isEmpty()) {
+            json.writeArrayFieldStart("declined_by");
+            for (UserId user : call.declined()) {
+              json.writeString(user.toString());
+            }
+            json.writeEndArray();
           }
           if (call.meetingUrl() != null) {
             json.writeStringField("meeting_url", call.meetingUrl());

@@ -16,6 +16,11 @@ public final class GatedRoutes {
           Map.entry("GET /slack/api/:method", GatedFeature.SLACK_BOTS),
           Map.entry("POST /slack/api/:method", GatedFeature.SLACK_BOTS),
           Map.entry("POST /auth/consents/:request", GatedFeature.OAUTH),
+          Map.entry("PUT /users/me/notifications/keywords", GatedFeature.NOTIFICATION_OPTIONS),
+          Map.entry("PUT /users/me/notifications/pause", GatedFeature.NOTIFICATION_OPTIONS),
+          Map.entry("DELETE /users/me/notifications/pause", GatedFeature.NOTIFICATION_OPTIONS),
+          Map.entry(
+              "PUT /users/me/notifications/large-channels", GatedFeature.NOTIFICATION_OPTIONS),
           Map.entry("PUT /blocks/:user_id", GatedFeature.MODERATION),
           Map.entry("PUT /rooms/:room_id/bans/:user_id", GatedFeature.MODERATION),
           Map.entry(

@@ -1,7 +1,5 @@
 package io.kodama.core.rules;
 
-import io.kodama.model.FoldedText;
-import io.kodama.model.text.SearchCharacters;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -16,16 +14,12 @@ import org.jspecify.annotations.Nullable;
  * Finds blocked words and phrases with an Aho-Corasick automaton, in time linear in the length of
  * the text. Immutable.
  *
- * <p>Both sides are folded as in search, and get a marker at each end of every word in a script
- * that uses spaces. A substring match is then a whole-word match in those scripts.
+ * <p>{@link WordPatterns} defines what matches.
  */
 public final class BlockedWords {
   public static final int MAX_WORDS = 1_000;
   private static final int MAX_LENGTH = 100;
   static final BlockedWords NONE = new BlockedWords(List.of());
-
-  /** Folding removes control characters, so no text contains this one. */
-  private static final char BOUNDARY = '\0';
 
   private static final class Node {
     final Map<Character, Node> children = new HashMap<>(2);
@@ -41,7 +35,7 @@ public final class BlockedWords {
   BlockedWords(List<String> words) {
     for (String word : words) {
       Node node = root;
-      String pattern = normalize(word);
+      String pattern = WordPatterns.of(word);
       for (int i = 0; i < pattern.length(); i++) {
         node = node.children.computeIfAbsent(pattern.charAt(i), _ -> new Node());
       }
@@ -74,11 +68,7 @@ public final class BlockedWords {
     Set<String> valid = new LinkedHashSet<>();
     for (int i = 0; i < words.size(); i++) {
       String word = Objects.requireNonNullElse(words.get(i), "").strip();
-      if (word.codePointCount(0, word.length()) > MAX_LENGTH
-          || normalize(word).isEmpty()
-          || word.codePoints()
-              .anyMatch(
-                  c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
+      if (!WordPatterns.isValid(word, MAX_LENGTH)) {
         throw new IllegalArgumentException(
             "Blocked word %d must have 1 to %d visible characters and no control characters."
                 .formatted(i + 1, MAX_LENGTH));
@@ -93,7 +83,7 @@ public final class BlockedWords {
   }
 
   boolean occurIn(String content) {
-    String text = normalize(content);
+    String text = WordPatterns.of(content);
     Node node = root;
     for (int i = 0; i < text.length() && !node.matches; i++) {
       node = next(node, text.charAt(i));
@@ -109,19 +99,5 @@ public final class BlockedWords {
       }
     }
     return root;
-  }
-
-  private static String normalize(String text) {
-    String folded = FoldedText.of(text).text().strip();
-    StringBuilder marked = new StringBuilder(folded.length() * 2);
-    boolean inWord = false;
-    for (int c : folded.codePoints().toArray()) {
-      if (SearchCharacters.isWordCharacter(c) != inWord) {
-        marked.append(BOUNDARY);
-        inWord = !inWord;
-      }
-      marked.appendCodePoint(c);
-    }
-    return (inWord ? marked.append(BOUNDARY) : marked).toString();
   }
 }

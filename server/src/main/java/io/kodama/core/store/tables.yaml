@@ -32,7 +32,7 @@ mentions:
   erasure: kept. Only the user ID.
   retention: deleted
   hold: none
-  export: partial. No recipients of group mentions.
+  export: partial. No recipients of group mentions or keywords.
   expiry: limited. One per message and user.
 
 thread_followers:

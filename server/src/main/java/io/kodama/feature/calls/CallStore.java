@@ -132,6 +132,7 @@ record CallStore(Database database) implements CallDirectory {
             .mapToObj(i -> new Call.Participant(sessions.get(i), users.get(i)))
             .toList(),
         Set.copyOf(users(row, 5)),
+        users(row, 9),
         row.getString(6));
   }
 

@@ -5,7 +5,8 @@ SELECT 1 FROM calls LIMIT 1
 -- A null :room_id means all rooms.
 SELECT call_id, room_id, version, active_at IS NOT NULL, ringing_ids, meeting_url,
   ARRAY(SELECT session_id FROM call_participants WHERE call_id = c.call_id ORDER BY position),
-  ARRAY(SELECT user_id FROM call_participants WHERE call_id = c.call_id ORDER BY position)
+  ARRAY(SELECT user_id FROM call_participants WHERE call_id = c.call_id ORDER BY position),
+  ARRAY(SELECT id FROM unnest(declined_ids) id WHERE id <> ALL (user_ids))
 FROM calls c WHERE ended_at IS NULL AND (:room_id::bigint IS NULL OR room_id = :room_id)
 
 -- name: renew_participants

@@ -32,6 +32,7 @@ final class CallTransaction {
   private static final Sql INSERT = Sql.of("insert_call");
   private static final Sql PUT_PARTICIPANT = Sql.of("put_participant");
   private static final Sql RECORD_ANSWER = Sql.of("record_answer");
+  private static final Sql RECORD_DECLINE = Sql.of("record_decline");
   private static final Sql REMOVE_PARTICIPANTS = Sql.of("remove_participants");
   private static final Sql STOP_RINGING = Sql.of("stop_ringing");
   private static final Sql INCREMENT_VERSION = Sql.of("increment_version");
@@ -149,6 +150,7 @@ final class CallTransaction {
   Optional<Call> decline(UserId user, @Nullable Long callId) throws SQLException {
     Call call = current;
     if (call != null && (callId == null || call.id() == callId)) {
+      on(RECORD_DECLINE, call).set("user_id", user).update();
       stopRinging(call, List.of(user), StopReason.DECLINED);
       saveVersion(call, null);
     }

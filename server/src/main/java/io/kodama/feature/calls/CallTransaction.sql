@@ -22,6 +22,9 @@ ON CONFLICT (call_id, user_id, device_id) DO UPDATE SET session_id = excluded.se
 UPDATE calls SET user_ids = user_ids || :user_id::bigint, active_at = coalesce(active_at, now())
 WHERE call_id = :call_id AND :user_id <> ALL (user_ids)
 
+-- name: record_decline
+UPDATE calls SET declined_ids = declined_ids || :user_id::bigint WHERE call_id = :call_id AND :user_id = ANY (ringing_ids)
+
 -- name: remove_participants
 -- Returns when the last of them was connected.
 WITH removed AS (DELETE FROM call_participants WHERE call_id = :call_id AND session_id = ANY (:session_ids::text[]) RETURNING seen_at)

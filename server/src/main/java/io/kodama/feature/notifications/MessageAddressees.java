@@ -22,7 +22,7 @@ record MessageAddressees(
   }
 
   boolean isMentioned(Message message, Member member) {
-    return mentions.in(message, member);
+    return mentions.in(message, member) || member.keywordSeqs().contains(message.seq());
   }
 
   boolean isAddressed(Message message, UserId user, Member member) {

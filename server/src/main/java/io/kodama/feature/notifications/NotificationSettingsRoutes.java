@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.api.RoomNotificationsView;
@@ -20,10 +21,12 @@ import io.kodama.core.room.RoomNotificationSettings;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.DeviceStore.NotificationPreferences;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
+import io.kodama.feature.notifications.store.NotificationOptionStore;
 import io.kodama.model.NotificationLevel;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
@@ -35,7 +38,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Manages a user's notification settings, both global and per room. */
-public record NotificationSettingsRoutes(DeviceStore devices, RoomChangePublisher publisher)
+public record NotificationSettingsRoutes(
+    DeviceStore devices,
+    NotificationOptionStore options,
+    RoomChangePublisher publisher,
+    InstantSource clock)
     implements Routes {
 
   private static final Pattern TIME = Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]");
@@ -74,6 +81,22 @@ public record NotificationSettingsRoutes(DeviceStore devices, RoomChangePublishe
     }
   }
 
+  record AccountSettingsView(
+      @JsonUnwrapped GlobalSettings replaceable,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keywords,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant pausedUntil,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String largeChannelLevel) {
+
+    static AccountSettingsView of(NotificationOptionStore.AccountSettings settings) {
+      NotificationLevel level = settings.largeChannelLevel();
+      return new AccountSettingsView(
+          GlobalSettings.of(settings.preferences()),
+          settings.keywords(),
+          settings.pausedUntil(),
+          level == null ? null : wireName(level));
+    }
+  }
+
   record QuietHoursFields(
       @Nullable String from,
       @Nullable String to,
@@ -101,7 +124,7 @@ public record NotificationSettingsRoutes(DeviceStore devices, RoomChangePublishe
   public record RoomSettingsRequest(@Nullable String level, @Nullable String mutedUntil) {}
 
   private ApiResponse getGlobalSettings(ApiRequest request) {
-    return ApiResponse.ok(GlobalSettings.of(devices.getPreferences(request.userId())));
+    return ApiResponse.ok(AccountSettingsView.of(options.get(request.userId(), clock.instant())));
   }
 
   private ApiResponse putGlobalSettings(ApiRequest request) {

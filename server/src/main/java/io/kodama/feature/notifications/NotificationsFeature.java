@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.core.delivery.Delivery;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.ExternalService;
@@ -13,6 +14,7 @@ import io.kodama.feature.notifications.email.EmailNotificationRoutes;
 import io.kodama.feature.notifications.email.EmailRecipients;
 import io.kodama.feature.notifications.email.MissedMessageComposer;
 import io.kodama.feature.notifications.email.MissedMessageMailer;
+import io.kodama.feature.notifications.keywords.KeywordScanner;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushConfig;
 import io.kodama.feature.notifications.push.PushService;
@@ -23,6 +25,7 @@ import io.kodama.feature.notifications.push.webpush.VapidKey;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.DirectPushStore;
 import io.kodama.feature.notifications.store.MessageConsumer;
+import io.kodama.feature.notifications.store.NotificationOptionStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.Composition;
@@ -58,6 +61,12 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     if (core.hasRole(ServerRole.API)) {
       missedMessageMail().ifPresent(this::startMailer);
       core.jobs().schedule(CLEANUP, this::prune);
+    }
+    // Email and push notifications both wait for it, and neither may depend on the other's role.
+    if (core.hasRole(ServerRole.API) || core.hasRole(ServerRole.PUSH)) {
+      Delivery delivery = core.adapters().delivery();
+      new KeywordScanner(core.database(), delivery::publishStateChange, core.clock())
+          .start(core.jobs());
     }
     if (!core.hasRole(ServerRole.PUSH)) {
       return;
@@ -134,7 +143,9 @@ public record NotificationsFeature(CoreServices core) implements Feature {
         new PushOptions(
             PushServices.kinds(core.config().get(PushSettings.GROUP)), vapidKey().publicKey());
     api.add(new DeviceRoutes(devices, offer, core.clock()));
-    api.add(new NotificationSettingsRoutes(devices, api.roomChanges()));
+    NotificationOptionStore options = new NotificationOptionStore(core.database());
+    api.add(new NotificationSettingsRoutes(devices, options, api.roomChanges(), core.clock()));
+    api.add(new NotificationOptionRoutes(options, api.roomChanges(), core.clock()));
     api.add(
         new EmailNotificationRoutes(
             new EmailRecipients(core.database()),
@@ -171,8 +182,8 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     export.addField(
         "sign-ins.json",
         "notifications",
-        NotificationSettingsRoutes.GlobalSettings.of(
-            new DeviceStore(core.database()).getPreferences(user)));
+        NotificationSettingsRoutes.AccountSettingsView.of(
+            new NotificationOptionStore(core.database()).get(user, core.clock().instant())));
     export.addField(
         "sign-ins.json",
         "devices",

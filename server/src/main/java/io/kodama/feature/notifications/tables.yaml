@@ -7,6 +7,13 @@ notification_settings:
   export: omitted
   expiry: limited. One per user.
 
+notification_options:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. One per user.
+
 push_devices:
   erasure: deleted
   retention: none

@@ -62,6 +62,20 @@ public record MessageSummary(
         .toList();
   }
 
+  /** Returns the parts of the summary that users wrote, without labels. Mentions stay as typed. */
+  public static List<String> textsOf(Message message) {
+    MessageExtras extras = message.extras();
+    if (message.isDeleted() || extras.call() != null || extras.streaming()) {
+      return List.of();
+    }
+    String own = MessageText.isText(message.messageType()) ? message.ownText() : "";
+    Stream<String> texts =
+        Stream.concat(Stream.of(own, extras.forwardedText()), pollOptions(message))
+            .filter(text -> !text.isEmpty())
+            .map(text -> PlainText.of(text, List.of(), Map.of()));
+    return Stream.concat(texts, message.allFiles().stream().map(Attachment::name)).toList();
+  }
+
   /** Returns the summary. It omits the content of an application's own type, and may be empty. */
   public String of(Message message, String language) {
     Labels labels = language.equals("ja") ? JA : EN;

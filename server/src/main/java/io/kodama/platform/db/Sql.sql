@@ -29,6 +29,11 @@ LEFT JOIN LATERAL (
   SELECT {profile}, u.user_id, u.username, u.display_name, u.is_admin, u.created_at
   FROM users u LEFT JOIN profiles p ON p.user_id = u.user_id WHERE r.peer_id IS NOT NULL AND u.user_id = r.peer_id OFFSET 0) peer ON true
 
+-- name: keyword_seqs
+-- The newest messages after the read marker of the member "m" that match a keyword of the notification_options row "o".
+ARRAY(SELECT seq FROM mentions WHERE o.keywords IS NOT NULL AND room_id = m.room_id AND user_id = m.user_id AND is_on AND via_keyword
+  AND coalesce(position, seq) > m.read_seq ORDER BY coalesce(position, seq) DESC LIMIT 200) AS keyword_seqs
+
 -- name: in_own_room
 -- Whether room_id is one of the rooms of :user_id. IS TRUE makes it a hashed filter instead of a join, which keeps the order of the scan.
 (room_id IN (SELECT room_id FROM room_members WHERE user_id = :user_id AND left_at IS NULL)) IS TRUE

@@ -31,6 +31,10 @@ public enum GatedFeature {
       V0_4_0,
       "Changing the source of a membership",
       "Ignores single sign-on as a source, and makes an owner's membership permanent."),
+  NOTIFICATION_OPTIONS(
+      V0_4_0,
+      "Setting keywords, a notification pause or the level for large channels",
+      "Ignores them when it notifies."),
   HOLD_RELEASE(
       V0_4_0,
       "Releasing a legal hold",

@@ -38,6 +38,7 @@ import io.kodama.feature.mcp.McpRoutes;
 import io.kodama.feature.moderation.BanRoutes;
 import io.kodama.feature.moderation.ReportRoutes;
 import io.kodama.feature.notifications.DeviceRoutes;
+import io.kodama.feature.notifications.NotificationOptionRoutes;
 import io.kodama.feature.notifications.NotificationSettingsRoutes;
 import io.kodama.feature.notifications.email.EmailNotificationRoutes;
 import io.kodama.feature.polls.PollRoutes;
@@ -148,6 +149,9 @@ class ApiWireExamplesTest {
           entry("linkFiles", FileRoutes.CreateLinksRequest.class),
           entry("putCursors", SyncRoutes.AdvanceCursorsRequest.class),
           entry("subscribeDevice", DeviceRoutes.SubscribeRequest.class),
+          entry("putNotificationKeywords", NotificationOptionRoutes.KeywordsRequest.class),
+          entry("pauseNotifications", NotificationOptionRoutes.PauseRequest.class),
+          entry("putLargeChannelLevel", NotificationOptionRoutes.LargeChannelsRequest.class),
           entry("putNotificationSettings", NotificationSettingsRoutes.GlobalSettings.class),
           entry(
               "putRoomNotificationSettings", NotificationSettingsRoutes.RoomSettingsRequest.class),

@@ -48,6 +48,10 @@ final class AuthorizationTables {
       GET     /users/me/files                | 200 200 200 403
       GET     /users/me/sidebar              | 200 200 200 403
       PUT     /users/me/sidebar              | 200 200 200 403
+      PUT     /users/me/notifications/keywords | 204 204 204 403
+      PUT     /users/me/notifications/pause  | 204 204 204 403
+      DELETE  /users/me/notifications/pause  | 204 204 204 403
+      PUT     /users/me/notifications/large-channels | 204 204 204 403
       GET     /users/me/notifications/email  | 200 200 200 403
       PATCH   /users/me/notifications/email  | 204 204 204 403
       POST    /push/test                     | 200 200 200 403
@@ -200,6 +204,7 @@ final class AuthorizationTables {
       PUT     /messages/{seq}/confirmation | 204 204 422 404 404 404
       DELETE  /messages/{seq}/confirmation | 204 204 422 404 404 404
       PUT     /messages/{seq}/vote       | 204 204 204 404 404 404
+      GET     /messages/{seq}/poll/voters | 200 200 200 404 404 404
       POST    /messages/{seq}/poll/close | 204 204 204 404 404 404
       DELETE  /messages/{seq}/links      | 403 403 204 404 404 404
       GET     /changes?after_rev=0       | 200 200 200 404 404 404
@@ -303,6 +308,7 @@ final class AuthorizationTables {
       PUT     /messages/{seq}/confirmation | 404 404 422 404 404 404
       DELETE  /messages/{seq}/confirmation | 404 404 422 404 404 404
       PUT     /messages/{seq}/vote       | 404 404 204 404 404 404
+      GET     /messages/{seq}/poll/voters | 404 404 200 404 404 404
       POST    /messages/{seq}/poll/close | 404 404 204 404 404 404
       DELETE  /messages/{seq}/links      | 404 404 204 404 404 404
       GET     /changes?after_rev=0       | 404 404 200 404 404 404

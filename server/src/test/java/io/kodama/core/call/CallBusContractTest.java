@@ -31,6 +31,7 @@ public abstract class CallBusContractTest {
           Call.State.RINGING,
           List.of(new Call.Participant(SESSION, USER)),
           Set.of(new UserId(9)),
+          List.of(),
           "https://meet.example/a");
 
   /** A gateway with one session. */

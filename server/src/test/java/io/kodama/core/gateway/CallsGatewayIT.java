@@ -74,6 +74,7 @@ class CallsGatewayIT {
         Call.State.ACTIVE,
         Stream.of(participants).map(CallClient::participant).toList(),
         Set.of(users.get(2)),
+        List.of(),
         null);
   }
 

@@ -155,6 +155,7 @@ class AsyncApiTest {
             Call.State.RINGING,
             List.of(new Call.Participant("a:1", USER)),
             Set.of(),
+            List.of(),
             "https://meet.example/a");
     frames.put("call", List.of(CallFrames.call(call, true), CallFrames.call(call.ended(), false)));
     frames.put(

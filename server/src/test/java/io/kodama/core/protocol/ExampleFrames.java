@@ -141,6 +141,7 @@ final class ExampleFrames {
         Call.State.valueOf(text(frame, "state").toUpperCase(Locale.ROOT)),
         List.of(WireJson.read(frame.get("participants"), Call.Participant[].class)),
         Set.of(),
+        frame.path("declined_by").valueStream().map(id -> new UserId(id.asLong())).toList(),
         frame.path("meeting_url").textValue());
   }
 

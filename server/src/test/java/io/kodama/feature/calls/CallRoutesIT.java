@@ -38,6 +38,8 @@ class CallRoutesIT {
     expect(204, owner.post(calls.path("/call/decline")));
     assertThat(calls.latest().state()).isEqualTo(Call.State.RINGING);
     assertThat(calls.latest().ringing()).containsOnly(bob.userId());
+    expect(204, owner.post(calls.path("/call/decline")));
+    assertThat(calls.latest().declined()).containsExactly(owner.userId());
 
     assertThat(calls.join(bob).text("call_id")).isEqualTo(started.text("call_id"));
     assertThat(calls.latest().state()).isEqualTo(Call.State.ACTIVE);
@@ -45,6 +47,9 @@ class CallRoutesIT {
     assertThat(calls.store.listCalls()).containsExactly(calls.latest());
     assertThat(owner.get(calls.path("/call")).fieldValues("participants", "user_id"))
         .containsExactly(ann.id(), bob.id());
+
+    calls.join(owner);
+    assertThat(calls.latest().declined()).isEmpty();
   }
 
   @Test

@@ -280,4 +280,17 @@ class DeliveryReportsIT {
     notifyOf("@all");
     assertThat(badge.get()).isOne();
   }
+
+  @Test
+  void shouldReportAPauseAfterItHasEnded() {
+    Instant until = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MILLIS);
+    bob.put("/users/me/notifications/pause", Map.of("until", until.toString()));
+    String message = send(room, "during", Map.of());
+    run();
+    bob.delete("/users/me/notifications/pause");
+
+    TestResponse report = bob.get(message + "/delivery");
+    assertThat(report.text("status")).isEqualTo("notifications_off");
+    assertThat(Instant.parse(report.text("paused_until"))).isEqualTo(until);
+  }
 }

@@ -37,7 +37,7 @@ class NotificationDigestTest {
   }
 
   private static Member ann(NotificationLevel notify) {
-    return new Member("ann", notify, 0, NOON);
+    return new Member("ann", notify, 0, NOON, Set.of());
   }
 
   private static final List<Message> MESSAGES =
@@ -103,7 +103,7 @@ class NotificationDigestTest {
             NotificationDigest.of(
                 MESSAGES, ANN, ann(NotificationLevel.ALL), 0, NOON.plusSeconds(4), MENTIONED))
         .isEmpty();
-    Member late = new Member("ann", NotificationLevel.ALL, 0, NOON.plusSeconds(3));
+    Member late = new Member("ann", NotificationLevel.ALL, 0, NOON.plusSeconds(3), Set.of());
     assertThat(NotificationDigest.of(MESSAGES, ANN, late, 0, NOON, MENTIONED).orElseThrow().count())
         .isEqualTo(1);
   }

@@ -22,8 +22,8 @@ enum OmittedData {
       "webhooks listeners bots bot_tokens"),
   SLACK_CHANNELS("The purpose and creator that Slack bots have set for channels", "slack_channels"),
   NOTIFICATIONS(
-      "Push devices, notification settings, muted rooms and the state of email delivery",
-      "push_devices notification_settings email_recipients"),
+      "Push devices, notification settings, keywords, muted rooms and the state of email delivery",
+      "push_devices notification_settings notification_options email_recipients"),
   READ_STATE(
       "Read positions, followed threads, and the recipients of @handle and @here",
       "device_cursors thread_followers mentions"),

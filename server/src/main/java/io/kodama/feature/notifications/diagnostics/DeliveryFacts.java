@@ -34,7 +34,8 @@ record DeliveryFacts(Database database) {
       long readSeq,
       long threadReadSeq,
       boolean undecided,
-      @Nullable DeliveryStatus rule) {
+      @Nullable DeliveryStatus rule,
+      @Nullable Instant pausedUntil) {
     boolean hasRead(Message message) {
       return message.seq() <= (message.placement().isShownInRoom() ? readSeq : threadReadSeq);
     }
@@ -80,7 +81,8 @@ record DeliveryFacts(Database database) {
                     row.getBoolean(4),
                     row.getString(5) == null
                         ? null
-                        : DeliveryStatus.valueOf(row.getString(5).toUpperCase(Locale.ROOT))));
+                        : DeliveryStatus.valueOf(row.getString(5).toUpperCase(Locale.ROOT)),
+                    SqlValues.instantOrNull(row, 6)));
   }
 
   List<KnownDevice> listDevices(UserId user) {

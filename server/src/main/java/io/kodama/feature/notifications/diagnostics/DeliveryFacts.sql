@@ -15,23 +15,28 @@ SELECT r.name, greatest(m.read_seq, m.furthest_seq), coalesce(t.read_seq, 0),
       OR EXISTS (SELECT FROM history WHERE rule = 'user_blocks' AND subject_id = :author_id AND valid_from <= :at) THEN 'blocked'
     WHEN room.muted_until > :at THEN 'muted'
     WHEN room.notify = 'none' THEN 'room_off'
-    WHEN past.level = 'none' THEN 'notifications_off'
+    WHEN past.level = 'none' OR options.paused_until > :at THEN 'notifications_off'
     -- Deletion erases the mentions that the next two rules depend on.
     WHEN NOT :deleted AND NOT past.is_addressed AND NOT :in_room THEN 'thread_not_followed'
-    WHEN NOT :deleted AND NOT past.is_addressed AND past.level = 'mentions' AND r.room_type <> 'direct' THEN 'mentions_only'
+    WHEN NOT :deleted AND NOT past.is_addressed AND past.level = 'mentions' THEN 'mentions_only'
     WHEN NOT EXISTS (SELECT FROM push_devices d WHERE d.user_id = m.user_id AND (d.inserted_at > :at) IS NOT TRUE)
       AND NOT EXISTS (SELECT FROM history WHERE rule = 'push_devices' AND (valid_from > :at) IS NOT TRUE) THEN 'no_device'
-  END AS rule
+  END AS rule, CASE WHEN options.paused_until > :at THEN options.paused_until END
 FROM room_members m
 JOIN rooms r ON r.room_id = m.room_id
 LEFT JOIN notification_settings s ON s.user_id = m.user_id
+LEFT JOIN notification_options o ON o.user_id = m.user_id
 LEFT JOIN thread_followers t ON t.room_id = m.room_id AND t.thread_seq = :thread_seq AND t.user_id = m.user_id
 CROSS JOIN LATERAL (
   SELECT notify, muted_until, valid_until FROM history WHERE rule = 'room_members' AND subject_id = m.room_id
   UNION ALL SELECT m.notify, m.muted_until, 'infinity' ORDER BY valid_until LIMIT 1) room
 CROSS JOIN LATERAL (
-  SELECT coalesce(room.notify, CASE WHEN s.inserted_at > :at THEN 'all' END,
-      (SELECT notify FROM history WHERE rule = 'notification_settings' ORDER BY valid_until LIMIT 1), s.notify, 'all') AS level,
+  SELECT notify AS large_channel_level, muted_until AS paused_until, valid_until FROM history WHERE rule = 'notification_options'
+  UNION ALL SELECT o.large_channel_level, o.paused_until, 'infinity' ORDER BY valid_until LIMIT 1) options
+CROSS JOIN LATERAL (
+  SELECT notification_level(room.notify, coalesce(CASE WHEN s.inserted_at > :at THEN 'all' END,
+      (SELECT notify FROM history WHERE rule = 'notification_settings' ORDER BY valid_until LIMIT 1), s.notify),
+      options.large_channel_level, r.room_type, r.members_count) AS level,
     EXISTS (SELECT FROM mentions n WHERE n.room_id = m.room_id AND n.seq = :seq AND n.user_id IN (0, m.user_id) AND (n.rev IS NULL OR n.is_on))
     OR (:started_thread OR (t.inserted_at > :at) IS NOT TRUE) AND coalesce((
       SELECT follows FROM history WHERE rule = 'thread_followers' AND subject_id = m.room_id AND thread_seq = t.thread_seq

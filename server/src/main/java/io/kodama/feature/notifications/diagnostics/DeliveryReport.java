@@ -18,6 +18,7 @@ public record DeliveryReport(
     Instant storedAt,
     boolean read,
     String status,
+    @Nullable Instant pausedUntil,
     List<DeviceReport> devices) {
 
   /**

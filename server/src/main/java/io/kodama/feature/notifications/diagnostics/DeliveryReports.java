@@ -162,6 +162,7 @@ public record DeliveryReports(
         storedAt(message),
         read,
         status.name().toLowerCase(Locale.ROOT),
+        status == DeliveryStatus.NOTIFICATIONS_OFF ? member.pausedUntil() : null,
         devices.stream().map(DeviceEvidence::toReport).toList());
   }
 

@@ -5,8 +5,8 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.notifications.email.MissedMessageQueue.Entry;
 import io.kodama.feature.notifications.email.MissedMessageQueue.MissedMessage;
 import io.kodama.feature.notifications.email.MissedMessageQueue.RecipientLease;
-import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
+import io.kodama.feature.notifications.store.NotificationOptionStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
@@ -77,6 +77,9 @@ public record MissedMessageMailer(
 
   /** How often a waiting email checks whether the user has shortened the quiet hours. */
   private static final Duration QUIET_CHECK_INTERVAL = Duration.ofHours(1);
+
+  /** How often a waiting email checks whether a pause has ended. */
+  private static final Duration PAUSE_CHECK_INTERVAL = Duration.ofMinutes(5);
 
   /** The delay after a temporary failure. */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
@@ -163,7 +166,12 @@ public record MissedMessageMailer(
   private MailTransport.@Nullable Outcome send(
       MissedMessageQueue queue, RecipientLease lease, Instant now) {
     UserId user = lease.user();
-    QuietHours quiet = new DeviceStore(database).getPreferences(user).quiet();
+    var settings = new NotificationOptionStore(database).get(user, now);
+    if (settings.pausedUntil() != null) {
+      queue.postpone(lease, now.plus(PAUSE_CHECK_INTERVAL));
+      return null;
+    }
+    QuietHours quiet = settings.preferences().quiet();
     Instant quietUntil = quiet == null ? null : quiet.endAt(now).orElse(null);
     if (quietUntil != null) {
       Instant nextCheck = now.plus(QUIET_CHECK_INTERVAL);

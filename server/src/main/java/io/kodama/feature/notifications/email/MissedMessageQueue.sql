@@ -2,21 +2,23 @@
 SELECT pg_try_advisory_xact_lock(7205759403792793664)
 
 -- name: scan_missed_messages
--- Advances the checkpoints and queues the unread mentions and direct messages that they pass.
+-- Advances the checkpoints and queues the unread mentions and direct messages that they pass. Waits for keyword matching.
 WITH changed AS (
-  SELECT r.room_id, r.room_type = 'direct' AS is_direct, r.last_seq, r.last_rev, coalesce(c.rev, r.last_rev) AS rev,
+  SELECT r.room_id, r.room_type = 'direct' AS is_direct, h.last_seq, h.last_rev, coalesce(c.rev, h.last_rev) AS rev,
     CASE WHEN r.last_message_at >= :not_before THEN coalesce(c.seq, 0) ELSE r.last_seq END AS seq
   FROM rooms r LEFT JOIN missed_message_checkpoints c ON c.room_id = r.room_id
-  WHERE r.last_seq > coalesce(c.seq, 0) OR r.last_rev > c.rev
+  LEFT JOIN keyword_checkpoints k ON k.room_id = r.room_id
+  CROSS JOIN LATERAL (SELECT least(r.last_seq, k.seq) AS last_seq, least(r.last_rev, k.rev) AS last_rev) h
+  WHERE h.last_seq > coalesce(c.seq, 0) OR h.last_rev > c.rev
 ), advanced AS (
   INSERT INTO missed_message_checkpoints (room_id, seq, rev) SELECT room_id, last_seq, last_rev FROM changed
   ON CONFLICT (room_id) DO UPDATE SET seq = excluded.seq, rev = excluded.rev
 ), mentioned AS (
   SELECT n.* FROM changed c CROSS JOIN LATERAL (
     SELECT * FROM mentions WHERE room_id = c.room_id AND seq > c.seq
-    UNION SELECT * FROM mentions e WHERE room_id = c.room_id AND rev > c.rev
+    UNION SELECT * FROM mentions e WHERE room_id = c.room_id AND rev > c.rev AND rev <= c.last_rev
       AND NOT EXISTS (SELECT FROM mentions b WHERE b.room_id = e.room_id AND b.seq = e.seq AND b.user_id = 0 AND coalesce(b.rev, 0) < e.rev)) n
-  WHERE NOT c.is_direct AND n.is_on AND n.position IS DISTINCT FROM 0
+  WHERE NOT c.is_direct AND n.is_on AND n.seq <= c.last_seq AND n.position IS DISTINCT FROM 0
 ), candidates AS (
   SELECT m.user_id, m.room_id, m.notify, m.muted_until, n.seq - 1 AS after_seq, n.seq AS to_seq
   FROM mentioned n CROSS JOIN LATERAL (

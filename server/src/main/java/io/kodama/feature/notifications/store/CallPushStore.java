@@ -36,7 +36,7 @@ public final class CallPushStore {
 
   /**
    * Returns the other members of the room, except those who are in quiet hours, have muted the room
-   * or turned its notifications off, or have blocked the caller.
+   * or turned its notifications off, have paused notifications, or have blocked the caller.
    */
   public static List<UserId> listRingable(
       Connection connection, RoomId room, UserId caller, Instant now) throws SQLException {

@@ -5,6 +5,7 @@ JOIN users u ON u.user_id = m.user_id
 LEFT JOIN notification_settings s ON s.user_id = m.user_id
 WHERE m.room_id = :room_id AND m.left_at IS NULL AND m.user_id <> :caller_id AND NOT u.deactivated
   AND coalesce(m.notify, s.notify, 'all') <> 'none' AND (m.muted_until > :now) IS NOT TRUE
+  AND NOT EXISTS (SELECT FROM notification_options o WHERE o.user_id = m.user_id AND o.paused_until > :now)
   AND NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = m.user_id AND b.blocked_id = :caller_id)
 ORDER BY m.user_id
 

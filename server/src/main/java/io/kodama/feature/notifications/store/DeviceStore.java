@@ -39,10 +39,10 @@ public record DeviceStore(ChatDatabase database) {
   private static final Sql FREE_ADDRESS = Sql.of("delete_push_address");
   private static final Sql UPSERT_PUSH_DEVICE = Sql.of("upsert_push_device");
   private static final Sql TRIM = Sql.of("trim_push_devices");
-  private static final Sql INSERT_PUSH_CHECKPOINTS = Sql.of("insert_push_checkpoints");
+
   private static final Sql UNSUBSCRIBE = Sql.of("delete_push_device");
   private static final Sql DELETE_INVALID_PUSH_DEVICE = Sql.of("delete_invalid_push_device");
-  private static final Sql FIND_SETTINGS = Sql.of("find_notification_settings");
+
   private static final Sql UPSERT_NOTIFICATION_SETTINGS = Sql.of("upsert_notification_settings");
   private static final Sql FIND_ROOM_PREFERENCES = Sql.of("find_room_preferences");
   private static final Sql UPDATE_ROOM_PREFERENCES = Sql.of("update_room_preferences");
@@ -98,7 +98,7 @@ public record DeviceStore(ChatDatabase database) {
               .set("payload", subscription.payload())
               .update();
           TRIM.on(connection).set("user_id", user).set("kept", MAX_SUBSCRIPTIONS).update();
-          return INSERT_PUSH_CHECKPOINTS.on(connection).set("user_id", user).update();
+          return MessageConsumer.startCheckpoints(connection, MessageConsumer.Purpose.PUSH, user);
         });
   }
 
@@ -123,18 +123,6 @@ public record DeviceStore(ChatDatabase database) {
         .set("address", address)
         .set("gone_since", since)
         .updateAny();
-  }
-
-  /** Returns the user's global preferences. The default is to notify of everything at any time. */
-  public NotificationPreferences getPreferences(UserId user) {
-    return database
-        .query(FIND_SETTINGS)
-        .set("user_id", user)
-        .one(
-            row ->
-                new NotificationPreferences(
-                    parseLevel(row.getString(1)), readQuietHours(row, 2, 5)))
-        .orElse(NotificationPreferences.DEFAULT);
   }
 
   public void setPreferences(UserId user, NotificationPreferences preferences) {
@@ -267,11 +255,7 @@ public record DeviceStore(ChatDatabase database) {
    *
    * @param quiet null for no quiet hours
    */
-  public record NotificationPreferences(NotificationLevel level, @Nullable QuietHours quiet) {
-
-    public static final NotificationPreferences DEFAULT =
-        new NotificationPreferences(NotificationLevel.ALL, null);
-  }
+  public record NotificationPreferences(NotificationLevel level, @Nullable QuietHours quiet) {}
 
   /**
    * Daily hours during which notifications are deferred. They are sent afterwards if the messages

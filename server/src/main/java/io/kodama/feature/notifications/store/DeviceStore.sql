@@ -27,16 +27,6 @@ ON CONFLICT (user_id, device_id) DO UPDATE SET kind = excluded.kind, address = e
 DELETE FROM push_devices WHERE user_id = :user_id AND device_id IN (
   SELECT device_id FROM push_devices WHERE user_id = :user_id ORDER BY created_at DESC, device_id OFFSET :kept)
 
--- name: insert_push_checkpoints
--- Starts push checkpoints at the current head of the user's rooms that have none. Locks the rooms in ID order, so that
--- none is deleted concurrently; rooms that are already deleted are skipped.
-INSERT INTO followers (name, room_id, seq, rev)
-SELECT 'push', r.room_id, r.last_seq, r.last_rev FROM room_members m JOIN rooms r ON r.room_id = m.room_id
-WHERE m.user_id = :user_id AND m.left_at IS NULL
-  AND NOT EXISTS (SELECT FROM followers f WHERE f.name = 'push' AND f.room_id = r.room_id)
-ORDER BY r.room_id FOR KEY SHARE OF r
-ON CONFLICT DO NOTHING
-
 -- name: delete_push_device
 DELETE FROM push_devices WHERE user_id = :user_id AND device_id = :device_id
 
@@ -46,9 +36,6 @@ DELETE FROM push_devices WHERE user_id = :user_id AND device_id = :device_id
 DELETE FROM push_devices
 WHERE user_id = :user_id AND device_id = :device_id AND address = :address AND created_at <= coalesce(:gone_since::timestamptz,
   'infinity')
-
--- name: find_notification_settings
-SELECT notify, quiet_from, quiet_to, time_zone, quiet_days FROM notification_settings WHERE user_id = :user_id
 
 -- name: upsert_notification_settings
 INSERT INTO notification_settings (user_id, notify, quiet_from, quiet_to, time_zone, quiet_days)
@@ -68,6 +55,7 @@ WITH deleted_pushes AS (DELETE FROM direct_pushes WHERE user_id = :user_id),
   deleted_recipient AS (DELETE FROM email_recipients WHERE user_id = :user_id),
   deleted_missed AS (DELETE FROM missed_messages WHERE user_id = :user_id),
   deleted_log AS (DELETE FROM push_log WHERE user_id = :user_id),
+  deleted_options AS (DELETE FROM notification_options WHERE user_id = :user_id),
   deleted_notices AS (DELETE FROM push_notices WHERE user_id = :user_id),
   deleted_history AS (DELETE FROM notification_rule_history WHERE user_id = :user_id OR rule = 'user_blocks' AND subject_id = :user_id)
 DELETE FROM notification_settings WHERE user_id = :user_id

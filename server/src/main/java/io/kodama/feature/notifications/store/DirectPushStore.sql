@@ -1,6 +1,9 @@
 -- name: enqueue_direct_push
+-- A reminder waits for the end of a pause. A test does not.
 INSERT INTO direct_pushes (user_id, device_id, room_id, seq, created_at, due_at)
-SELECT user_id, device_id, :room_id::bigint, :seq::bigint, :now::timestamptz, :now::timestamptz FROM push_devices WHERE user_id = :user_id
+SELECT user_id, device_id, :room_id::bigint, :seq::bigint, :now::timestamptz,
+  greatest(:now::timestamptz, (SELECT paused_until FROM notification_options WHERE user_id = :user_id AND :room_id::bigint IS NOT NULL))
+FROM push_devices WHERE user_id = :user_id
 RETURNING push_id
 
 -- name: has_due_direct_push

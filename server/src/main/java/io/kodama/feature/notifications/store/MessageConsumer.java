@@ -5,8 +5,11 @@ import io.kodama.core.store.changes.ChangedRooms;
 import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +34,7 @@ import java.util.stream.Collectors;
  */
 public final class MessageConsumer {
 
+  private static final Sql START_CHECKPOINTS = Sql.of("start_checkpoints");
   private static final Sql LIST_BACKLOGS = Sql.of("list_backlogs");
   private static final Sql LEASE_ROOMS = Sql.of("lease_rooms");
   private static final Sql ADVANCE_CHECKPOINTS = Sql.of("advance_checkpoints");
@@ -48,6 +52,12 @@ public final class MessageConsumer {
   public MessageConsumer(ChatDatabase database, Purpose purpose) {
     this.database = database;
     this.name = SqlValues.toColumnValue(purpose);
+  }
+
+  /** Starts checkpoints at the current head of those of the user's rooms that have none. */
+  static int startCheckpoints(Connection connection, Purpose purpose, UserId user)
+      throws SQLException {
+    return START_CHECKPOINTS.on(connection).set("name", purpose).set("user_id", user).update();
   }
 
   /** Returns rooms with unprocessed messages or changes. Stops searching once it has 10,000. */
@@ -121,7 +131,9 @@ public final class MessageConsumer {
   /** Identifies a consumer. */
   public enum Purpose {
     /** Sends push notifications for undelivered messages. */
-    PUSH
+    PUSH,
+    /** Matches keywords, in the rooms of users who have any. */
+    KEYWORDS
   }
 
   /**

@@ -108,7 +108,8 @@ public record PendingNotificationStore(ChatDatabase database) {
         row.getString(column),
         DeviceStore.parseLevel(row.getString(column + 1)),
         row.getLong(column + 2),
-        SqlValues.instant(row, column + 3));
+        SqlValues.instant(row, column + 3),
+        Set.of((Long[]) row.getArray("keyword_seqs").getArray()));
   }
 
   /**
@@ -368,8 +369,14 @@ public record PendingNotificationStore(ChatDatabase database) {
    * @param readSeq the user's read position; messages marked unread later cause no notification
    * @param level never {@link NotificationLevel#MENTIONS} in a direct room, where every message
    *     addresses the user
+   * @param keywordSeqs the unread messages that match a keyword of the user
    */
-  public record Member(String name, NotificationLevel level, long readSeq, Instant joinedAt) {}
+  public record Member(
+      String name,
+      NotificationLevel level,
+      long readSeq,
+      Instant joinedAt,
+      Set<Long> keywordSeqs) {}
 
   /**
    * A pending notification.

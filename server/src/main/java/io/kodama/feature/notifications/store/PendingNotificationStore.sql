@@ -13,16 +13,16 @@ WHERE m.user_ids IS NOT NULL
 -- messages count. LIMIT and OFFSET keep each subquery an index lookup.
 SELECT * FROM (
   SELECT m.room_id, m.user_id, d.device_id, d.kind, u.username_key,
-         CASE WHEN m.muted_until > :now THEN 'none'
-              WHEN coalesce(m.notify, s.notify, 'all') = 'mentions' AND r.room_type = 'direct' THEN 'all'
-              ELSE coalesce(m.notify, s.notify, 'all') END AS notify,
-         greatest(m.read_seq, m.furthest_seq), m.joined_at
+         CASE WHEN greatest(m.muted_until, o.paused_until) > :now THEN 'none'
+      ELSE notification_level(m.notify, s.notify, o.large_channel_level, r.room_type, r.members_count) END AS notify,
+         greatest(m.read_seq, m.furthest_seq), m.joined_at, {keyword_seqs}
   FROM unnest(:room_ids::bigint[], :user_ids::bigint[]) AS t (room_id, user_id)
   CROSS JOIN LATERAL (SELECT user_id, device_id, kind FROM push_devices WHERE user_id = t.user_id OFFSET 0) d
   CROSS JOIN LATERAL (SELECT * FROM room_members WHERE room_id = t.room_id AND user_id = d.user_id AND left_at IS NULL LIMIT 1) m
-  CROSS JOIN LATERAL (SELECT room_type FROM rooms WHERE room_id = m.room_id LIMIT 1) r
+  CROSS JOIN LATERAL (SELECT room_type, members_count FROM rooms WHERE room_id = m.room_id LIMIT 1) r
   CROSS JOIN LATERAL (SELECT username_key FROM users WHERE user_id = m.user_id LIMIT 1) u
   LEFT JOIN LATERAL (SELECT notify FROM notification_settings WHERE user_id = m.user_id LIMIT 1) s ON true
+  LEFT JOIN LATERAL (SELECT * FROM notification_options WHERE user_id = m.user_id LIMIT 1) o ON true
 ) c
 WHERE notify <> 'none'
 
@@ -74,7 +74,7 @@ WHERE NOT EXISTS (
   SELECT FROM mentions b WHERE b.room_id = e.room_id AND b.seq = e.seq AND b.user_id IN (0, p.user_id) AND coalesce(b.rev, 0) < e.rev)
   AND NOT EXISTS (SELECT FROM user_blocks k WHERE k.user_id = p.user_id AND k.blocked_id = w.user_id)
 ORDER BY p.room_id, p.user_id, v.device_id, e.seq DESC
-ON CONFLICT (room_id, user_id, device_id) DO UPDATE SET named_seq = excluded.named_seq
+ON CONFLICT (room_id, user_id, device_id) DO UPDATE SET named_seq = excluded.named_seq, newest_seq = greatest(n.newest_seq, excluded.newest_seq)
 
 -- name: delete_sent_notifications
 -- Deletes notifications whose cooldown has ended and that have no new messages. A row stays while its room's checkpoint
@@ -105,11 +105,10 @@ RETURNING n.room_id, n.user_id, n.device_id,
 SELECT * FROM (
   SELECT n.room_id, n.user_id, n.device_id, n.due_at, d.kind, d.address, d.public_key, d.secret, d.language,
          r.room_type = 'direct' AS direct, r.name, u.username_key,
-         CASE WHEN m.muted_until > :now THEN 'none'
-              WHEN coalesce(m.notify, s.notify, 'all') = 'mentions' AND r.room_type = 'direct' THEN 'all'
-              ELSE coalesce(m.notify, s.notify, 'all') END AS notify,
+         CASE WHEN greatest(m.muted_until, o.paused_until) > :now THEN 'none'
+      ELSE notification_level(m.notify, s.notify, o.large_channel_level, r.room_type, r.members_count) END AS notify,
          greatest(m.read_seq, m.furthest_seq), m.joined_at, s.quiet_from, s.quiet_to, s.time_zone, n.newest_seq, n.since, n.attempts, d.payload,
-         n.named_seq, s.quiet_days
+         n.named_seq, s.quiet_days, {keyword_seqs}
   FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :device_ids::text[], :until::timestamptz[]) AS t (room_id, user_id,
     device_id, until)
   JOIN push_notices n ON n.room_id = t.room_id AND n.user_id = t.user_id AND n.device_id = t.device_id AND n.due_at = t.until
@@ -118,6 +117,7 @@ SELECT * FROM (
   JOIN rooms r ON r.room_id = n.room_id
   JOIN users u ON u.user_id = n.user_id
   LEFT JOIN notification_settings s ON s.user_id = n.user_id
+  LEFT JOIN notification_options o ON o.user_id = n.user_id
 ) c WHERE notify <> 'none'
 
 -- name: release_notifications
@@ -149,7 +149,8 @@ CROSS JOIN LATERAL (
   FROM room_members m
   JOIN rooms r ON r.room_id = m.room_id
   LEFT JOIN notification_settings s ON s.user_id = m.user_id
+  LEFT JOIN notification_options o ON o.user_id = m.user_id
   WHERE m.user_id = u.user_id AND m.left_at IS NULL AND r.last_seq > m.read_seq
     AND coalesce(m.muted_until, '-infinity') <= :now::timestamptz AND r.last_message_at >= :not_before::timestamptz
-    AND (coalesce(m.notify, s.notify, 'all') = 'all' OR r.room_type = 'direct' AND coalesce(m.notify, s.notify) = 'mentions')
+    AND notification_level(m.notify, s.notify, o.large_channel_level, r.room_type, r.members_count) = 'all'
   ORDER BY r.last_message_at DESC LIMIT 50) m

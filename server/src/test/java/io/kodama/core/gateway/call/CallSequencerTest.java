@@ -19,7 +19,8 @@ class CallSequencerTest {
   private final CallSequencer sequencer = new CallSequencer(output::add, timers::add);
 
   private static Call call(long id, long version) {
-    return new Call(id, new RoomId(1), version, Call.State.ACTIVE, List.of(), Set.of(), null);
+    return new Call(
+        id, new RoomId(1), version, Call.State.ACTIVE, List.of(), Set.of(), List.of(), null);
   }
 
   private void reconcile(Call... stored) {

@@ -7,6 +7,7 @@ import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
+import io.kodama.feature.notifications.keywords.KeywordScanner;
 import io.kodama.model.Draft;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.MessageExtras;
@@ -381,5 +382,22 @@ class MissedMessageEmailIT {
     assertThat(bob.get(SETTINGS).body())
         .isEqualTo("{\"enabled\":true,\"available\":true,\"language\":\"en\",\"delay_s\":900}");
     assertThat(ann.get(SETTINGS).text("available")).isEqualTo("false");
+  }
+
+  @Test
+  void shouldEmailAKeywordAfterThePause() throws Exception {
+    bob.put("/users/me/notifications/keywords", Map.of("keywords", List.of("deadline")));
+    bob.put("/users/me/notifications/pause", Map.of("until", now.plusSeconds(3_600).toString()));
+    send(room, "the **deadline** is in [the plan](https://example.com/plan)");
+    run(Duration.ZERO); // must not pass the message before it is matched
+    new KeywordScanner(api.database, _ -> {}, () -> now)
+        .start(TestJobs.manual(() -> now))
+        .forEach(TestJobs::run);
+    run(Duration.ZERO);
+    assertThat(run(DELAY)).isEmpty();
+
+    bob.delete("/users/me/notifications/pause");
+    assertThat(run(DELAY).getFirst().getContent().toString())
+        .contains("> the deadline is in the plan");
   }
 }
