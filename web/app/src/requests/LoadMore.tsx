@@ -1,22 +1,20 @@
 import { useT } from "../i18n/i18n";
 import { Button } from "../ui/Button";
-import { ErrorNotice } from "../ui/Notice";
-import { Spinner } from "../ui/Spinner";
-import { describeError } from "./errors";
+import { LoadStatus } from "./LoadStatus";
 import type { Pages } from "./usePages";
 
 /** The footer of a paginated list: an error, a spinner, or a button that loads more. */
 export function LoadMore({
   pages,
 }: {
-  readonly pages: Pick<Pages<unknown>, "failure" | "loading" | "loadMore">;
+  readonly pages: Pick<Pages<unknown>, "failure" | "loading" | "loadMore" | "reload">;
 }) {
   const t = useT();
-  return (
+  return pages.loadMore ? (
     <div className="flex justify-center py-4">
-      {pages.failure != null && <ErrorNotice>{describeError(pages.failure, t)}</ErrorNotice>}
-      {pages.loading && <Spinner label={t("app.loading")} />}
-      {pages.loadMore && <Button onClick={pages.loadMore}>{t("app.more")}</Button>}
+      <Button onClick={pages.loadMore}>{t("app.more")}</Button>
     </div>
+  ) : (
+    <LoadStatus of={pages} />
   );
 }

@@ -19,7 +19,7 @@ export function LoadStatus({
     return (
       <div className="flex flex-wrap items-center justify-center gap-2 py-3">
         <ErrorNotice>{describeError(failure, t)}</ErrorNotice>
-        <Button size="small" onClick={() => reload()}>
+        <Button size="small" busy={loading} onClick={() => reload()}>
           {t("app.retry")}
         </Button>
       </div>

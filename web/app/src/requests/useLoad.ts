@@ -4,7 +4,7 @@ import { onReconnect } from "./reconnects";
 /** The state of a request, as `LoadStatus` shows it. */
 export interface LoadState {
   readonly loading: boolean;
-  /** The error of the last attempt, or null. */
+  /** The error of the last completed attempt, or null. */
   readonly failure: unknown;
   readonly reload: () => unknown;
 }
@@ -50,32 +50,33 @@ export function useLoad<T>(
   // biome-ignore lint/correctness/useExhaustiveDependencies: Biome checks them at the call site
   const request = useMemo(() => ({ load }), [...dependencies, enabled]);
   const [state, setState] = useState<State<T>>({});
-  const start = useRef<() => Promise<void>>(undefined);
+  const abort = useRef<AbortController>(undefined);
+  const active = useRef<{ request: object; run: () => Promise<void> }>(undefined);
 
   useEffect(() => {
     if (!enabled) {
       return;
     }
-    let abort: AbortController | undefined;
     let hasFailed = false;
     const run = async () => {
       clearTimeout(timer);
-      abort?.abort();
-      abort = new AbortController();
-      const { signal } = abort;
+      abort.current?.abort();
+      abort.current = new AbortController();
+      const { signal } = abort.current;
       const show = (next: State<T>) => {
         if (!signal.aborted) {
-          hasFailed = "failure" in next;
+          hasFailed = next.failure != null;
           setState((before) => ({
+            ...(before.request === request ? before : keepPrevious && { value: before.value }),
             request,
-            value: keepPrevious || before.request === request ? before.value : undefined,
+            loading: false,
             ...next,
           }));
         }
       };
       show({ loading: true });
       try {
-        show({ value: await request.load(signal) });
+        show({ value: await request.load(signal), failure: null });
       } catch (failure) {
         show({ failure });
       }
@@ -84,15 +85,15 @@ export function useLoad<T>(
     if (timer === undefined) {
       void run();
     }
-    start.current = run;
+    active.current = { request, run };
     const retry = () => hasFailed && run();
     const unsubscribe = onReconnect(refresh ? run : retry);
     // Pages without a signed-in user have no WebSocket.
     addEventListener("online", retry);
     return () => {
-      start.current = undefined;
+      active.current = undefined;
       clearTimeout(timer);
-      abort?.abort();
+      abort.current?.abort();
       unsubscribe();
       removeEventListener("online", retry);
     };
@@ -103,9 +104,14 @@ export function useLoad<T>(
     value: isCurrent || keepPrevious ? state.value : undefined,
     loading: isCurrent ? state.loading === true : enabled,
     failure: isCurrent ? (state.failure ?? null) : null,
-    reload: useCallback(async () => start.current?.(), []),
+    reload: useCallback(async () => active.current?.run(), []),
     set: useCallback(
-      (value) => setState((before) => (before.request === request ? { request, value } : before)),
+      (value) => {
+        if (active.current?.request === request) {
+          abort.current?.abort(); // Its response may be older than this value.
+          setState({ request, value });
+        }
+      },
       [request],
     ),
     update: useCallback(

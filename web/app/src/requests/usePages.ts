@@ -1,4 +1,5 @@
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useRef, useState } from "react";
+import { type LoadState, useLoad } from "./useLoad";
 
 export interface ResultPage<T> {
   readonly items: readonly T[];
@@ -6,64 +7,46 @@ export interface ResultPage<T> {
 }
 
 /** The loaded pages of a list. */
-export interface Pages<T> {
+export interface Pages<T> extends LoadState {
   readonly items: readonly T[];
-  readonly loading: boolean;
-  readonly failure: unknown;
-  /** Loads the next page. Undefined if there is none or a request is in flight. */
+  /** Loads the next page. Undefined if there is none, or a request is in flight or has failed. */
   readonly loadMore: (() => void) | undefined;
   /** Updates the loaded items locally. */
   readonly change: (update: (items: readonly T[]) => readonly T[]) => void;
 }
 
-type State<T> = Pick<Pages<T>, "items" | "loading" | "failure"> & {
-  readonly cursor?: string | undefined;
-};
+const NONE: readonly never[] = [];
 
 /** Loads a paginated list. Restarts from the first page when `load` changes. */
 export function usePages<T>(
   load: (cursor: string | undefined, signal: AbortSignal) => Promise<ResultPage<T>>,
 ): Pages<T> {
-  const [state, setState] = useState<State<T>>({ items: [], loading: true, failure: null });
-  const asking = useRef(new AbortController());
-  const ask = useCallback(
-    (cursor: string | undefined) => {
-      asking.current.abort();
-      const abort = new AbortController();
-      const { signal } = abort;
-      asking.current = abort;
-      setState((before) => ({ ...before, loading: true, failure: null }));
-      load(cursor, signal).then(
-        ({ items, nextCursor }) => {
-          if (!signal.aborted) {
-            setState((before) => ({
-              items: cursor === undefined ? items : [...before.items, ...items],
-              cursor: nextCursor,
-              loading: false,
-              failure: null,
-            }));
-          }
-        },
-        (failure: unknown) => {
-          if (!signal.aborted) {
-            setState((before) => ({ ...before, loading: false, failure }));
-          }
-        },
-      );
+  const [next, setNext] = useState<{ readonly load: unknown; readonly cursor: string }>();
+  if (next && next.load !== load) {
+    setNext(undefined);
+  }
+  const shown = useRef<readonly T[]>(NONE);
+  const { value, loading, failure, reload, update } = useLoad(
+    async (signal) => {
+      const { items, nextCursor } = await load(next?.cursor, signal);
+      return { load, nextCursor, items: next ? [...shown.current, ...items] : items };
     },
-    [load],
+    [load, next],
+    // A reconnect must not take a user who has paged back to the first page.
+    { keepPrevious: true, refresh: !next },
   );
-  useEffect(() => {
-    ask(undefined);
-    return () => asking.current.abort();
-  }, [ask]);
-  const { items, loading, failure, cursor } = state;
+  const hasFailed = failure != null;
+  const items = !value || (hasFailed && value.load !== load) ? NONE : value.items;
+  shown.current = items;
+  const cursor = value?.nextCursor;
   return {
     items,
     loading,
     failure,
-    loadMore: loading || cursor === undefined ? undefined : () => ask(cursor),
-    change: (update) => setState((before) => ({ ...before, items: update(before.items) })),
+    reload: next && !hasFailed ? () => setNext(undefined) : reload,
+    loadMore:
+      loading || hasFailed || cursor === undefined ? undefined : () => setNext({ load, cursor }),
+    change: (change) => update((page) => ({ ...page, items: change(page.items) })),
   };
 }
 

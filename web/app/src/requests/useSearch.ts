@@ -1,14 +1,14 @@
-import { useEffect, useState } from "react";
+import { type LoadState, useLoad } from "./useLoad";
 
 /** The results and loading state of a query. */
-export interface SearchState<T> {
+export interface SearchState<T> extends LoadState {
   readonly query: string;
   readonly items: readonly T[];
   readonly searching: boolean;
-  readonly failure: unknown;
 }
 
 const DEBOUNCE_MS = 180;
+const NONE: readonly never[] = [];
 
 /**
  * A debounced search that discards stale responses. The previous results stay until new ones
@@ -18,33 +18,11 @@ export function useSearch<T>(
   query: string,
   find: (query: string, signal: AbortSignal) => Promise<readonly T[]>,
 ): SearchState<T> {
-  const [found, setFound] = useState<SearchState<T>>({
-    query: "",
-    items: [],
-    searching: true,
-    failure: null,
-  });
-  useEffect(() => {
-    const abort = new AbortController();
-    setFound((before) => ({ ...before, searching: true, failure: null }));
-    const timer = setTimeout(() => {
-      find(query, abort.signal).then(
-        (items) => {
-          if (!abort.signal.aborted) {
-            setFound({ query, items, searching: false, failure: null });
-          }
-        },
-        (failure: unknown) => {
-          if (!abort.signal.aborted) {
-            setFound({ query, items: [], searching: false, failure });
-          }
-        },
-      );
-    }, DEBOUNCE_MS);
-    return () => {
-      clearTimeout(timer);
-      abort.abort();
-    };
-  }, [query, find]);
-  return found;
+  const { value, loading, failure, reload } = useLoad(
+    async (signal) => ({ query, items: await find(query, signal) }),
+    [query, find],
+    { keepPrevious: true, delayMs: DEBOUNCE_MS },
+  );
+  const found = failure == null ? (value ?? { query: "", items: NONE }) : { query, items: NONE };
+  return { ...found, searching: loading, loading, failure, reload };
 }

@@ -66,7 +66,7 @@ export function RoomFiles({ roomId }: { readonly roomId: string }) {
           </li>
         ))}
       </ul>
-      {(pages.loadMore || pages.loading || pages.failure != null) && <LoadMore pages={pages} />}
+      <LoadMore pages={pages} />
     </section>
   );
 }

@@ -1,8 +1,7 @@
-import type { StoredFiles } from "@kodama/client";
-import { useEffect, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { useFormatSize } from "../../i18n/size";
+import { useLoad } from "../../requests/useLoad";
 import { Setting } from "../../ui/Setting";
 
 /** Shows the user's file storage usage, if there is a quota. */
@@ -10,12 +9,8 @@ export function StorageUsage() {
   const t = useT();
   const size = useFormatSize();
   const { api } = useChat().client;
-  const [stored, setStored] = useState<StoredFiles>();
-  const isOnline = useChatState((state) => state.connection.status === "online");
-  // biome-ignore lint/correctness/useExhaustiveDependencies: loads again on reconnect
-  useEffect(() => {
-    api.files.stored().then(setStored, () => undefined); // On failure, show nothing rather than a wrong number.
-  }, [api, isOnline]);
+  // On failure, show nothing rather than a wrong number.
+  const { value: stored } = useLoad((signal) => api.files.stored({ signal }), [api]);
   if (stored?.quota === undefined) {
     return null;
   }

@@ -1,8 +1,8 @@
 import type { Room } from "@kodama/client";
 import { Video } from "lucide-react";
-import { useEffect, useState } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { useRoomCall } from "./CallButton";
 import { requestCall } from "./store";
@@ -12,17 +12,9 @@ export function MeetingButton({ room }: { readonly room: Room }) {
   const t = useT();
   const chat = useChat();
   const { call, canStart, isOnline } = useRoomCall(room);
-  const [isAvailable, setAvailable] = useState(false);
-  useEffect(() => {
-    if (isOnline) {
-      chat.client.api.server().then(
-        ({ meetings }) => setAvailable(meetings === true),
-        () => undefined, // The request is repeated after a reconnect.
-      );
-    }
-  }, [chat, isOnline]);
+  const server = useLoad((signal) => chat.client.api.server({ signal }), [chat]);
   return (
-    isAvailable &&
+    server.value?.meetings === true &&
     canStart && (
       <Button
         disabled={call !== undefined || !isOnline}

@@ -1,10 +1,12 @@
 import type { LegalHold } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import { useState } from "react";
 import { downloadFile } from "../../browser/download";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { ConfirmDialog } from "../../requests/ConfirmDialog";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { Setting, SettingGroup } from "../../ui/Setting";
@@ -13,23 +15,19 @@ import { Setting, SettingGroup } from "../../ui/Setting";
 export function LegalHolds() {
   const t = useT();
   const { api } = useChat().client;
-  const [holds, setHolds] = useState<readonly LegalHold[]>([]);
+  const loaded = useLoad((signal) => api.admin.holds({ signal }), [api]);
+  const holds = loaded.value ?? [];
   const [ending, setEnding] = useState<LegalHold>();
   const saving = useAction();
-  const load = useCallback(
-    () => api.admin.holds().then(setHolds, () => undefined), // the settings on the same page report failures
-    [api],
-  );
-  useEffect(() => {
-    void load();
-  }, [load]);
-  if (holds.length === 0) {
+
+  if (holds.length === 0 && loaded.failure == null) {
     return null;
   }
   const name = (hold: LegalHold) => hold.name || t("room.unnamed");
   return (
     <SettingGroup title={t("hold.title")}>
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+      <LoadStatus of={loaded} />
       {holds.map((hold) => (
         <Setting key={hold.holdId} label={name(hold)} hint={hold.reason}>
           <Button
@@ -56,7 +54,7 @@ export function LegalHolds() {
           hint={t("hold.release.hint")}
           action={t("hold.release")}
           onClose={() => setEnding(undefined)}
-          onConfirm={() => api.admin.releaseHold(ending.holdId).then(load)}
+          onConfirm={() => api.admin.releaseHold(ending.holdId).then(loaded.reload)}
         />
       )}
     </SettingGroup>

@@ -1,8 +1,10 @@
-import type { Retention, Room } from "@kodama/client";
-import { useEffect, useState } from "react";
+import type { Room } from "@kodama/client";
 import { useChat } from "../../chat/context";
+import { ignoreUnknownRoute } from "../../chat/store/stateBatch";
 import { useLanguage, useT } from "../../i18n/i18n";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { ErrorNotice } from "../../ui/Notice";
 import { formatRetention, RetentionField } from "./RetentionField";
 
@@ -14,16 +16,16 @@ export function RoomRetention({ room }: { readonly room: Room }) {
   const t = useT();
   const language = useLanguage((state) => state.language);
   const { api } = useChat().client;
-  const [held, setHeld] = useState<Retention>();
+  // A server without the retention endpoint keeps all messages.
+  const loaded = useLoad(
+    (signal) => api.retention(room.roomId, { signal }).catch(ignoreUnknownRoute),
+    [api, room.roomId],
+  );
+  const held = loaded.value;
   const saving = useAction();
-  useEffect(() => {
-    const asking = new AbortController();
-    // The previous server version has no retention endpoint and keeps all messages.
-    api.retention(room.roomId, { signal: asking.signal }).then(setHeld, () => undefined);
-    return () => asking.abort();
-  }, [api, room.roomId]);
+
   if (held === undefined) {
-    return null;
+    return <LoadStatus of={loaded} quiet />;
   }
   if (!held.mayChange) {
     return held.retentionDays === 0 ? null : (
@@ -40,7 +42,7 @@ export function RoomRetention({ room }: { readonly room: Room }) {
         days={held.own ? held.retentionDays : undefined}
         serverDays={held.serverRetentionDays}
         onChange={(days) =>
-          saving.run(async () => setHeld(await api.setRetention(room.roomId, days)))
+          saving.run(async () => loaded.set(await api.setRetention(room.roomId, days)))
         }
       />
     </div>

@@ -1,5 +1,5 @@
 import type { AdminApi } from "@kodama/client";
-import { useEffect, useState } from "react";
+import { useLoad } from "../../requests/useLoad";
 
 const DAY_MS = 86_400_000;
 
@@ -8,17 +8,14 @@ const DAY_MS = 86_400_000;
  * that long.
  */
 export function useBackupDays(admin: AdminApi): number | undefined {
-  const [days, setDays] = useState<number>();
-  useEffect(() => {
-    admin.metrics().then(
-      ({ timestamp, processes }) => {
-        const oldest = processes.flatMap(({ oldestBackupAt }) => oldestBackupAt ?? []).sort()[0];
-        if (oldest !== undefined) {
-          setDays(Math.max(1, Math.ceil((Date.parse(timestamp) - Date.parse(oldest)) / DAY_MS)));
-        }
-      },
-      () => undefined, // the hint is shown without a number
-    );
-  }, [admin]);
-  return days;
+  return useLoad(
+    async (signal) => {
+      const { timestamp, processes } = await admin.metrics(undefined, { signal });
+      const oldest = processes.flatMap(({ oldestBackupAt }) => oldestBackupAt ?? []).sort()[0];
+      return oldest === undefined
+        ? undefined
+        : Math.max(1, Math.ceil((Date.parse(timestamp) - Date.parse(oldest)) / DAY_MS));
+    },
+    [admin],
+  ).value;
 }

@@ -3,14 +3,16 @@ import { ImagePlus, Trash2 } from "lucide-react";
 import { type DragEvent, type FormEvent, useEffect, useRef, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button, IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
-import { reloadCustomEmoji, useCustomEmoji } from "./customEmoji";
-import { type Emoji, findEmojiByName, loadEmoji } from "./emoji";
+import { fetchCustomEmoji, reloadCustomEmoji, useCustomEmoji } from "./customEmoji";
+import { findEmojiByName, loadEmoji } from "./emoji";
 
 const MAX_BYTES = 256 * 1024;
 const NAME_PATTERN = /^(?=.*\p{L})[\p{L}\p{M}\p{N}_+-]{2,30}$/u;
@@ -18,11 +20,14 @@ const NAME_PATTERN = /^(?=.*\p{L})[\p{L}\p{M}\p{N}_+-]{2,30}$/u;
 /** A dialog for adding custom emoji and removing those the user has permission to remove. */
 export default function CustomEmojiDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
-  const { byName } = useCustomEmoji();
+  const chat = useChat();
+  const loaded = useLoad(() => fetchCustomEmoji(chat), [chat]);
+  const { byName } = useCustomEmoji(false);
   return (
     <Dialog open onClose={onClose} title={t("emoji.title")} hint={t("emoji.hint")}>
       <DialogBody>
         <NewEmoji taken={byName} />
+        <LoadStatus of={loaded} quiet />
         <ul className="my-3 divide-y divide-line border-t border-line">
           {[...byName.values()].map((emoji) => (
             <Row key={emoji.name} emoji={emoji} />
@@ -36,14 +41,12 @@ export default function CustomEmojiDialog({ onClose }: { readonly onClose: () =>
 function NewEmoji({ taken }: { readonly taken: ReadonlyMap<string, CustomEmoji> }) {
   const t = useT();
   const chat = useChat();
-  const [all, setAll] = useState<readonly Emoji[]>([]);
+  const { value: all = [] } = useLoad(() => loadEmoji(), []);
   const [image, setImage] = useState<File | null>(null);
   const [typed, setTyped] = useState("");
   const [failure, setFailure] = useState<"emoji.large" | "emoji.unreadable" | null>(null);
   const adding = useAction();
-  useEffect(() => {
-    loadEmoji().then(setAll, () => undefined);
-  }, []);
+
   const name = typed
     .normalize("NFKC")
     .trim()

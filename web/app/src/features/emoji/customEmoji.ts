@@ -24,22 +24,27 @@ const storeOf = perChat(() => createStore(() => EMPTY));
 /** The time of the last request. */
 const requestedAt = new WeakMap<Chat, number>();
 
+/** Fetches the list into the store. */
+export async function fetchCustomEmoji(chat: Chat): Promise<void> {
+  const store = storeOf(chat);
+  const { emoji, mayAdd = false } = await chat.client.api.emoji.list();
+  const { byName: before, mayAdd: mightAdd } = store.getState();
+  const isNew =
+    emoji.length !== before.size || emoji.some(({ name, url }) => before.get(name)?.url !== url);
+  if (isNew || mayAdd !== mightAdd) {
+    store.setState({ byName: new Map(emoji.map((emoji) => [emoji.name, emoji])), mayAdd });
+  }
+}
+
 /** Fetches the list unless it is newer than `maxAgeMs`. Retries after a temporary failure. */
 export async function loadCustomEmoji(chat: Chat, maxAgeMs: number): Promise<void> {
-  const store = storeOf(chat);
   const now = Date.now();
   if (now - (requestedAt.get(chat) ?? Number.NEGATIVE_INFINITY) < maxAgeMs) {
     return;
   }
   requestedAt.set(chat, now);
   try {
-    const { emoji, mayAdd = false } = await chat.client.api.emoji.list();
-    const { byName: before, mayAdd: mightAdd } = store.getState();
-    const isNew =
-      emoji.length !== before.size || emoji.some(({ name, url }) => before.get(name)?.url !== url);
-    if (isNew || mayAdd !== mightAdd) {
-      store.setState({ byName: new Map(emoji.map((emoji) => [emoji.name, emoji])), mayAdd });
-    }
+    await fetchCustomEmoji(chat);
   } catch (error) {
     if (error instanceof NetworkError || (error instanceof ProblemError && error.status >= 429)) {
       // Unless a later request has been made.

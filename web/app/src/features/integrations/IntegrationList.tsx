@@ -1,33 +1,31 @@
-import { type ReactNode, useCallback, useEffect, useId, useState } from "react";
+import { type ReactNode, useId } from "react";
+import { ignoreUnknownRoute } from "../../chat/store/stateBatch";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
+import { type LoadState, useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 
 /** A list of integrations loaded from the server. */
-export interface Integrations<T> {
+export interface Integrations<T> extends LoadState {
   /** Undefined until loaded. Stays undefined if the server does not support the request. */
   readonly items: readonly T[] | undefined;
+  /** The error of the last change. */
   readonly error: string | null;
   /** Runs a change, then reloads the list. */
   readonly change: (task: () => Promise<unknown>) => void;
-  readonly refresh: () => void;
   /** Appends a newly created item. */
   readonly added: (item: T) => void;
 }
 
 /** `load` must be stable. */
 export function useIntegrations<T>(load: () => Promise<readonly T[]>): Integrations<T> {
-  const [items, setItems] = useState<readonly T[]>();
+  const loaded = useLoad(() => load().catch(ignoreUnknownRoute), [load]);
+  const { value: items, reload, update } = loaded;
   const { run, error } = useAction();
-  const reload = useCallback(async () => setItems(await load()), [load]);
-  useEffect(() => {
-    void run(reload);
-  }, [run, reload]);
   const change = (task: () => Promise<unknown>) => void run(() => task().then(reload));
-  const added = (item: T) => setItems((before = []) => [...before, item]);
-  const refresh = () => void run(reload);
-  return { items, error, change, refresh, added };
+  const added = (item: T) => (items ? update((before = []) => [...before, item]) : void reload());
+  return { ...loaded, items, error, change, added };
 }
 
 /** A list row with an integration's name, details and actions. */

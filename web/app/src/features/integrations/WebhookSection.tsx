@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { useT } from "../../i18n/i18n";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { IntegrationItem, type Integrations, useIntegrations } from "./IntegrationList";
@@ -37,15 +38,16 @@ export function WebhookSection<T>({
   children,
 }: WebhookSectionProps<T>) {
   const t = useT();
-  const { items, error, change, added } = useIntegrations(load);
+  const { items, error, change, added, ...loaded } = useIntegrations(load);
   const [adding, setAdding] = useState(false);
-  return items === undefined ? null : (
+  return items === undefined && loaded.failure == null ? null : (
     <>
       <section aria-label={title} className="px-5 pt-3">
         <h3 className="pb-1 text-sm font-bold">{title}</h3>
+        <LoadStatus of={loaded} quiet />
         {error !== null && <ErrorNotice>{error}</ErrorNotice>}
         <ul>
-          {items.map((webhook) => (
+          {items?.map((webhook) => (
             <IntegrationItem
               key={idOf(webhook)}
               name={nameOf(webhook)}

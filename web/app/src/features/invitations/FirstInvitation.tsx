@@ -1,12 +1,11 @@
 import type { KodamaApi } from "@kodama/client";
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useState } from "react";
 import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
+import { LoadStatus } from "../../requests/LoadStatus";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
-import { Spinner } from "../../ui/Spinner";
 import { InvitationLink } from "./InvitationLink";
-import { createInvitation, type ShareableInvitation } from "./invitations";
+import { createInvitation } from "./invitations";
 
 /** Creates the team's first room and an invitation to it. */
 export default function FirstInvitation({
@@ -20,44 +19,23 @@ export default function FirstInvitation({
   readonly onDone: (roomId: string) => void;
 }) {
   const t = useT();
-  const [created, setCreated] = useState<{
-    readonly invitation: ShareableInvitation;
-    readonly roomId: string;
-  }>();
-  const { run, error } = useAction();
-  const started = useRef(false);
-  const make = useCallback(
-    () =>
-      void run(async () => {
-        const name = t("onboarding.room");
-        // An earlier attempt may already have created the room.
-        const { rooms } = await api.rooms();
-        const { roomId } =
-          rooms.find((room) => room.name === name) ??
-          (await api.createRoom({ roomType: "channel", name }));
-        setCreated({ invitation: await createInvitation(api, { roomIds: [roomId] }), roomId });
-      }),
-    [api, run, t],
+  const [name] = useState(t("onboarding.room"));
+  const loaded = useLoad(
+    async (signal) => {
+      // An earlier attempt may already have created the room.
+      const { rooms } = await api.rooms();
+      signal.throwIfAborted();
+      const { roomId } =
+        rooms.find((room) => room.name === name) ??
+        (await api.createRoom({ roomType: "channel", name }));
+      return { invitation: await createInvitation(api, { roomIds: [roomId] }), roomId };
+    },
+    [api, name],
+    { refresh: false },
   );
-  useEffect(() => {
-    if (!started.current) {
-      started.current = true;
-      make();
-    }
-  }, [make]);
+  const created = loaded.value;
   if (created === undefined) {
-    return error === null ? (
-      <div className="flex justify-center p-6">
-        <Spinner label={t("app.loading")} />
-      </div>
-    ) : (
-      <>
-        <ErrorNotice>{error}</ErrorNotice>
-        <Button onClick={make} className="mt-4 w-full">
-          {t("app.retry")}
-        </Button>
-      </>
-    );
+    return <LoadStatus of={loaded} />;
   }
   return (
     <div className="space-y-6">

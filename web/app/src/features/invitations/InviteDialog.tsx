@@ -1,7 +1,8 @@
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { useChat } from "../../chat/context";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { DurationSelect } from "../../ui/DurationSelect";
@@ -31,17 +32,13 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
   const [role, setRole] = useState<"member" | "guest">("member");
   const [guestPeriodS, setGuestPeriodS] = useState(0);
   const [created, setCreated] = useState<ShareableInvitation>();
-  const [sendsMail, setSendsMail] = useState(false);
+  // An invitation link also works if this request fails.
+  const sendsMail = useLoad((signal) => api.server({ signal }), [api]).value?.email;
   const [typed, setTyped] = useState("");
   const [sent, setSent] = useState(0);
   const { language } = useLanguage();
   const creating = useAction();
-  useEffect(() => {
-    api.server().then(
-      (server) => setSendsMail(server.email === true),
-      () => undefined, // An invitation link works without email.
-    );
-  }, [api]);
+
   const emails = parseAddresses(typed);
   const wrong = emails.find((item) => !isEmailAddress(item));
   const expiresIn = DAYS[days] * DAY_S;

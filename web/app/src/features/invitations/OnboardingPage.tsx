@@ -1,11 +1,12 @@
 import type { ServerSettings } from "@kodama/client";
-import { type FormEvent, useEffect, useState } from "react";
+import { type FormEvent, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useTeamName } from "../../browser/teamName";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { describeError } from "../../requests/errors";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
 import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
@@ -25,15 +26,13 @@ const DEFAULT_NAME = "Kodama";
 export default function OnboardingPage() {
   const t = useT();
   const { api } = useChat().client;
-  const [settings, setSettings] = useState<ServerSettings>();
-  const [failure, setFailure] = useState<unknown>();
+  const loaded = useLoad((signal) => api.admin.settings({ signal }), [api]);
+  const settings = loaded.value;
   const [answered, setAnswered] = useState(false);
-  useEffect(() => {
-    api.admin.settings().then(setSettings, setFailure);
-  }, [api]);
+
   return (
     <Page title={t(answered ? "invite.send" : "onboarding.title")}>
-      {failure !== undefined && <ErrorNotice>{describeError(failure, t)}</ErrorNotice>}
+      <LoadStatus of={loaded} />
       {answered ? (
         <FirstInvitation
           api={api}

@@ -1,12 +1,14 @@
 import type { Invite } from "@kodama/client";
-import { useEffect, useId, useState } from "react";
+import { useId } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { duration } from "../../i18n/duration";
 import { useCurrentLanguage, useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 
@@ -17,23 +19,22 @@ import { ErrorNotice } from "../../ui/Notice";
 export function PendingInvitations() {
   const t = useT();
   const { api } = useChat().client;
-  const [invites, setInvites] = useState<readonly Invite[]>([]);
+  const loaded = useLoad((signal) => api.invites({ signal }), [api]);
+  const invites = loaded.value ?? [];
   const ending = useAction();
-  useEffect(() => {
-    // Creating an invitation works without this list.
-    api.invites().then(setInvites, () => undefined);
-  }, [api]);
+
   const end = (inviteId: string) =>
     void ending.run(async () => {
       await api.endInvite(inviteId);
-      setInvites((before) => before.filter((invite) => invite.inviteId !== inviteId));
+      loaded.update((before) => before.filter((invite) => invite.inviteId !== inviteId));
     });
-  if (invites.length === 0) {
+  if (invites.length === 0 && loaded.failure == null) {
     return null;
   }
   return (
     <section className="mt-3 border-t border-line pt-3">
       <h3 className="font-semibold">{t("invite.open.links")}</h3>
+      <LoadStatus of={loaded} />
       {ending.error !== null && <ErrorNotice>{ending.error}</ErrorNotice>}
       <ul>
         {invites.map((invite) => (

@@ -1,11 +1,12 @@
 import { type McpConsent, type McpScope, ProblemError, type Session } from "@kodama/client";
-import { type ReactNode, useCallback, useEffect, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { Spinner } from "../../ui/Spinner";
 import { AuthLayout } from "../signin/AuthLayout";
 
 interface Props {
@@ -16,45 +17,24 @@ interface Props {
 
 /** The OAuth consent page, on which a signed-in user allows or denies an MCP client. */
 export default function ConsentPage({ session, request }: Props) {
-  const t = useT();
-  const [consent, setConsent] = useState<McpConsent>();
-  const [rejection, setRejection] = useState<string>();
-  const { run, error } = useAction();
-  const load = useCallback(() => {
-    void run(() =>
-      session.api
-        .mcpConsent(request)
-        .then(setConsent, (cause) => setRejection(detailOf(cause, "not_found"))),
-    );
-  }, [session, request, run]);
-  useEffect(load, [load]);
-  const problem = rejection ?? consent?.error;
+  const loaded = useLoad(
+    (signal) => session.api.mcpConsent(request, { signal }),
+    [session, request],
+  );
+  const { value: consent, failure } = loaded;
+  const isRejected = failure instanceof ProblemError && failure.code === "not_found";
+  const problem = isRejected ? failure.message : consent?.error;
   return (
     <AuthLayout>
       {problem !== undefined ? (
         <InvalidRequest problem={problem} consent={consent} />
       ) : consent ? (
         <ConsentForm session={session} request={request} consent={consent} />
-      ) : error !== null ? (
-        <div className="grid gap-4">
-          <ErrorNotice>{error}</ErrorNotice>
-          <Button onClick={load}>{t("app.retry")}</Button>
-        </div>
       ) : (
-        <div className="flex justify-center p-6">
-          <Spinner label={t("app.loading")} />
-        </div>
+        <LoadStatus of={loaded} />
       )}
     </AuthLayout>
   );
-}
-
-/** Returns the server's description of an error with this code, and rethrows any other. */
-function detailOf(cause: unknown, code: string): string {
-  if (cause instanceof ProblemError && cause.code === code) {
-    return cause.message;
-  }
-  throw cause;
 }
 
 /** The user decides whether to return to the client, so that this page is no open redirect. */

@@ -3,6 +3,7 @@ import { useCallback, useState } from "react";
 import { SERVER } from "../../browser/base";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { CopyField } from "../../ui/CopyField";
 import { ErrorNotice } from "../../ui/Notice";
 import { IntegrationDialog, isIntegrationName, NameField } from "../integrations/IntegrationDialog";
@@ -29,6 +30,7 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
       listSlot={
         <>
           <CopyField label={t("mcp.url")} hint={t("mcp.url.hint")} value={`${SERVER}/api/v1/mcp`} />
+          <LoadStatus of={clients} quiet />
           {clients.error !== null && <ErrorNotice>{clients.error}</ErrorNotice>}
           <ul className="divide-y divide-line">
             {clients.items?.map(({ assistantId, name, usedAt, scope, redirectHost }) => (

@@ -1,8 +1,9 @@
-import { type ReactNode, useEffect } from "react";
+import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import type { ServerList } from "../../chat/store/serverList";
 import { LoadMore } from "../../requests/LoadMore";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { ErrorNotice } from "../../ui/Notice";
 import { RestoredList } from "./RestoredList";
 
@@ -27,27 +28,26 @@ export function ServerListView<T>({
   readonly children: (item: T) => ReactNode;
 }) {
   const listed = useStore(list.store, (state) => state.list);
-  const { run, ...reload } = useAction();
+  const loaded = useLoad(
+    async () => (!isLive || list.store.getState().list === null) && list.load(),
+    [list, isLive],
+    { refresh: false },
+  );
   const more = useAction();
-  const busy = reload.busy || more.busy;
-  // A list that has items, for example from the offline copy, is reloaded later without a notice.
-  const error = listed ? more.error : reload.error;
-  useEffect(() => {
-    if (!isLive || list.store.getState().list === null) {
-      void run(() => list.load());
-    }
-  }, [list, isLive, run]);
+  const busy = loaded.loading || more.busy;
   const { items = [], cursor } = listed ?? {};
   const pages = {
     loading: busy && items.length === 0,
-    failure: null,
+    // A list that has items, for example from the offline copy, is reloaded later without a notice.
+    failure: listed ? null : loaded.failure,
+    reload: loaded.reload,
     loadMore: cursor === undefined || busy ? undefined : () => void more.run(() => list.load(true)),
   };
   return (
     <>
-      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+      {more.error !== null && <ErrorNotice>{more.error}</ErrorNotice>}
       {items.length === 0 ? (
-        !busy && error === null && emptySlot
+        !busy && listed && emptySlot
       ) : (
         <RestoredList name={name} label={label} items={items} keyOf={keyOf}>
           {children}

@@ -1,9 +1,10 @@
-import type { EmailNotificationSettings } from "@kodama/client";
-import { useEffect, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat } from "../../chat/context";
+import { ignoreUnknownRoute } from "../../chat/store/stateBatch";
 import { duration } from "../../i18n/duration";
 import { useLanguage, useT } from "../../i18n/i18n";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { ErrorNotice } from "../../ui/Notice";
 import { Setting, Switch } from "../../ui/Setting";
 
@@ -12,15 +13,14 @@ export function EmailSetting() {
   const t = useT();
   const { api } = useChat().client;
   const language = useLanguage((state) => state.language);
-  const connects = useChatState((state) => state.connects);
-  const [settings, setSettings] = useState<EmailNotificationSettings>();
+  const loaded = useLoad(
+    (signal) => api.emailNotificationSettings({ signal }).catch(ignoreUnknownRoute),
+    [api],
+  );
+  const settings = loaded.value;
   const { run, error } = useAction();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a reconnect repeats a failed request
-  useEffect(() => {
-    api.emailNotificationSettings().then(setSettings, () => undefined);
-  }, [api, connects]);
   if (settings?.delayS === undefined) {
-    return null;
+    return <LoadStatus of={loaded} quiet />;
   }
   if (!settings.available) {
     return <Setting label={t("notify.email")} hint={t("notify.email.noAddress")} />;
@@ -28,7 +28,7 @@ export function EmailSetting() {
   const change = (enabled: boolean) =>
     void run(async () => {
       await api.changeEmailNotificationSettings({ enabled, language });
-      setSettings({ ...settings, enabled });
+      loaded.set({ ...settings, enabled });
     });
   return (
     <>

@@ -1,7 +1,7 @@
-import type { User } from "@kodama/client";
-import { type ReactNode, Suspense, useEffect, useState } from "react";
+import { type ReactNode, Suspense, useState } from "react";
 import { useChat, useIsGuest } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { lazyComponent } from "../../ui/lazy";
 import { Greeting } from "./Greeting";
@@ -53,11 +53,8 @@ export default function FirstSteps({ onlyUserSlot }: { readonly onlyUserSlot: Re
 /** Whether the user is the only one on this server. False until known. */
 function useIsOnlyUser(requested: boolean): boolean {
   const { api } = useChat().client;
-  const [users, setUsers] = useState<readonly User[]>([]);
-  useEffect(() => {
-    if (requested) {
-      api.findUsers("", { limit: 2 }).then(setUsers, () => undefined);
-    }
-  }, [api, requested]);
-  return users.length === 1;
+  const users = useLoad((signal) => api.findUsers("", { limit: 2, signal }), [api], {
+    enabled: requested,
+  });
+  return users.value?.length === 1;
 }

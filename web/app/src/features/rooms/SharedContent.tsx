@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react";
 import { clearSharedText, joinSharedText, sharedText } from "../../browser/shareTarget";
 import { clearShare, loadShare } from "../../browser/workerStorage";
+import { useLoad } from "../../requests/useLoad";
 
 /** The text and files that another app has shared. */
 export interface Shared {
@@ -10,9 +11,7 @@ export interface Shared {
 
 /** Returns the share that waits for a room, or undefined while it loads. */
 export function useShared(): Shared | undefined {
-  const [shared, setShared] = useState<Shared>();
-  useEffect(() => void readShared().then(setShared), []);
-  return shared;
+  return useLoad(readShared, [], { refresh: false }).value;
 }
 
 async function readShared(): Promise<Shared> {

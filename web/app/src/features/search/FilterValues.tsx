@@ -7,6 +7,7 @@ import { byActivity } from "../../chat/store/rooms";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useSearch } from "../../requests/useSearch";
 import { matchRank } from "../../text/fold";
 import { Avatar } from "../../ui/Avatar";
@@ -86,6 +87,11 @@ function UserValues({ query, onChoose }: Values) {
   const users = new Map([...near, ...found.items].map((user) => [user.userId, user]));
   return (
     <ul aria-busy={found.searching && near.length === 0}>
+      {found.failure != null && (
+        <li>
+          <LoadStatus of={found} />
+        </li>
+      )}
       {[...users.values()].slice(0, MAX_VALUES).map((user) => (
         <Value
           key={user.userId}

@@ -5,27 +5,22 @@ import {
   type Registration,
   type Session,
 } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import { useState } from "react";
 import { navigate } from "../../browser/router";
 import { duration } from "../../i18n/duration";
 import { useCurrentLanguage, useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
-import { describeError } from "../../requests/errors";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { Spinner } from "../../ui/Spinner";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
 import { InvalidLink } from "./InvalidLink";
 import { PasswordlessSignIn } from "./PasswordlessSignIn";
 import { canUsePasskeys, createPasskey } from "./passkeys";
 import { useTwoFactor } from "./useTwoFactor";
-
-type InvitationLookup =
-  | { readonly status: "looking" | "absent" }
-  | { readonly status: "failed"; readonly cause: unknown }
-  | { readonly status: "found"; readonly invitation: Invitation };
 
 /** The landing page of an invitation link: who invited the user to what, and a form to join. */
 export default function InvitePage({
@@ -37,39 +32,20 @@ export default function InvitePage({
 }) {
   const t = useT();
   const { baseUrl } = session.api;
-  const [lookup, setLookup] = useState<InvitationLookup>({ status: "looking" });
-  const lookUp = useCallback(() => {
-    setLookup({ status: "looking" });
-    new KodamaApi({ baseUrl }).invitation(code).then(
-      (invitation) => setLookup({ status: "found", invitation }),
-      (cause: unknown) =>
-        setLookup(isNotFound(cause) ? { status: "absent" } : { status: "failed", cause }),
-    );
-  }, [baseUrl, code]);
-  useEffect(lookUp, [lookUp]);
-  switch (lookup.status) {
-    case "looking":
-      return (
-        <AuthLayout>
-          <div className="flex justify-center p-6">
-            <Spinner label={t("app.loading")} />
-          </div>
-        </AuthLayout>
-      );
-    case "absent":
-      return <InvalidLink title={t("invited.over")} hint={t("invited.over.hint")} />;
-    case "failed":
-      return (
-        <AuthLayout>
-          <ErrorNotice>{describeError(lookup.cause, t)}</ErrorNotice>
-          <Button onClick={lookUp} className="mt-4 w-full">
-            {t("app.retry")}
-          </Button>
-        </AuthLayout>
-      );
-    case "found":
-      return <Welcome session={session} code={code} invitation={lookup.invitation} />;
+  const loaded = useLoad(
+    (signal) => new KodamaApi({ baseUrl }).invitation(code, { signal }),
+    [baseUrl, code],
+  );
+  if (loaded.value) {
+    return <Welcome session={session} code={code} invitation={loaded.value} />;
   }
+  return isNotFound(loaded.failure) ? (
+    <InvalidLink title={t("invited.over")} hint={t("invited.over.hint")} />
+  ) : (
+    <AuthLayout>
+      <LoadStatus of={loaded} />
+    </AuthLayout>
+  );
 }
 
 function isNotFound(cause: unknown): boolean {

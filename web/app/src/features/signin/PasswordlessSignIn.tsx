@@ -1,11 +1,13 @@
 import { type IdentityProvider, KodamaApi, type Session } from "@kodama/client";
 import { Building2, QrCode } from "lucide-react";
-import { useEffect, useState } from "react";
 import { fetchOrUsePrefetched } from "../../browser/prefetch";
 import { navigate } from "../../browser/router";
+import { ignoreUnknownRoute } from "../../chat/store/stateBatch";
 import { useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { PasskeyButton } from "./PasskeyButton";
@@ -30,19 +32,20 @@ export function PasswordlessSignIn({
 }) {
   const t = useT();
   const { baseUrl } = session.api;
-  const [providers, setProviders] = useState<readonly IdentityProvider[]>([]);
+  const loaded = useLoad(
+    (signal) =>
+      new KodamaApi({ baseUrl, fetch: fetchOrUsePrefetched }).access
+        .providers({ signal })
+        .catch(ignoreUnknownRoute),
+    [baseUrl],
+  );
+  const providers = loaded.value ?? [];
   const leaving = useAction();
-  useEffect(() => {
-    // If this fails, password sign-in still works.
-    new KodamaApi({ baseUrl, fetch: fetchOrUsePrefetched }).access
-      .providers()
-      .then(setProviders, () => undefined);
-  }, [baseUrl]);
   const passkeys = canUsePasskeys();
   const canScan =
     invite === undefined && navigator.maxTouchPoints > 0 && "mediaDevices" in navigator;
   if (providers.length === 0 && !passkeys && !canScan) {
-    return null;
+    return <LoadStatus of={loaded} quiet />;
   }
   const leave = (provider: IdentityProvider) =>
     leaving.run(() =>
@@ -69,6 +72,7 @@ export function PasswordlessSignIn({
           <Sentence text={t("sso.with", { name: isolateName(provider.name) })} />
         </Button>
       ))}
+      <LoadStatus of={loaded} quiet />
       {canScan && (
         <Button onClick={() => navigate({ page: "qr" })} className="w-full md:min-h-11">
           <QrCode size={18} aria-hidden="true" className="shrink-0 text-ink-soft" />

@@ -1,6 +1,7 @@
-import { type FormEvent, useEffect, useState } from "react";
+import { type FormEvent, useState } from "react";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { AuthLayout } from "./AuthLayout";
@@ -18,14 +19,11 @@ export function Reauthenticate({
   readonly onCancel: () => void;
 }) {
   const t = useT();
-  const [isPrompting, setPrompting] = useState(true);
+  // If this fails, the server reports the problem on submit.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it is requested once
+  const { value: isPrompting = true } = useLoad(() => hasPassword(), []);
   const [password, setPassword] = useState("");
   const confirming = useAction();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it is asked once
-  useEffect(() => {
-    // If this fails, the server reports the problem on submit.
-    hasPassword().then(setPrompting, () => undefined);
-  }, []);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     void confirming.run(() => onConfirm(isPrompting ? password : undefined));

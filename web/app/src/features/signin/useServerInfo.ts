@@ -1,6 +1,7 @@
 import { KodamaApi, type ServerInfo } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import { useEffect, useState } from "react";
 import { fetchOrUsePrefetched } from "../../browser/prefetch";
+import { useLoad } from "../../requests/useLoad";
 
 /** After this timeout the normal sign-in page is shown, which works without the response. */
 const TIMEOUT_MS = 300;
@@ -13,16 +14,18 @@ export function useServerInfo(
   baseUrl: string,
   requested: boolean,
 ): { readonly serverInfo: ServerInfo | null | undefined; readonly finishSetup: () => void } {
-  const [serverInfo, setServerInfo] = useState<ServerInfo | null>();
+  const { value, failure, update } = useLoad<ServerInfo | null>(
+    (signal) => new KodamaApi({ baseUrl, fetch: fetchOrUsePrefetched }).server({ signal }),
+    [baseUrl],
+    { enabled: requested, keepPrevious: true },
+  );
+  const [isLate, setLate] = useState(false);
   useEffect(() => {
-    if (!requested) {
-      return;
-    }
-    const giveUp = () => setServerInfo((before) => before ?? null);
-    const timer = setTimeout(giveUp, TIMEOUT_MS);
-    new KodamaApi({ baseUrl, fetch: fetchOrUsePrefetched }).server().then(setServerInfo, giveUp);
+    const timer = requested ? setTimeout(() => setLate(true), TIMEOUT_MS) : undefined;
     return () => clearTimeout(timer);
-  }, [baseUrl, requested]);
-  const finishSetup = useCallback(() => setServerInfo(null), []);
-  return { serverInfo, finishSetup };
+  }, [requested]);
+  return {
+    serverInfo: isLate || failure != null ? (value ?? null) : value,
+    finishSetup: () => update(() => null),
+  };
 }

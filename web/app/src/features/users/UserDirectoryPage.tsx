@@ -8,7 +8,7 @@ import { useOnline } from "../../chat/store/names";
 import { usePlainText } from "../../content/useSummary";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { isolateName, Sentence } from "../../i18n/Sentence";
-import { describeError } from "../../requests/errors";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useSearch } from "../../requests/useSearch";
 import { Avatar } from "../../ui/Avatar";
@@ -38,7 +38,7 @@ export default function UserDirectoryPage({ actionsSlot }: { readonly actionsSlo
   const users = useMemo(() => {
     const all = found.query === "" ? byName(found.items, language) : found.items;
     return all.toSorted((a, b) => Number(a.bot ?? false) - Number(b.bot ?? false));
-  }, [found, language]);
+  }, [found.query, found.items, language]);
   const open = (user: User) =>
     void opening.run(async () => {
       const { roomId } = await chat.rooms.direct(user);
@@ -57,7 +57,7 @@ export default function UserDirectoryPage({ actionsSlot }: { readonly actionsSlo
           className="h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
         />
         {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
-        {found.failure != null && <ErrorNotice>{describeError(found.failure, t)}</ErrorNotice>}
+        <LoadStatus of={found} quiet />
         <div aria-busy={found.searching} className="mt-3">
           {found.items.length > 0 ? (
             <ul className="grid grid-cols-[repeat(auto-fill,minmax(min(100%,15.5rem),1fr))] gap-1">

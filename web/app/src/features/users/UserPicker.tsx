@@ -3,14 +3,13 @@ import { Check, X } from "lucide-react";
 import { useCallback, useId, useRef, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { describeError } from "../../requests/errors";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useSearch } from "../../requests/useSearch";
 import { fold } from "../../text/fold";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { hasKeyboard } from "../../ui/focus";
 import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
-import { ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { AccountBadge } from "./UserBadges";
 
@@ -120,12 +119,12 @@ export function UserPicker({
         aria-busy={found.searching}
         className="quiet-scroll mt-2 h-56 overflow-y-auto rounded-lg border border-line p-1"
       >
-        {found.failure != null && <ErrorNotice>{describeError(found.failure, t)}</ErrorNotice>}
+        <LoadStatus of={found} quiet />
         {found.searching && shown.length === 0 ? (
           <div className="flex h-full items-center justify-center">
             <Spinner label={t("search.searching")} />
           </div>
-        ) : shown.length === 0 ? (
+        ) : shown.length === 0 && found.failure == null ? (
           <p className="flex h-full items-center justify-center text-sm text-ink-faint">
             {t("create.people.none")}
           </p>

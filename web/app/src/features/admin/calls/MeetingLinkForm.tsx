@@ -1,13 +1,13 @@
-import { ProblemError, type ServerSettings } from "@kodama/client";
-import { type FormEvent, useEffect, useState } from "react";
+import { ProblemError } from "@kodama/client";
+import { type FormEvent, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { describeError } from "../../../requests/errors";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
-import { Spinner } from "../../../ui/Spinner";
 
 /** The template's own placeholder, as a value for the texts that mention it. */
 const PLACEHOLDER = { id: "{id}" };
@@ -16,30 +16,19 @@ const PLACEHOLDER = { id: "{id}" };
 export function MeetingLinkForm() {
   const t = useT();
   const { admin } = useChat().client.api;
-  const [settings, setSettings] = useState<ServerSettings>();
-  const [failure, setFailure] = useState<unknown>();
+  const loaded = useLoad((signal) => admin.settings({ signal }), [admin]);
+  const settings = loaded.value;
   const [typed, setTyped] = useState<string>();
   const [outcome, setOutcome] = useState<"saved" | "invalid">();
   const saving = useAction();
-  useEffect(() => {
-    admin.settings().then(setSettings, setFailure);
-  }, [admin]);
   if (settings === undefined) {
-    return (
-      <div className="py-3">
-        {failure ? (
-          <ErrorNotice>{describeError(failure, t)}</ErrorNotice>
-        ) : (
-          <Spinner label={t("app.loading")} />
-        )}
-      </div>
-    );
+    return <LoadStatus of={loaded} />;
   }
   const value = typed ?? settings.meetingUrlTemplate ?? "";
   const save = async () => {
     setOutcome(undefined);
     try {
-      setSettings(await admin.changeSettings({ meetingUrlTemplate: value.trim() }));
+      loaded.set(await admin.changeSettings({ meetingUrlTemplate: value.trim() }));
       setOutcome("saved");
     } catch (error) {
       if (!(error instanceof ProblemError && error.code === "invalid")) {

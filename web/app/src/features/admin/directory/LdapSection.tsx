@@ -1,13 +1,14 @@
-import type { LdapStatus, LdapSyncRequest, LdapTestResult } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import type { LdapSyncRequest, LdapTestResult } from "@kodama/client";
+import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { describeError } from "../../../requests/errors";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
+import { usePolling } from "../../../requests/usePolling";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
-import { Spinner } from "../../../ui/Spinner";
 import { CheckResult } from "../CheckResult";
 import { SyncReport } from "./SyncReport";
 
@@ -18,39 +19,22 @@ const POLL_MS = 1_000;
 export function LdapSection() {
   const t = useT();
   const { ldap } = useChat().client.api.admin;
-  const [{ status, failure }, setLoaded] = useState<{
-    readonly status?: LdapStatus;
-    readonly failure?: unknown;
-  }>({});
+  const loaded = useLoad((signal) => ldap.status({ signal }), [ldap]);
+  const { value: status, failure } = loaded;
+  usePolling(loaded, failure ? 5 * POLL_MS : status?.running ? POLL_MS : undefined);
   const [result, setResult] = useState<LdapTestResult>();
   const [isForcing, setForcing] = useState(false);
   const testing = useAction();
   const starting = useAction();
-  const load = useCallback(
-    () =>
-      ldap.status().then(
-        (status) => setLoaded({ status }),
-        (failure: unknown) => setLoaded((before) => ({ ...before, failure })),
-      ),
-    [ldap],
-  );
-  useEffect(() => void load(), [load]);
-  useEffect(() => {
-    const delayMs = failure ? 5 * POLL_MS : POLL_MS;
-    const timer = status?.running || failure ? setTimeout(load, delayMs) : undefined;
-    return () => clearTimeout(timer);
-  }, [load, status, failure]);
 
-  const error = testing.error ?? starting.error ?? (failure ? describeError(failure, t) : null);
+  const error = testing.error ?? starting.error;
   if (!status?.configured) {
     return (
       <div className="py-3">
-        {error ? (
-          <ErrorNotice>{error}</ErrorNotice>
-        ) : status ? (
+        {status ? (
           <p className="phrases text-ink-soft">{t("ldap.off")}</p>
         ) : (
-          <Spinner label={t("app.loading")} />
+          <LoadStatus of={loaded} />
         )}
       </div>
     );
@@ -65,7 +49,7 @@ export function LdapSection() {
   const latest = dryRun ?? lastSync;
   const sync = (request: LdapSyncRequest) => {
     setResult(undefined);
-    return ldap.sync(request).finally(load);
+    return ldap.sync(request).finally(loaded.reload);
   };
   const test = async () => {
     setResult(undefined);
@@ -96,6 +80,7 @@ export function LdapSection() {
         <p role="status" className={latest && !isRunning ? "sr-only" : "text-fine text-ink-soft"}>
           {t(isRunning ? "ldap.running" : latest ? `ldap.state.${latest.state}` : "ldap.never")}
         </p>
+        <LoadStatus of={loaded} quiet />
         {error !== null && <ErrorNotice>{error}</ErrorNotice>}
         <div aria-live="polite">{result && <TestSteps result={result} />}</div>
       </div>

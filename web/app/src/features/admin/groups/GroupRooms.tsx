@@ -1,11 +1,11 @@
 import type { AdminRoom, AdminRoomRange } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { describeError } from "../../../requests/errors";
+import { LoadStatus } from "../../../requests/LoadStatus";
+import { useLoad } from "../../../requests/useLoad";
 import { useSearch } from "../../../requests/useSearch";
 import { Field } from "../../../ui/Field";
-import { ErrorNotice } from "../../../ui/Notice";
 
 const PAGE_SIZE = 200;
 /** A linked room that is not within this many pages is shown by its ID. */
@@ -43,22 +43,22 @@ export function GroupRooms({
   );
 
   // An administrator cannot fetch a private room by its ID, so the names come from the list.
-  useEffect(() => {
-    const abort = new AbortController();
-    const findLinked = async () => {
+  // If this fails, the rooms are shown by their IDs.
+  useLoad(
+    async (signal) => {
       let missing = linked;
       let cursor: string | undefined;
       for (let pages = 0; missing.length > 0 && pages < MAX_PAGES; pages++) {
-        const page = await list({ cursor, limit: PAGE_SIZE }, abort.signal);
+        const page = await list({ cursor, limit: PAGE_SIZE }, signal);
         cursor = page.nextCursor;
         missing = cursor
           ? missing.filter((id) => !page.rooms.some(({ roomId }) => roomId === id))
           : [];
       }
-    };
-    findLinked().catch(() => undefined); // The rooms are shown by their IDs.
-    return () => abort.abort();
-  }, [list, linked]);
+    },
+    [list, linked],
+    { refresh: false },
+  );
 
   const matches = found.items.map(({ roomId }) => roomId);
   const shown = found.query === "" ? [...new Set([...linked, ...matches, ...chosen])] : matches;
@@ -80,7 +80,7 @@ export function GroupRooms({
         onChange={(event) => setQuery(event.target.value)}
         onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
       />
-      {found.failure != null && <ErrorNotice>{describeError(found.failure, t)}</ErrorNotice>}
+      <LoadStatus of={found} quiet />
       <ul
         aria-busy={found.searching}
         className="quiet-scroll mt-2 h-40 overflow-y-auto rounded-lg border border-line p-1"
@@ -104,7 +104,7 @@ export function GroupRooms({
             </label>
           </li>
         ))}
-        {shown.length === 0 && !found.searching && (
+        {shown.length === 0 && !found.searching && found.failure == null && (
           <li className="p-2 text-sm text-ink-faint">{t("adminRooms.none")}</li>
         )}
       </ul>

@@ -1,5 +1,7 @@
 import { ProblemError, type Session, type StoredFiles } from "@kodama/client";
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
+import { useLoad } from "../../../requests/useLoad";
+import { usePolling } from "../../../requests/usePolling";
 import { type Process, readMetrics, type Sample, withSamples } from "./metrics";
 
 export interface MetricsState {
@@ -27,58 +29,38 @@ const INITIAL_STATE: MetricsState = {
 
 /** Polls the server's metrics every two seconds while the page is visible. */
 export function useMetrics(session: Pick<Session, "api">): MetricsState {
-  const [watched, setWatched] = useState(INITIAL_STATE);
-  useEffect(() => {
-    const abort = new AbortController();
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let newest: string | null = null;
-    const poll = async () => {
-      if (document.visibilityState === "visible") {
-        try {
-          const answer = await readMetrics(session.api, newest, abort.signal);
-          const last = answer.samples.at(-1);
-          newest = last === undefined ? newest : new Date(last.atMs).toISOString();
-          setWatched((before) => ({
-            ...before,
-            status: "watching",
-            samples: withSamples(before.samples, answer.samples, answer.atMs),
-            processes: answer.processes,
-            skewMs: answer.atMs - Date.now(),
-            receivedAtMs: Date.now(),
-          }));
-        } catch (error) {
-          if (abort.signal.aborted) {
-            return;
-          }
-          if (error instanceof ProblemError && (error.status === 403 || error.status === 404)) {
-            const status = error.status === 403 ? "forbidden" : "absent";
-            setWatched((before) => ({ ...before, status }));
-          }
-          // Other errors show up as stale data, and the next poll retries.
-        }
-      }
-      if (!abort.signal.aborted) {
-        timer = setTimeout(() => void poll(), POLL_INTERVAL_MS);
-      }
-    };
-    void poll();
-    return () => {
-      abort.abort();
-      clearTimeout(timer);
-    };
-  }, [session]);
-  useEffect(() => {
-    const read = () =>
-      document.visibilityState === "visible" &&
-      session.api.admin.files().then(
-        (files) => setWatched((before) => ({ ...before, files })),
-        () => undefined, // The next poll retries.
+  const known = useRef(INITIAL_STATE.samples);
+  const metrics = useLoad(
+    async (signal) => {
+      const last = known.current.at(-1);
+      const answer = await readMetrics(
+        session.api,
+        last ? new Date(last.atMs).toISOString() : null,
+        signal,
       );
-    void read();
-    const timer = setInterval(read, FILES_POLL_INTERVAL_MS);
-    return () => clearInterval(timer);
-  }, [session]);
-  return watched;
+      known.current = withSamples(known.current, answer.samples, answer.atMs);
+      return {
+        status: "watching" as const,
+        samples: known.current,
+        processes: answer.processes,
+        skewMs: answer.atMs - Date.now(),
+        receivedAtMs: Date.now(),
+      };
+    },
+    [session],
+  );
+  const files = useLoad((signal) => session.api.admin.files({ signal }), [session]);
+  usePolling(metrics, POLL_INTERVAL_MS);
+  usePolling(files, FILES_POLL_INTERVAL_MS);
+  // Other errors show up as stale data, and the next poll retries.
+  const code = metrics.failure instanceof ProblemError && metrics.failure.status;
+  return {
+    ...INITIAL_STATE,
+    ...metrics.value,
+    ...(code === 403 && { status: "forbidden" }),
+    ...(code === 404 && { status: "absent" }),
+    files: files.value ?? null,
+  };
 }
 
 /** Returns the current time, updated every second. */

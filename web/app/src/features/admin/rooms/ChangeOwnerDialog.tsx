@@ -2,7 +2,7 @@ import type { User } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { describeError } from "../../../requests/errors";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
 import { useSearch } from "../../../requests/useSearch";
 import { Avatar } from "../../../ui/Avatar";
@@ -39,8 +39,7 @@ export function ChangeOwnerDialog({
       onClose();
     }
   };
-  const failure =
-    choosing.error ?? (found.failure == null ? null : describeError(found.failure, t));
+
   return (
     <Dialog
       open
@@ -59,7 +58,8 @@ export function ChangeOwnerDialog({
           onChange={(event) => setTyped(event.target.value)}
           className="h-11 w-full rounded-lg border border-line-strong bg-surface px-3 text-base placeholder:text-ink-faint"
         />
-        {failure !== null && <ErrorNotice>{failure}</ErrorNotice>}
+        {choosing.error !== null && <ErrorNotice>{choosing.error}</ErrorNotice>}
+        <LoadStatus of={found} quiet />
         <ul aria-busy={found.searching || choosing.busy} className="mt-2 min-h-56 pb-3">
           {found.items.map((user) => (
             <li key={user.userId}>
@@ -78,7 +78,7 @@ export function ChangeOwnerDialog({
               </button>
             </li>
           ))}
-          {found.items.length === 0 && (
+          {found.items.length === 0 && found.failure == null && (
             <li className="flex h-56 items-center justify-center text-sm text-ink-faint">
               {found.searching ? (
                 <Spinner label={t("search.searching")} />

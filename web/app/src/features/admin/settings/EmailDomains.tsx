@@ -1,7 +1,8 @@
 import type { ServerSettings } from "@kodama/client";
-import { type FormEvent, useEffect, useState } from "react";
+import { type FormEvent, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 
@@ -20,13 +21,8 @@ export function EmailDomains({
   const { api } = useChat().client;
   const present = settings.emailDomains.join(", ");
   const [typed, setTyped] = useState(present);
-  const [sendsMail, setSendsMail] = useState<boolean>();
-  useEffect(() => {
-    api.server().then(
-      ({ email }) => setSendsMail(email === true),
-      () => setSendsMail(undefined),
-    );
-  }, [api]);
+  const { value: server } = useLoad((signal) => api.server({ signal }), [api]);
+  const sendsMail = server && server.email === true;
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const requested = typed.split(/[\s,、;]+/).filter((item) => item !== "");

@@ -1,19 +1,19 @@
 import type { EditableSettings, ServerSettings } from "@kodama/client";
-import { type FormEvent, useEffect, useState } from "react";
+import { type FormEvent, useState } from "react";
 import { useTeamName } from "../../../browser/teamName";
 import { useChat } from "../../../chat/context";
 import { duration } from "../../../i18n/duration";
 import { useLanguage, useT } from "../../../i18n/i18n";
 import { useFormatSize } from "../../../i18n/size";
-import { describeError } from "../../../requests/errors";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { isRoomName, MAX_ROOM_NAME } from "../../../text/validation";
 import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
 import { SegmentedControl } from "../../../ui/SegmentedControl";
 import { Setting, Switch } from "../../../ui/Setting";
-import { Spinner } from "../../../ui/Spinner";
 import { formatRetention, RetentionField } from "../../compliance/RetentionField";
 import { useBackupDays } from "../../compliance/useBackupDays";
 import { CustomEmojiSetting } from "../../emoji/CustomEmojiSetting";
@@ -39,25 +39,16 @@ export function TeamSettings() {
   const language = useLanguage((state) => state.language);
   const fileSize = useFormatSize();
   const { api } = useChat().client;
-  const [settings, setSettings] = useState<ServerSettings>();
-  const [failure, setFailure] = useState<unknown>(null);
+  const loaded = useLoad((signal) => api.admin.settings({ signal }), [api]);
+  const settings = loaded.value;
   const saving = useAction();
   const backupDays = useBackupDays(api.admin);
-  useEffect(() => {
-    api.admin.settings().then(setSettings, setFailure);
-  }, [api]);
   if (settings === undefined) {
-    return failure == null ? (
-      <div className="flex justify-center p-10">
-        <Spinner label={t("app.loading")} />
-      </div>
-    ) : (
-      <ErrorNotice>{describeError(failure, t)}</ErrorNotice>
-    );
+    return <LoadStatus of={loaded} />;
   }
   const save = async (choice: Partial<EditableSettings>) => {
     const changed = await api.admin.changeSettings(choice);
-    setSettings(changed);
+    loaded.set(changed);
     useTeamName.setState({ name: changed.name });
   };
   const change = (choice: Partial<EditableSettings>) => saving.run(() => save(choice));

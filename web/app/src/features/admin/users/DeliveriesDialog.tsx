@@ -1,15 +1,16 @@
 import type { MessageDelivery, UserAccount } from "@kodama/client";
-import { type FormEvent, useCallback, useEffect, useState } from "react";
+import { type FormEvent, useState } from "react";
 import { parseRoute } from "../../../browser/router";
 import { useChat } from "../../../chat/context";
 import { useName } from "../../../chat/store/names";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
-import { useAction } from "../../../requests/useAction";
+import { LoadStatus } from "../../../requests/LoadStatus";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogBody } from "../../../ui/Dialog";
 import { Field } from "../../../ui/Field";
-import { Empty, ErrorNotice } from "../../../ui/Notice";
+import { Empty } from "../../../ui/Notice";
 import { DeliveryReport } from "../../notifications/diagnostics/DeliveryReport";
 
 interface Filter {
@@ -27,25 +28,20 @@ export function DeliveriesDialog({
 }) {
   const t = useT();
   const { admin } = useChat().client.api;
-  const [deliveries, setDeliveries] = useState<readonly MessageDelivery[]>();
+  const [shown, setShown] = useState<Filter>({});
   const [link, setLink] = useState("");
   const [isInvalid, setInvalid] = useState(false);
-  const { run, busy, error } = useAction();
-  const load = useCallback(
-    (filter: Filter) =>
-      void run(async () => {
-        setDeliveries(undefined);
-        setDeliveries(await admin.deliveries(user.userId, filter));
-      }),
-    [admin, user.userId, run],
+  const loaded = useLoad(
+    (signal) => admin.deliveries(user.userId, shown, { signal }),
+    [admin, user.userId, shown],
   );
-  useEffect(() => load({}), [load]);
+  const { value: deliveries, loading: busy } = loaded;
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const filter = link.trim() === "" ? {} : filterOf(link.trim());
     setInvalid(!filter);
     if (filter) {
-      load(filter);
+      setShown(filter);
     }
   };
   return (
@@ -64,7 +60,7 @@ export function DeliveriesDialog({
             {t("deliveries.show")}
           </Button>
         </form>
-        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+        <LoadStatus of={loaded} quiet />
         {deliveries?.length === 0 && <Empty title={t("deliveries.none")} />}
         <div aria-busy={busy} className="divide-y divide-line">
           {deliveries?.map((delivery, position) => (

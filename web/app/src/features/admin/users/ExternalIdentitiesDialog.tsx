@@ -1,8 +1,10 @@
-import type { Identity, IdentityProvider, UserAccount } from "@kodama/client";
-import { type FormEvent, useEffect, useState } from "react";
+import type { IdentityProvider, UserAccount } from "@kodama/client";
+import { type FormEvent, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { Field } from "../../../ui/Field";
@@ -20,17 +22,19 @@ export function ExternalIdentitiesDialog({
 }) {
   const t = useT();
   const { admin } = useChat().client.api;
-  const [identities, setIdentities] = useState<readonly Identity[]>();
+  const loaded = useLoad(
+    (signal) => admin.identities(user.userId, { signal }),
+    [admin, user.userId],
+  );
+  const identities = loaded.value;
   const [typed, setTyped] = useState("");
   const [providerId, setProviderId] = useState(providers[0]?.providerId ?? "");
   const { run, busy, error } = useAction();
-  useEffect(() => {
-    void run(async () => setIdentities(await admin.identities(user.userId)));
-  }, [admin, user.userId, run]);
+
   const end = (identityId: string) =>
     void run(async () => {
       await admin.endIdentity(user.userId, identityId);
-      setIdentities(await admin.identities(user.userId));
+      await loaded.reload();
     });
   const add = (event: FormEvent) => {
     event.preventDefault();
@@ -38,7 +42,7 @@ export function ExternalIdentitiesDialog({
     if (mark !== "") {
       void run(async () => {
         const who = mark.includes("@") ? { email: mark } : { subject: mark };
-        setIdentities(await admin.expectIdentity(user.userId, { providerId, ...who }));
+        loaded.set(await admin.expectIdentity(user.userId, { providerId, ...who }));
         setTyped("");
       });
     }
@@ -51,8 +55,9 @@ export function ExternalIdentitiesDialog({
       hint={t("identities.hint")}
     >
       <DialogBody>
+        <LoadStatus of={loaded} />
         {identities?.length === 0 && <Empty title={t("identities.none")} />}
-        <ul aria-busy={busy} className="divide-y divide-line">
+        <ul aria-busy={busy || loaded.loading} className="divide-y divide-line">
           {identities?.map(({ identityId, provider, label, expected }) => (
             <li key={identityId} className="flex items-center gap-3 py-2 text-sm">
               <div className="min-w-0 flex-1">

@@ -1,11 +1,12 @@
-import type { UserAccount, UserCredential, UserSession } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import type { UserAccount, UserCredential } from "@kodama/client";
 import { clientName } from "../../../browser/clientName";
 import { useChat } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { useToday } from "../../../i18n/today";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { Empty, ErrorNotice } from "../../../ui/Notice";
@@ -26,32 +27,34 @@ export function SessionsDialog({
   const { admin } = useChat().client.api;
   const dates = useDates();
   const today = useToday();
-  const [sessions, setSessions] = useState<readonly UserSession[]>();
-  const [credentials, setCredentials] = useState<readonly UserCredential[]>([]);
   const { run, busy, error } = useAction();
   const { userId } = user;
-  const load = useCallback(async () => {
-    setSessions(await admin.signIns(userId));
-    const all: UserCredential[] = [];
-    let cursor: string | undefined;
-    do {
-      const page = await admin.credentials(userId, cursor);
-      all.push(...page.credentials);
-      cursor = page.nextCursor;
-    } while (cursor !== undefined && all.length < MAX_CREDENTIALS);
-    setCredentials(all.filter(({ kind }) => kind !== "session"));
-  }, [admin, userId]);
-  useEffect(() => {
-    void run(load);
-  }, [load, run]);
-  const end = (signInId?: string) => void run(() => admin.endSignIn(userId, signInId).then(load));
-  const revoke = (id: string) => void run(() => admin.revokeCredential(userId, id).then(load));
+  const loaded = useLoad(
+    async (signal) => {
+      const sessions = await admin.signIns(userId, { signal });
+      const all: UserCredential[] = [];
+      let cursor: string | undefined;
+      do {
+        const page = await admin.credentials(userId, cursor, { signal });
+        all.push(...page.credentials);
+        cursor = page.nextCursor;
+      } while (cursor !== undefined && all.length < MAX_CREDENTIALS);
+      return { sessions, credentials: all.filter(({ kind }) => kind !== "session") };
+    },
+    [admin, userId],
+  );
+  const { sessions, credentials = [] } = loaded.value ?? {};
+  const end = (signInId?: string) =>
+    void run(() => admin.endSignIn(userId, signInId).then(loaded.reload));
+  const revoke = (id: string) =>
+    void run(() => admin.revokeCredential(userId, id).then(loaded.reload));
   return (
     <Dialog open onClose={onClose} title={t("devices.title", { name: user.displayName })}>
       <DialogBody>
+        <LoadStatus of={loaded} />
         {error !== null && <ErrorNotice>{error}</ErrorNotice>}
         {sessions?.length === 0 && <Empty title={t("devices.none")} />}
-        <ul aria-busy={busy} className="divide-y divide-line">
+        <ul aria-busy={busy || loaded.loading} className="divide-y divide-line">
           {sessions?.map((signIn) => (
             <li key={signIn.signInId} className="flex items-center gap-3 py-2 text-sm">
               <div className="min-w-0 flex-1">

@@ -1,10 +1,11 @@
-import type { IdentityProvider, UserAccount } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import type { UserAccount } from "@kodama/client";
+import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { LoadMore } from "../../../requests/LoadMore";
 import { useDebounced } from "../../../requests/useDebounced";
-import { usePages } from "../../../requests/usePages";
+import { useLoad } from "../../../requests/useLoad";
+import { isEmptyList, usePages } from "../../../requests/usePages";
 import { Empty } from "../../../ui/Notice";
 import { ExportUsersButton } from "./ExportUsersButton";
 import { UserRow } from "./UserRow";
@@ -23,10 +24,7 @@ export function UserList() {
     [api, query],
   );
   const pages = usePages<UserAccount>(load);
-  const [providers, setProviders] = useState<readonly IdentityProvider[]>([]);
-  useEffect(() => {
-    api.access.providers().then(setProviders, () => undefined);
-  }, [api]);
+  const { value: providers = [] } = useLoad((signal) => api.access.providers({ signal }), [api]);
   const put = (updated: UserAccount) =>
     pages.change((items) => items.map((user) => (user.userId === updated.userId ? updated : user)));
   const remove = (userId: string) =>
@@ -55,9 +53,7 @@ export function UserList() {
           </li>
         ))}
       </ul>
-      {pages.items.length === 0 && !pages.loading && pages.failure == null && (
-        <Empty title={t("search.none", { query })} />
-      )}
+      {isEmptyList(pages) && <Empty title={t("search.none", { query })} />}
       <LoadMore pages={pages} />
     </>
   );

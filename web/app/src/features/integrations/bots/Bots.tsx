@@ -5,6 +5,7 @@ import { useChat } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { ConfirmDialog } from "../../../requests/ConfirmDialog";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { Button, IconButton } from "../../../ui/Button";
 import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { ErrorNotice } from "../../../ui/Notice";
@@ -26,12 +27,13 @@ export function Bots() {
   const close = () => setDialog(undefined);
   // The previous server version does not support bots.
   return (
-    bots.items && (
+    (bots.items || bots.failure != null) && (
       <SettingGroup title={t("bots.title")}>
         <div className="py-2">
+          <LoadStatus of={bots} quiet />
           {bots.error !== null && <ErrorNotice>{bots.error}</ErrorNotice>}
           <ul>
-            {bots.items.map((bot) => (
+            {bots.items?.map((bot) => (
               <IntegrationItem
                 key={bot.userId}
                 name={bot.displayName}
@@ -52,11 +54,11 @@ export function Bots() {
           </Button>
         </div>
         {dialog?.to === "change" && (
-          <BotDialog bot={dialog.bot} onChanged={bots.refresh} onClose={close} />
+          <BotDialog bot={dialog.bot} onChanged={bots.reload} onClose={close} />
         )}
         {dialog?.to === "renew" && dialog.bot && <RenewDialog bot={dialog.bot} onClose={close} />}
         {dialog?.to === "remove" && dialog.bot && (
-          <RemoveDialog bot={dialog.bot} onRemoved={bots.refresh} onClose={close} />
+          <RemoveDialog bot={dialog.bot} onRemoved={bots.reload} onClose={close} />
         )}
       </SettingGroup>
     )

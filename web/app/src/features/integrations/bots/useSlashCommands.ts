@@ -1,5 +1,6 @@
-import { useEffect, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import { useChat } from "../../../chat/context";
+import { useLoad } from "../../../requests/useLoad";
 import { withTexts } from "../../../ui/lazy";
 import type { Outcome, SlashCommands } from "./slashCommands";
 
@@ -8,19 +9,20 @@ const load = withTexts(() => import("./slashCommands"));
 /** Loads a room's slash commands when the user starts typing one. */
 export function useSlashCommands(roomId: string, isEnabled: boolean) {
   const chat = useChat();
-  const [known, setKnown] = useState<SlashCommands>();
   const [isRunning, setRunning] = useState(false);
   const requested = useRef<Promise<SlashCommands | undefined>>(undefined);
-  useEffect(() => {
-    if (isEnabled) {
+  const { value: known } = useLoad(
+    () => {
       // On failure, keep the previous commands. Without any, all input is sent as a message.
       const before = requested.current;
       requested.current = load()
         .then(({ loadSlashCommands }) => loadSlashCommands(chat, roomId))
         .catch(() => before);
-      void requested.current.then(setKnown);
-    }
-  }, [chat, roomId, isEnabled]);
+      return requested.current;
+    },
+    [chat, roomId],
+    { enabled: isEnabled, keepPrevious: true },
+  );
   const run = async (content: string): Promise<Outcome> => {
     setRunning(true);
     const outcome = await (await requested.current)?.run(content);

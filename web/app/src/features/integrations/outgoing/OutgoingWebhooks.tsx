@@ -2,6 +2,7 @@ import type { OutgoingWebhook, Room } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { Button } from "../../../ui/Button";
 import { IntegrationDialog, UrlField } from "../IntegrationDialog";
 import { useIntegrations } from "../IntegrationList";
@@ -45,12 +46,14 @@ export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) 
 export function OutgoingWebhooksNotice({ room: { roomId } }: { readonly room: Room }) {
   const t = useT();
   const { api } = useChat().client;
-  const { items = [] } = useIntegrations(
+  const { items = [], ...loaded } = useIntegrations(
     useCallback(async () => (await api.integrations(roomId)).outgoingWebhooks, [api, roomId]),
   );
   const paused = items.filter((item) => item.paused !== undefined).length;
   const active = items.length - paused;
-  return items.length === 0 ? null : (
+  return items.length === 0 ? (
+    <LoadStatus of={loaded} quiet />
+  ) : (
     <section aria-label={t("outgoing.title")} className="space-y-1 px-5 pt-3 text-sm">
       <h3 className="font-bold">{t("outgoing.title")}</h3>
       {active > 0 && <p>{t("outgoing.notice.active", { count: active })}</p>}

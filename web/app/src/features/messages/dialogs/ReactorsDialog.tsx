@@ -1,14 +1,14 @@
 import type { Message, ReactorPage } from "@kodama/client";
-import { useEffect, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useUsers } from "../../../chat/store/useUsers";
 import { useT } from "../../../i18n/i18n";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { Avatar } from "../../../ui/Avatar";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogBody } from "../../../ui/Dialog";
 import { ErrorNotice } from "../../../ui/Notice";
-import { Spinner } from "../../../ui/Spinner";
 import { EmojiGlyph } from "../../emoji/EmojiGlyph";
 import { AccountBadge } from "../../users/UserBadges";
 import { reactionName } from "../Reactions";
@@ -25,34 +25,34 @@ export default function ReactorsDialog({
 }) {
   const t = useT();
   const { changes } = useChat().client.api;
-  const [reactions, setReactions] = useState<readonly ReactionGroup[] | null>(null);
+  const loaded = useLoad<readonly ReactionGroup[]>(
+    async (signal) => (await changes.reactions(roomId, seq, {}, { signal })).reactions,
+    [changes, roomId, seq],
+  );
+  const reactions = loaded.value;
   const { run, busy, error } = useAction();
-  useEffect(() => {
-    void run(async () => setReactions((await changes.reactions(roomId, seq)).reactions));
-  }, [changes, roomId, seq, run]);
   const loadMore = ({ reaction, cursor }: ReactionGroup) =>
     run(async () => {
       const page = await changes.reactions(roomId, seq, { reaction, cursor, limit: 200 });
       const [more] = page.reactions;
-      setReactions(
-        (known) =>
-          known?.map((reacted) =>
-            more && reacted.reaction === reaction
-              ? {
-                  ...more,
-                  userIds:
-                    cursor === undefined ? more.userIds : [...reacted.userIds, ...more.userIds],
-                  cursor: page.nextCursor,
-                }
-              : reacted,
-          ) ?? null,
+      loaded.update((known) =>
+        known.map((reacted) =>
+          more && reacted.reaction === reaction
+            ? {
+                ...more,
+                userIds:
+                  cursor === undefined ? more.userIds : [...reacted.userIds, ...more.userIds],
+                cursor: page.nextCursor,
+              }
+            : reacted,
+        ),
       );
     });
   return (
     <Dialog open onClose={onClose} title={t("message.reactors")}>
       <DialogBody isText>
         {error !== null && <ErrorNotice>{error}</ErrorNotice>}
-        {reactions === null && busy && <Spinner label={t("app.loading")} />}
+        <LoadStatus of={loaded} />
         {reactions?.length === 0 && (
           <p className="pb-3 text-ink-soft">{t("message.reactors.none")}</p>
         )}

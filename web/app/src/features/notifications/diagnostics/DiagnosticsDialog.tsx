@@ -1,12 +1,10 @@
-import type { MessageDelivery } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
 import { navigate } from "../../../browser/router";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { useAction } from "../../../requests/useAction";
+import { LoadStatus } from "../../../requests/LoadStatus";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { ErrorNotice } from "../../../ui/Notice";
 import { DeliveryReport } from "./DeliveryReport";
 
 /** Answers "Why was I not notified?" for one message. */
@@ -21,23 +19,21 @@ export default function DiagnosticsDialog({
 }) {
   const t = useT();
   const { api } = useChat().client;
-  const [delivery, setDelivery] = useState<MessageDelivery>();
-  const { run, busy, error } = useAction();
-  const load = useCallback(
-    () => void run(async () => setDelivery(await api.messageDelivery(roomId, seq))),
-    [api, roomId, seq, run],
+  const loaded = useLoad(
+    (signal) => api.messageDelivery(roomId, seq, { signal }),
+    [api, roomId, seq],
   );
-  useEffect(load, [load]);
+  const { value: delivery, loading: busy } = loaded;
   return (
     <Dialog open onClose={onClose} title={t("diagnostics.title")}>
       <DialogBody>
         <div aria-live="polite" aria-busy={busy}>
           {delivery && <DeliveryReport delivery={delivery} />}
         </div>
-        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+        <LoadStatus of={loaded} quiet />
       </DialogBody>
       <DialogActions>
-        <Button busy={busy} onClick={load}>
+        <Button busy={busy} onClick={loaded.reload}>
           {t("diagnostics.refresh")}
         </Button>
         <Button onClick={() => navigate({ page: "settings" })}>{t("diagnostics.settings")}</Button>

@@ -3,7 +3,9 @@ import { useEffect, useState } from "react";
 import { SERVER } from "../../../browser/base";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogBody } from "../../../ui/Dialog";
 import { ErrorNotice } from "../../../ui/Notice";
@@ -15,17 +17,21 @@ import { InlinePrompt } from "../security/InlinePrompt";
 export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { access } = useChat().client.api;
-  const [method, setMethod] = useState<"password" | "passkey" | "sso">();
   const [code, setCode] = useState<SignInCode>();
   const [hasExpired, setExpired] = useState(false);
   const { run, busy, error } = useAction();
-  useEffect(() => {
-    void run(async () => {
-      const [{ password }, passkeys] = await Promise.all([access.twoFactor(), access.passkeys()]);
+  const loaded = useLoad(
+    async (signal) => {
+      const [{ password }, passkeys] = await Promise.all([
+        access.twoFactor({ signal }),
+        access.passkeys({ signal }),
+      ]);
       const passwordless = passkeys.length > 0 ? "passkey" : "sso";
-      setMethod(password ? "password" : passwordless);
-    });
-  }, [access, run]);
+      return password ? "password" : passwordless;
+    },
+    [access],
+  );
+  const method = loaded.value;
   useEffect(() => {
     if (!code) {
       return;
@@ -73,6 +79,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
               {t("qr.show")}
             </Button>
           )}
+          <LoadStatus of={loaded} quiet />
           {error !== null && <ErrorNotice>{error}</ErrorNotice>}
         </div>
       </DialogBody>

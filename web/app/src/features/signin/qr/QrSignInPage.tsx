@@ -1,8 +1,10 @@
-import { KodamaApi, ProblemError, type Session, type SignInCodeAccount } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import { KodamaApi, ProblemError, type Session } from "@kodama/client";
+import { useEffect, useState } from "react";
 import { navigate, previousRoute } from "../../../browser/router";
 import { useT } from "../../../i18n/i18n";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
 import { AuthLayout } from "../AuthLayout";
@@ -53,32 +55,36 @@ export default function QrSignInPage({ session }: { readonly session: Session })
   );
 }
 
+/** Leaving the two-factor form also leaves the code used. */
+function isCodeInvalid(cause: unknown): boolean {
+  return (
+    cause instanceof ProblemError && ["not_found", "second_step_required"].includes(cause.code)
+  );
+}
+
 /** Shows the account first, because the link may come from another person. */
 function ConfirmAccount({ session, code }: { readonly session: Session; readonly code: string }) {
   const t = useT();
-  const [account, setAccount] = useState<SignInCodeAccount>();
+  const { baseUrl } = session.api;
+  const loaded = useLoad(
+    (signal) => new KodamaApi({ baseUrl }).access.signInCodeAccount(code, { signal }),
+    [baseUrl, code],
+  );
+  const account = loaded.value;
   const [isInvalid, setInvalid] = useState(false);
   const { run, busy, error } = useAction();
   const twoFactor = useTwoFactor(session);
-  const fail = useCallback((cause: unknown) => {
-    // Leaving the two-factor form also leaves the code used.
-    setInvalid(
-      cause instanceof ProblemError && ["not_found", "second_step_required"].includes(cause.code),
-    );
+  const fail = (cause: unknown) => {
+    setInvalid(isCodeInvalid(cause));
     throw cause;
-  }, []);
-  const load = useCallback(() => {
-    const { access } = new KodamaApi({ baseUrl: session.api.baseUrl });
-    void run(() => access.signInCodeAccount(code).then(setAccount, fail));
-  }, [session, code, run, fail]);
-  useEffect(load, [load]);
+  };
   const signIn = () =>
     void run(() =>
       twoFactor
         .enter(() => session.enter((api) => api.access.signInByCode(code)))
         .then(leave, fail),
     );
-  if (isInvalid) {
+  if (isInvalid || isCodeInvalid(loaded.failure)) {
     return <InvalidLink title={t("qr.invalid")} hint={t("qr.invalid.hint")} />;
   }
   return (
@@ -96,14 +102,10 @@ function ConfirmAccount({ session, code }: { readonly session: Session; readonly
           )}
           <p className="phrases text-ink-soft">{t("qr.confirm.hint")}</p>
           {error !== null && <ErrorNotice>{error}</ErrorNotice>}
-          {(account || error !== null) && (
-            <Button
-              kind="primary"
-              busy={busy}
-              onClick={account ? signIn : load}
-              className="w-full md:min-h-11"
-            >
-              {t(account ? "auth.signIn" : "app.retry")}
+          <LoadStatus of={loaded} quiet />
+          {account && (
+            <Button kind="primary" busy={busy} onClick={signIn} className="w-full md:min-h-11">
+              {t("auth.signIn")}
             </Button>
           )}
           <Button kind="quiet" onClick={leave} className="w-full">

@@ -1,9 +1,9 @@
-import type { Identity, IdentityProvider } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { isolateName, Sentence } from "../../../i18n/Sentence";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
 import { redirectToProvider } from "../singleSignOn";
@@ -15,25 +15,22 @@ import { redirectToProvider } from "../singleSignOn";
 export function ExternalIdentities() {
   const t = useT();
   const { api } = useChat().client;
-  const [providers, setProviders] = useState<readonly IdentityProvider[]>([]);
-  const [identities, setIdentities] = useState<readonly Identity[]>([]);
+  const loaded = useLoad(
+    (signal) => Promise.all([api.access.providers({ signal }), api.access.identities({ signal })]),
+    [api],
+  );
+  const [providers = [], identities = []] = loaded.value ?? [];
   const { run, busy, error } = useAction();
-  const read = useCallback(async () => setIdentities(await api.access.identities()), [api]);
-  useEffect(() => {
-    void run(async () => {
-      setProviders(await api.access.providers());
-      await read();
-    });
-  }, [api, run, read]);
   const missing = providers.filter(
     (provider) => !identities.some((identity) => identity.providerId === provider.providerId),
   );
-  if (providers.length === 0 && identities.length === 0) {
+  if (providers.length === 0 && identities.length === 0 && loaded.failure == null) {
     return null;
   }
   return (
     <section aria-busy={busy} className="mt-6">
       <h3 className="mb-1 text-sm font-semibold">{t("sso.title")}</h3>
+      <LoadStatus of={loaded} />
       <ul className="divide-y divide-line">
         {identities.map((identity) => (
           <li key={identity.identityId} className="flex items-center gap-3 py-2">
@@ -44,7 +41,9 @@ export function ExternalIdentities() {
             <Button
               kind="quietDanger"
               busy={busy}
-              onClick={() => void run(() => api.access.unlink(identity.identityId).then(read))}
+              onClick={() =>
+                void run(() => api.access.unlink(identity.identityId).then(loaded.reload))
+              }
             >
               {t("sso.unlink")}
             </Button>

@@ -1,11 +1,12 @@
-import type { Passkey } from "@kodama/client";
-import { useCallback, useEffect, useState } from "react";
+import { useState } from "react";
 import { clientName } from "../../../browser/clientName";
 import { useChat } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { useToday } from "../../../i18n/today";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
 import { canUsePasskeys, createPasskey, proofWithoutPassword } from "../passkeys";
@@ -17,11 +18,11 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
   const { access } = useChat().client.api;
   const dates = useDates();
   const today = useToday();
-  const [passkeys, setPasskeys] = useState<readonly Passkey[]>([]);
+  const loaded = useLoad((signal) => access.passkeys({ signal }), [access]);
+  const passkeys = loaded.value ?? [];
   const [isPrompting, setPrompting] = useState(false);
   const { run, busy, error } = useAction();
-  const read = useCallback(async () => setPasskeys(await access.passkeys()), [access]);
-  useEffect(() => void run(read), [run, read]);
+
   const make = async (password?: string) => {
     const proof = password ?? (await proofWithoutPassword(access));
     const answer =
@@ -30,13 +31,13 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
       await access.addPasskey(answer);
     }
     setPrompting(false);
-    await read();
+    await loaded.reload();
   };
-  if (passkeys.length === 0 && !canUsePasskeys()) {
+  if (passkeys.length === 0 && loaded.failure == null && !canUsePasskeys()) {
     return null;
   }
   return (
-    <section aria-busy={busy} className="mt-6">
+    <section aria-busy={busy || loaded.loading} className="mt-6">
       <h3 className="mb-1 text-sm font-semibold">{t("passkey.title")}</h3>
       <p className="phrases text-sm text-ink-soft">{t("passkey.hint")}</p>
       <ul className="divide-y divide-line">
@@ -51,13 +52,16 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
             <Button
               kind="quietDanger"
               busy={busy}
-              onClick={() => void run(() => access.removePasskey(passkey.passkeyId).then(read))}
+              onClick={() =>
+                void run(() => access.removePasskey(passkey.passkeyId).then(loaded.reload))
+              }
             >
               {t("passkey.remove")}
             </Button>
           </li>
         ))}
       </ul>
+      <LoadStatus of={loaded} quiet />
       {isPrompting ? (
         <InlinePrompt
           label={t("security.password.current")}

@@ -1,11 +1,12 @@
-import type { TwoFactorStatus, UserSession } from "@kodama/client";
-import { type FormEvent, useCallback, useEffect, useState } from "react";
+import { type FormEvent, useState } from "react";
 import { clientName } from "../../../browser/clientName";
 import { useChat } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { useToday } from "../../../i18n/today";
+import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
 import { isPassword } from "../../../text/validation";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogBody } from "../../../ui/Dialog";
@@ -23,22 +24,17 @@ import { TwoFactorSettings } from "./TwoFactorSettings";
 export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const { access } = useChat().client.api;
-  const [step, setStep] = useState<TwoFactorStatus | null>(null);
-  const { run, error } = useAction();
-  const read = useCallback(
-    () => void run(async () => setStep(await access.twoFactor())),
-    [access, run],
-  );
-  useEffect(read, [read]);
+  const loaded = useLoad((signal) => access.twoFactor({ signal }), [access]);
+  const step = loaded.value;
   return (
     <Dialog open onClose={onClose} title={t("security.title")}>
       <DialogBody>
         <Sessions />
-        {step?.password && <TwoFactorSettings state={step} onChange={read} />}
+        <LoadStatus of={loaded} quiet />
+        {step?.password && <TwoFactorSettings state={step} onChange={loaded.reload} />}
         {step && <PasskeySettings hasPassword={step.password} />}
         <ExternalIdentities />
         <PasswordForm first={step?.password === false} onDone={onClose} />
-        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
       </DialogBody>
     </Dialog>
   );
@@ -49,19 +45,14 @@ function Sessions() {
   const { api } = useChat().client;
   const dates = useDates();
   const today = useToday();
-  const [sessions, setSessions] = useState<readonly UserSession[]>([]);
+  const loaded = useLoad((signal) => api.signIns({ signal }), [api]);
+  const sessions = loaded.value ?? [];
   const { run, busy, error } = useAction();
-  useEffect(() => {
-    void run(async () => setSessions(await api.signIns()));
-  }, [api, run]);
-  const end = (task: () => Promise<void>) =>
-    run(async () => {
-      await task();
-      setSessions(await api.signIns());
-    });
+  const end = (task: () => Promise<void>) => run(() => task().then(loaded.reload));
   return (
-    <section aria-busy={busy}>
+    <section aria-busy={busy || loaded.loading}>
       <h3 className="mb-1 text-sm font-semibold">{t("security.signIns")}</h3>
+      <LoadStatus of={loaded} />
       <ul className="divide-y divide-line">
         {sessions.map((signIn) => (
           <li key={signIn.signInId} className="flex items-center gap-3 py-2">
