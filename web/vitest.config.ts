@@ -37,7 +37,7 @@ const COMMON = {
   isolate: false,
   tags: [
     { name: "journey", description: "A browser test of the default tier." },
-    { name: "long", description: "A speed budget or a Firefox test. Needs an idle machine." },
+    { name: "long", description: "A speed budget or a call with Firefox. Needs an idle machine." },
   ],
 };
 

@@ -1,9 +1,13 @@
 import tailwindcss from "@tailwindcss/vite";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
+import { lazyAdminApi } from "./build/lazy-admin-api.ts";
+import { checkBrowserSupport } from "./build/browsers/plugin.ts";
+import { BUILD_TARGET } from "./build/browsers/versions.ts";
 import { compressed } from "./build/compressed.ts";
 import { early } from "./build/early.ts";
 import { emoji } from "./build/emoji.ts";
+import { icons } from "./build/icons.ts";
 import { checkInitialTexts } from "./build/initial-texts.ts";
 import { selectors } from "./build/selectors.ts";
 import { shellPrecache } from "./build/shell-precache.ts";
@@ -20,6 +24,9 @@ export default defineConfig({
     early(),
     checkInitialTexts(),
     selectors(),
+    icons(),
+    lazyAdminApi(),
+    checkBrowserSupport(),
     shellPrecache(),
     compressed(),
   ],
@@ -31,13 +38,24 @@ export default defineConfig({
     renderBuiltUrl: (_name, { hostType }) => (hostType === "html" ? undefined : { relative: true }),
   },
   build: {
-    target: "es2022",
+    target: BUILD_TARGET,
     // Emit every asset as a file, because the CSP does not allow `data:` URLs.
     assetsInlineLimit: 0,
     // The polyfill is effectively an inline script, and every supported browser has native module
     // preloading.
-    modulePreload: { polyfill: false },
+    modulePreload: {
+      polyfill: false,
+      // A dynamic import preloads only what it would otherwise discover a round trip later.
+      resolveDependencies: (file, dependencies, { hostType }) =>
+        hostType === "html"
+          ? dependencies
+          : dependencies.filter(
+              (other) => other !== file && !/\b(index|early|rolldown-runtime)-/.test(other),
+            ),
+    },
     reportCompressedSize: true,
+    // The browser tests check the compressed size of the initial scripts.
+    chunkSizeWarningLimit: 700,
   },
   server: {
     proxy: {

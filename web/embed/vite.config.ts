@@ -1,14 +1,16 @@
 import { join } from "node:path";
 import { defineConfig } from "vite";
+import { checkBrowserSupport } from "../app/build/browsers/plugin.ts";
+import { BUILD_TARGET } from "../app/build/browsers/versions.ts";
 import { compressed } from "../app/build/compressed.ts";
 
 /** Builds into the web app's output folder, which the server serves. Build the web app first. */
 export default defineConfig({
   base: "./",
-  plugins: [compressed()],
+  plugins: [checkBrowserSupport(), compressed()],
   resolve: { conditions: ["@kodama/source", "module", "browser", "development|production"] },
   build: {
-    target: "es2022",
+    target: BUILD_TARGET,
     outDir: "../app/dist/embed",
     emptyOutDir: true,
     assetsInlineLimit: 0,

@@ -1,18 +1,13 @@
 import type { Plugin, Rolldown } from "vite";
 
 const SOURCE = "/src/early.ts";
-/** Modules used by both the chat and the sign-in page. */
-const SHARED =
-  /lucide-react.dist.esm.(?!icons)|src.(ui.(Field|Link|clipboard)|requests.useAction|text.validation|i18n.Sentence)[.]tsx?$/;
+const NAMED = ["early", "rolldown-runtime", "tools"];
 
-/** Icons that every conversation loads. Each would otherwise be a chunk of its own. */
-const ICONS =
-  /icons.(bookmark-x|circle-slash|ellipsis|eye|face-[a-z-]+|pin|pin-off|trash|triangle-[a-z-]+)[.]m?js$/;
 
 /**
  * Defines the startup chunks. `src/early.ts` and its imports form one chunk that runs as soon as it
- * loads. All other initial code forms a second, because each extra chunk costs a round trip. The
- * chat and the sign-in page get one chunk each, and `early.ts` loads the one that is needed.
+ * loads. The rest of the chat forms a second, because each extra chunk costs a round trip and
+ * compresses worse.
  */
 export function early(): Plugin {
   return {
@@ -22,6 +17,11 @@ export function early(): Plugin {
       build: {
         rolldownOptions: {
           output: {
+            // The initial script lists every chunk, so shared chunks get no name.
+            chunkFileNames: ({ isDynamicEntry, name }) =>
+              isDynamicEntry || NAMED.includes(name)
+                ? "assets/[name]-[hash].js"
+                : "assets/[hash].js",
             codeSplitting: {
               groups: [
                 {
@@ -31,9 +31,8 @@ export function early(): Plugin {
                   priority: 2,
                 },
                 { name: "page", tags: ["$initial"], priority: 1 },
-                { name: "shared", test: (id) => SHARED.test(id) || ICONS.test(id), priority: 0.6 },
-                { name: "signin", test: /AuthPage.tsx$/, priority: 0.5 },
-                { name: "chat", test: /ChatPage.tsx$/, priority: 0.4 },
+
+                
                 // Every conversation loads these three right after its messages.
                 {
                   name: "tools",

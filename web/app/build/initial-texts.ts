@@ -2,21 +2,18 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 
-/** The chunks that load without the lazy texts. `signin` is the sign-in page. */
+/** The chunks that load without the lazy texts. */
 const INITIAL_CHUNKS = [
   "index",
   "early",
-  "shared",
-  "chat",
-  "signin",
+
   "tools",
   "recovery",
   "richText",
 ];
 
 /**
- * Fails the build if a startup chunk uses a lazily loaded translation from `enLazy.ts`, or
- * imports the sign-in chunk.
+ * Fails the build if a startup chunk uses a lazily loaded translation from `enLazy.ts`.
  */
 export function checkInitialTexts(): Plugin {
   let root = "";
@@ -34,9 +31,7 @@ export function checkInitialTexts(): Plugin {
         .join("\n");
       const lazyKeys = [...source.matchAll(/^ {2}"([\w.]+)":/gm)].map(([, key = ""]) => key);
       const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
-      for (const { name, code, imports } of chunks.filter((chunk) =>
-        INITIAL_CHUNKS.includes(chunk.name),
-      )) {
+      for (const { name, code } of chunks.filter((chunk) => INITIAL_CHUNKS.includes(chunk.name))) {
         // Error keys are computed from the response, so they do not appear in the code.
         const used = lazyKeys.filter(
           (key) => key.startsWith("error.") || new RegExp(`["'\`]${key}["'\`]`).test(code),
@@ -44,11 +39,6 @@ export function checkInitialTexts(): Plugin {
         if (used.length > 0) {
           this.error(
             `The startup chunk ${name} uses lazy texts. Move them to en.ts and ja.ts: ${used.join(", ")}`,
-          );
-        }
-        if (imports.some((file) => file.includes("/signin-"))) {
-          this.error(
-            `${name} imports the sign-in chunk. Add the common module to SHARED in build/early.ts.`,
           );
         }
       }

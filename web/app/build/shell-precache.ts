@@ -2,12 +2,14 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build, type Plugin, type Rolldown } from "vite";
+import { checkBrowserSupport } from "./browsers/plugin.ts";
+import { BUILD_TARGET } from "./browsers/versions.ts";
 
 /** Files in `public/` that are part of the app shell. */
 const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
 
 /**
- * The chunks that `src/early.ts` loads (translations, chat and sign-in), plus those that mentions,
+ * The chunks that `src/early.ts` loads (translations and sign-in), plus those that mentions,
  * reading, editing, uploads and settings need offline.
  */
 const PRECACHED_CHUNKS = [
@@ -15,11 +17,10 @@ const PRECACHED_CHUNKS = [
   "enLazy",
   "ja",
   "jaLazy",
-  "chat",
-  "signin",
+  "AuthPage",
   "copy",
   "recovery",
-  "recorder",
+
   "tools",
   "richText",
   "ForYouPage",
@@ -103,10 +104,11 @@ async function bundleWorker(root: string): Promise<string> {
     root,
     configFile: false,
     logLevel: "warn",
+    plugins: [checkBrowserSupport("service-worker/tsconfig.json")],
     resolve: { conditions: ["@kodama/source"] },
     build: {
       write: false,
-      target: "es2022",
+      target: BUILD_TARGET,
       lib: { entry: "service-worker/index.ts", formats: ["iife"], name: "worker" },
     },
   })) as [Rolldown.RolldownOutput];

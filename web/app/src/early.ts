@@ -13,7 +13,6 @@ import { openingPage } from "./chat/openingPage";
 export const session = new Session({ baseUrl: SERVER, fetch: fetchOrUsePrefetched });
 
 async function prefetchChat(): Promise<void> {
-  void import("./app/ChatPage");
   const api = new KodamaApi({ baseUrl: SERVER, tokens: session, fetch: prefetch });
   const route = parseRoute(location.pathname);
   const rooms = api.rooms();
@@ -45,6 +44,7 @@ async function prefetchChat(): Promise<void> {
 /** Prefetches the sign-in page, the server information and the identity providers. */
 async function prefetchSignIn(): Promise<void> {
   void import("./features/signin/AuthPage");
+  void (document.documentElement.lang === "ja" ? import("./i18n/jaLazy") : import("./i18n/enLazy"));
   const api = new KodamaApi({ baseUrl: SERVER, fetch: prefetch });
   await Promise.allSettled([api.server(), api.access.providers()]);
 }
@@ -56,11 +56,6 @@ const unwatch = session.state.subscribe(() => {
   void (session.user === undefined ? prefetchSignIn() : prefetchChat());
 });
 void session.restore();
-if (currentLease()) {
-  // The user is very likely signed in.
-  void import("./app/ChatPage");
-  import("./features/offline/recorder").catch(() => undefined);
-}
 // Prefetch the translations for the language that `boot.js` selected.
 void (document.documentElement.lang === "ja" ? import("./i18n/ja") : import("./i18n/en"));
 // Warm up date formatting while idle: the first call takes 20 ms or more.

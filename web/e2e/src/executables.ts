@@ -59,7 +59,8 @@ type Program =
   | "postgresql"
   | "rabbitmq"
   | "redis"
-  | "slapd";
+  | "slapd"
+  | "webkit";
 
 /** Returns those of the programs that `MISSING_PROGRAMS`, a space-separated list, names. */
 export function missingPrograms(...programs: Program[]): Program[] {

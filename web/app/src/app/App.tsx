@@ -10,13 +10,13 @@ import { useServerInfo } from "../features/signin/useServerInfo";
 import { useLanguage } from "../i18n/i18n";
 import { AvatarContext } from "../ui/avatars";
 import { lazyPage, withAdminTexts, withTexts } from "../ui/lazy";
+import ChatPage from "./ChatPage";
 import { PLUGINS } from "./plugins";
 
 const goHome = () => navigate({ page: "home" }, "up");
 
-// `early.ts` has already started loading one of the first two.
-const ChatPage = lazyPage(() => import("./ChatPage"));
-const AuthPage = lazyPage(() => import("../features/signin/AuthPage"));
+// `early.ts` has already started loading this page for a signed-out user.
+const AuthPage = lazyPage(withTexts(() => import("../features/signin/AuthPage")));
 const InvitePage = lazyPage(withTexts(() => import("../features/signin/InvitePage")));
 const ResetPasswordPage = lazyPage(withTexts(() => import("../features/signin/ResetPasswordPage")));
 const QrSignInPage = lazyPage(withTexts(() => import("../features/signin/qr/QrSignInPage")));

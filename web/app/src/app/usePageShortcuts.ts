@@ -22,7 +22,7 @@ function visibleRegions(): readonly HTMLElement[] {
     const found = selectors.flatMap((selector) => [
       ...document.querySelectorAll<HTMLElement>(selector),
     ]);
-    return found.find((item) => item.checkVisibility()) ?? [];
+    return found.find((item) => item.getClientRects().length > 0) ?? [];
   });
 }
 

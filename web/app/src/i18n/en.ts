@@ -10,7 +10,6 @@ import { texts as rooms } from "../features/rooms/texts/en";
 import { texts as saved } from "../features/saved/texts/en";
 import { texts as search } from "../features/search/texts/en";
 import { texts as settings } from "../features/settings/texts/en";
-import { texts as signin } from "../features/signin/texts/en";
 import { texts as threads } from "../features/threads/texts/en";
 import { texts as timeline } from "../features/timeline/texts/en";
 import { texts as users } from "../features/users/texts/en";
@@ -35,7 +34,6 @@ export const en = {
   ...saved,
   ...search,
   ...settings,
-  ...signin,
   ...threads,
   ...timeline,
   ...users,

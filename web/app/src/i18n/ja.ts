@@ -10,7 +10,6 @@ import { texts as rooms } from "../features/rooms/texts/ja";
 import { texts as saved } from "../features/saved/texts/ja";
 import { texts as search } from "../features/search/texts/ja";
 import { texts as settings } from "../features/settings/texts/ja";
-import { texts as signin } from "../features/signin/texts/ja";
 import { texts as threads } from "../features/threads/texts/ja";
 import { texts as timeline } from "../features/timeline/texts/ja";
 import { texts as users } from "../features/users/texts/ja";
@@ -32,7 +31,6 @@ export const ja: InitialTexts = {
   ...saved,
   ...search,
   ...settings,
-  ...signin,
   ...threads,
   ...timeline,
   ...users,

@@ -1,13 +1,22 @@
 import { useEffect } from "react";
-import type { LoadState } from "./useLoad";
+import type { Load } from "./useLoad";
 
 /** Repeats a request `intervalMs` after each result while the page is visible. */
-export function usePolling({ loading, reload }: LoadState, intervalMs: number | undefined): void {
+export function usePolling<T>(
+  { value, failure, loading, reload }: Load<T>,
+  intervalMs: number | undefined,
+): void {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each result starts a new interval
   useEffect(() => {
     if (loading || intervalMs === undefined) {
       return;
     }
-    const timer = setInterval(() => document.visibilityState === "visible" && reload(), intervalMs);
+    const timer = setInterval(() => {
+      if (document.visibilityState === "visible") {
+        clearInterval(timer);
+        void reload();
+      }
+    }, intervalMs);
     return () => clearInterval(timer);
-  }, [loading, reload, intervalMs]);
+  }, [value, failure, loading, reload, intervalMs]);
 }

@@ -3,10 +3,10 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { vi } from "vitest";
 import WebSocket from "ws";
+import { Engine, TIMEOUT_MS } from "./engine.js";
 import type { Host } from "./host.js";
 
 const PORT = 9222;
-const TIMEOUT_MS = 60_000;
 /** Synthetic devices without a prompt. The autoplay policy and ICE keep their defaults. */
 const PREFERENCES = `
 user_pref("media.navigator.streams.fake", true);
@@ -21,12 +21,13 @@ type ScriptResult =
  * One tab of Firefox ESR, controlled by WebDriver BiDi. Playwright sends commands that Firefox ESR
  * does not know, and Puppeteer requires Node 22.
  */
-export class Firefox {
+export class Firefox extends Engine {
   readonly #socket: WebSocket;
   #context = "";
   #lastId = 0;
 
   private constructor(socket: WebSocket) {
+    super();
     this.#socket = socket;
   }
 
@@ -57,7 +58,6 @@ export class Firefox {
     await this.#send("browsingContext.navigate", { context: this.#context, url, wait: "complete" });
   }
 
-  /** Runs a self-contained function in the page. Its argument and result must be JSON values. */
   async evaluate<A, R>(script: (argument: A) => R, argument?: A): Promise<Awaited<R>> {
     const outcome = await this.#send<ScriptResult>("script.callFunction", {
       functionDeclaration: `async () => JSON.stringify([await (${script})(${JSON.stringify(argument)})])`,
@@ -88,6 +88,10 @@ export class Firefox {
         throw new Error(`Firefox shows no enabled button "${name}"`);
       }
     }, TIMEOUT_MS);
+  }
+
+  protected perform(source: object): Promise<unknown> {
+    return this.#send("input.performActions", { context: this.#context, actions: [source] });
   }
 
   async #send<T>(method: string, params: object): Promise<T> {

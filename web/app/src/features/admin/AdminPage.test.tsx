@@ -456,5 +456,5 @@ it("shows the server's health problems with their remedies", async () => {
 
   const problems = await screen.findByRole("region", { name: "Health problems" });
   expect(problems.textContent).toContain("failedCheck backup.dir.<b>denied</b>Detected on api-1");
-  expect(api.health).toHaveBeenCalledWith("en");
+  expect(api.health).toHaveBeenCalledWith("en", { signal: expect.any(AbortSignal) });
 });

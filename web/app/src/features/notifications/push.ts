@@ -74,7 +74,7 @@ export async function renewPush(api: KodamaApi, userId: string, language: Langua
 export async function dismissNotifications(roomId: string): Promise<void> {
   const worker = await registration();
   for (const shown of (await worker?.getNotifications()) ?? []) {
-    if (shown.tag.split("/")[0] === `room-${roomId}`) {
+    if (shown.tag?.split("/")[0] === `room-${roomId}`) {
       shown.close();
     }
   }

@@ -1,16 +1,15 @@
 import { leaseOf } from "../../browser/offlineLease";
 import type { ChatPlugin } from "../../chat/chat";
 import { perChat } from "../../chat/perChat";
-import type { Recorder } from "./recorder";
+import { Recorder } from "./recorder";
 
-/** Loads the recorder: at once if there is a copy to show, and otherwise after connecting. */
+/** Starts the recorder: at once if there is a copy to show, and otherwise after connecting. */
 const recorderOf = perChat((chat) => {
   const hasCopy = leaseOf(chat.client.userId) !== undefined;
   const started = (async () => {
-    if (!hasCopy) {
-      await new Promise((resolve) => chat.client.on("welcome", resolve));
-    }
-    const recorder = new (await import("./recorder")).Recorder(chat);
+    // This runs while the chat is being constructed, so it yields even if there is a copy.
+    await (hasCopy || new Promise((resolve) => chat.client.on("welcome", resolve)));
+    const recorder = new Recorder(chat);
     return { recorder, timelines: await recorder.start() };
   })().catch(() => undefined); // The app works without a copy.
   return {

@@ -26,7 +26,7 @@ export function isComplete({ filter, value }: QueryTerm): boolean {
       return (KINDS as readonly string[]).includes(value.toLowerCase());
     case "after":
     case "before":
-      return /^\d{4}\D\d{1,2}\D\d{1,2}/u.test(value);
+      return /^\d{4}\D\d{1,2}\D\d{1,2}/u.test(value.normalize("NFKC"));
     default:
       return false;
   }

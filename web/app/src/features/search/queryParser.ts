@@ -59,7 +59,7 @@ function isUnfinished({ filter, value }: QueryTerm): boolean {
       return KINDS.some((kind) => kind !== value && kind.startsWith(value.toLowerCase()));
     case "after":
     case "before":
-      return /^\d{0,4}[-/.年]?$/u.test(value);
+      return /^\d{0,4}[-/.年]?$/u.test(value.normalize("NFKC"));
     default:
       return value.trim() === "";
   }

@@ -4,14 +4,16 @@ import type { AccessApi, PasskeyOptions, PasskeyResponse, Proof } from "@kodama/
 export function canUsePasskeys(): boolean {
   return (
     globalThis.isSecureContext &&
-    typeof globalThis.PublicKeyCredential?.parseRequestOptionsFromJSON === "function" &&
+    globalThis.PublicKeyCredential !== undefined &&
     !/^[\d.]+$|:/.test(location.hostname)
   );
 }
 
 /** Prompts the user to authenticate with a passkey. Returns undefined if they cancel. */
 export function getPasskey(requested: PasskeyOptions): Promise<PasskeyResponse | undefined> {
-  const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON(JSON.parse(requested.options));
+  const publicKey =
+    PublicKeyCredential.parseRequestOptionsFromJSON?.(JSON.parse(requested.options)) ??
+    parseOptions(requested);
   return answer(requested, () => navigator.credentials.get({ publicKey }));
 }
 
@@ -26,8 +28,23 @@ export async function proofWithoutPassword(access: AccessApi): Promise<Proof | u
 
 /** Prompts the user to create a passkey. Returns undefined if they cancel. */
 export function createPasskey(requested: PasskeyOptions): Promise<PasskeyResponse | undefined> {
-  const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON(JSON.parse(requested.options));
+  const publicKey =
+    PublicKeyCredential.parseCreationOptionsFromJSON?.(JSON.parse(requested.options)) ??
+    parseOptions(requested);
   return answer(requested, () => navigator.credentials.create({ publicKey }));
+}
+
+/** Decodes the binary fields of WebAuthn options. Safari can do so itself only since 18.4. */
+function parseOptions<T>({ options }: PasskeyOptions): T {
+  const parsed = JSON.parse(options);
+  const decode = (text: string) =>
+    Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
+  for (const entity of [parsed.user, parsed.allowCredentials, parsed.excludeCredentials].flat()) {
+    if (entity) {
+      entity.id = decode(entity.id);
+    }
+  }
+  return { ...parsed, challenge: decode(parsed.challenge) };
 }
 
 async function answer(

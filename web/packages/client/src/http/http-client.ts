@@ -1,5 +1,6 @@
 import type { TokenSource } from "../auth/types.js";
 import { NetworkError, ProblemError } from "../errors.js";
+import { anySignal } from "./any-signal.js";
 import { fromWire } from "./json.js";
 import type { CallOptions, DownloadOptions, ExceededQuota, UploadOptions } from "./types.js";
 import { upload } from "./upload.js";
@@ -173,7 +174,7 @@ export class HttpClient {
         cache: "no-store",
         // Deleting and leaving must complete even if the page closes.
         keepalive: method === "DELETE" || path.endsWith("/leave"),
-        signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
+        signal: signal ? anySignal([signal, timeout]) : timeout,
       });
     } catch (cause) {
       throw toNetworkError(`${method} ${path}`, cause, signal);
@@ -254,5 +255,5 @@ export function withQuery(
       pairs.set(name, String(value));
     }
   }
-  return pairs.size === 0 ? path : `${path}?${pairs}`;
+  return String(pairs) === "" ? path : `${path}?${pairs}`;
 }

@@ -89,7 +89,8 @@ export async function readMetrics(
   after: string | null,
   signal: AbortSignal,
 ): Promise<Metrics> {
-  const timeout = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]);
+  const limit = AbortSignal.timeout(TIMEOUT_MS);
+  const timeout = AbortSignal.any?.([signal, limit]) ?? limit;
   return parseMetrics(await api.admin.metrics(after ?? undefined, { signal: timeout }));
 }
 

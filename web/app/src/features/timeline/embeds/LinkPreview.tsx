@@ -7,11 +7,12 @@ export function LinkPreview({ link }: { readonly link: NonNullable<Message["link
   const { baseUrl } = useChat().client.api;
   const [failedUrl, setFailedUrl] = useState<string>();
   const { url, title, description, site, imageUrl } = link;
-  if (!/^https?:\/\//i.test(url) || !URL.canParse(url)) {
+  const host = hostOf(url);
+  if (!host) {
     return null;
   }
   // The host comes first, because a page can claim any site name.
-  const source = [...new Set([new URL(url).host, site])].filter(Boolean).join(" · ");
+  const source = [...new Set([host, site])].filter(Boolean).join(" · ");
   return (
     <a
       href={url}
@@ -42,4 +43,13 @@ export function LinkPreview({ link }: { readonly link: NonNullable<Message["link
       )}
     </a>
   );
+}
+
+/** Returns the host of a valid HTTP or HTTPS URL. */
+function hostOf(url: string): string | undefined {
+  try {
+    return /^https?:\/\//i.test(url) ? new URL(url).host : undefined;
+  } catch {
+    return undefined;
+  }
 }

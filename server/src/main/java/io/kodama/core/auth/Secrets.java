@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.text.Normalizer;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -56,10 +57,9 @@ public final class Secrets {
         .replaceAll("(.{4})(?!$)", "$1-");
   }
 
-  /** Normalizes a typed recovery code. */
-  public static String normalizeRecoveryCode(String input) {
-    return input
-        .replaceAll("[\\s-]", "")
+  /** Normalizes a typed two-factor or recovery code. Accepts full-width characters, and the dashes that Japanese input methods produce. */
+  public static String normalizeCode(String input) {
+    return Normalizer.normalize(input, Normalizer.Form.NFKC).replaceAll("[\\s\\p{Pd}ー−]", "")
         .toLowerCase(Locale.ROOT)
         .replace('o', '0')
         .replaceAll("[il]", "1");

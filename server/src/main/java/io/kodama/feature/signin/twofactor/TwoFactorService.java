@@ -114,7 +114,7 @@ public final class TwoFactorService {
   }
 
   private boolean consumeCode(UserId user, String input, Actor actor) {
-    String code = Secrets.normalizeRecoveryCode(input);
+    String code = Secrets.normalizeCode(input);
     Optional<Enrollment> enrollment = store.find(user);
     if (enrollment.isEmpty()) {
       return false;
@@ -155,7 +155,7 @@ public final class TwoFactorService {
     }
     String secret = String.valueOf(claims.get(SECRET));
     Instant now = clock.instant();
-    OptionalLong step = totp.matchingStep(code.replaceAll("\\s", ""), secret, now);
+    OptionalLong step = totp.matchingStep(Secrets.normalizeCode(code), secret, now);
     if (step.isEmpty() || !tickets.consume(ticket)) {
       return Optional.empty();
     }

@@ -1,0 +1,78 @@
+import { vi } from "vitest";
+
+export const TIMEOUT_MS = 60_000;
+/** WebDriver's codes for keys without a character. */
+export const KEYS = { enter: "\uE007", escape: "\uE00C" } as const;
+
+/** A tab in a browser that Playwright cannot control. Input goes through WebDriver actions. */
+export abstract class Engine {
+  abstract goto(url: string): Promise<void>;
+
+  /** Runs a self-contained function in the page. Its argument and result must be JSON values. */
+  abstract evaluate<A, R>(script: (argument: A) => R, argument?: A): Promise<Awaited<R>>;
+
+  /** Performs the actions of one input source. */
+  protected abstract perform(source: object): Promise<unknown>;
+
+  /** Waits until an element with this text is uncovered and at rest, and returns its center. */
+  find(selector: string, text = ""): Promise<{ x: number; y: number }> {
+    return vi.waitFor(() => this.evaluate(centerOf, { selector, text }), {
+      timeout: TIMEOUT_MS,
+      interval: 100,
+    });
+  }
+
+  /** Waits until the element has the focus, and types into it. */
+  async type(selector: string, keys: string): Promise<void> {
+    await this.find(`${selector}:focus-within`);
+    const actions = [...keys].flatMap((value) => [
+      { type: "keyDown", value },
+      { type: "keyUp", value },
+    ]);
+    await this.perform({ type: "key", id: "keyboard", actions });
+  }
+
+  hover(selector: string, text?: string): Promise<void> {
+    return this.#point(selector, text, []);
+  }
+
+  /** Clicks with the mouse. */
+  press(selector: string, text?: string): Promise<void> {
+    return this.#point(selector, text, [
+      { type: "pointerDown", button: 0 },
+      { type: "pointerUp", button: 0 },
+    ]);
+  }
+
+  async #point(selector: string, text: string | undefined, then: readonly object[]): Promise<void> {
+    const move = { type: "pointerMove", duration: 0, ...(await this.find(selector, text)) };
+    await this.perform({
+      type: "pointer",
+      id: "mouse",
+      parameters: { pointerType: "mouse" },
+      actions: [move, ...then],
+    });
+  }
+}
+
+/** Runs in the page. */
+async function centerOf({ selector, text }: { selector: string; text: string }) {
+  for (const element of document.querySelectorAll(selector)) {
+    if (element.textContent.includes(text)) {
+      const before = element.getBoundingClientRect();
+      await new Promise((next) => requestAnimationFrame(() => requestAnimationFrame(next)));
+      const { left, top, width, height } = element.getBoundingClientRect();
+      const [x, y] = [Math.round(left + width / 2), Math.round(top + height / 2)];
+      if (
+        left === before.left &&
+        top === before.top &&
+        element.contains(document.elementFromPoint(x, y))
+      ) {
+        return { x, y };
+      }
+    }
+  }
+  throw new Error(
+    `No visible ${selector} contains "${text}". The page shows:\n${document.body.textContent.slice(-500)}`,
+  );
+}
