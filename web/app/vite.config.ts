@@ -1,7 +1,6 @@
 import tailwindcss from "@tailwindcss/vite";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
-import { lazyAdminApi } from "./build/lazy-admin-api.ts";
 import { checkBrowserSupport } from "./build/browsers/plugin.ts";
 import { BUILD_TARGET } from "./build/browsers/versions.ts";
 import { compressed } from "./build/compressed.ts";
@@ -9,6 +8,7 @@ import { early } from "./build/early.ts";
 import { emoji } from "./build/emoji.ts";
 import { icons } from "./build/icons.ts";
 import { checkInitialTexts } from "./build/initial-texts.ts";
+import { lazyAdminApi } from "./build/lazy-admin-api.ts";
 import { selectors } from "./build/selectors.ts";
 import { shellPrecache } from "./build/shell-precache.ts";
 
@@ -27,7 +27,7 @@ export default defineConfig({
     icons(),
     lazyAdminApi(),
     checkBrowserSupport(),
-    shellPrecache(),
+    shellPrecache([checkBrowserSupport("service-worker/tsconfig.json")]),
     compressed(),
   ],
   // Builds the SDK from source, so that one build covers the app and the SDK.

@@ -18,11 +18,14 @@ function deferred(load: () => Promise<unknown>): object {
   return new Proxy(call, {
     get(_target, name) {
       if (name !== "then" && !members.has(name)) {
-        members.set(name, deferred(async () => {
-          const owner = (await load()) as object;
-          const member = Reflect.get(owner, name);
-          return typeof member === "function" ? member.bind(owner) : member;
-        }));
+        members.set(
+          name,
+          deferred(async () => {
+            const owner = (await load()) as object;
+            const member = Reflect.get(owner, name);
+            return typeof member === "function" ? member.bind(owner) : member;
+          }),
+        );
       }
       return members.get(name);
     },

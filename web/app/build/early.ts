@@ -3,7 +3,6 @@ import type { Plugin, Rolldown } from "vite";
 const SOURCE = "/src/early.ts";
 const NAMED = ["early", "rolldown-runtime", "tools"];
 
-
 /**
  * Defines the startup chunks. `src/early.ts` and its imports form one chunk that runs as soon as it
  * loads. The rest of the chat forms a second, because each extra chunk costs a round trip and
@@ -32,7 +31,6 @@ export function early(): Plugin {
                 },
                 { name: "page", tags: ["$initial"], priority: 1 },
 
-                
                 // Every conversation loads these three right after its messages.
                 {
                   name: "tools",

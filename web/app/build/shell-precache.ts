@@ -2,7 +2,6 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build, type Plugin, type Rolldown } from "vite";
-import { checkBrowserSupport } from "./browsers/plugin.ts";
 import { BUILD_TARGET } from "./browsers/versions.ts";
 
 /** Files in `public/` that are part of the app shell. */
@@ -45,7 +44,7 @@ const PRECACHED_CHUNKS = [
  * static imports, because not every browser keeps those in its HTTP cache. The worker caches the
  * other chunks later, so that they do not compete with the first page load.
  */
-export function shellPrecache(): Plugin {
+export function shellPrecache(workerPlugins: Plugin[]): Plugin {
   let root = "";
   return {
     name: "kodama-shell-precache",
@@ -79,7 +78,7 @@ export function shellPrecache(): Plugin {
       const rest = Object.keys(bundle)
         .map((name) => `/${name}`)
         .filter((path) => path.endsWith(".js") && !shell.has(path));
-      const source = await bundleWorker(root);
+      const source = await bundleWorker(root, workerPlugins);
       digest.update(source);
       for (const name of PUBLIC_FILES.slice(1)) {
         digest.update(readFileSync(join(root, "public", name)));
@@ -99,12 +98,12 @@ export function shellPrecache(): Plugin {
 }
 
 /** Bundles the worker as one classic script, because not every browser supports module workers. */
-async function bundleWorker(root: string): Promise<string> {
+async function bundleWorker(root: string, plugins: Plugin[]): Promise<string> {
   const [{ output }] = (await build({
     root,
     configFile: false,
     logLevel: "warn",
-    plugins: [checkBrowserSupport("service-worker/tsconfig.json")],
+    plugins,
     resolve: { conditions: ["@kodama/source"] },
     build: {
       write: false,

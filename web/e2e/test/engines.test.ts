@@ -74,7 +74,7 @@ test.for([
     await fill(COMPOSER, `not me${KEYS.enter}`);
     await expect
       .poll(async () => (await ken.api.messages(roomId)).messages.at(-1))
-      .toMatchObject({ content: "not me", attachments: [{ name: "tools.txt" }] });
+      .toMatchObject({ content: "not me", files: [{ name: "tools.txt" }] });
     await browser.find("[role=log] article", "tools.txt");
 
     await sendMany(url, ken, roomId, ["Found it"]);

@@ -26,11 +26,15 @@ async function withPasskeys(): Promise<Visitor> {
 
 test("signs in with a passkey, without a username or password", async () => {
   const ann = await account(url, "Ann");
-  const visitor = await withPasskeys(); const { page } = visitor;
-// As in Safari before 18.4. The next test uses the browser's parsers.
-await page.addInitScript(() => { Reflect.deleteProperty(PublicKeyCredential, "parseCreationOptionsFromJSON"); Reflect.deleteProperty(PublicKeyCredential, "parseRequestOptionsFromJSON"); });
+  const visitor = await withPasskeys();
+  const { page } = visitor;
+  // As in Safari before 18.4. The next test uses the browser's parsers.
+  await page.addInitScript(() => {
+    Reflect.deleteProperty(PublicKeyCredential, "parseCreationOptionsFromJSON");
+    Reflect.deleteProperty(PublicKeyCredential, "parseRequestOptionsFromJSON");
+  });
 
-await visitor.signIn(ann, "/settings");
+  await visitor.signIn(ann, "/settings");
   await page.getByRole("button", { name: "Password and security" }).click();
   await page.getByRole("button", { name: "Add a passkey" }).click();
   await page.getByLabel("Current password").first().fill(PASSWORD);

@@ -1,6 +1,6 @@
 import { vi } from "vitest";
 
-export const TIMEOUT_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 /** WebDriver's codes for keys without a character. */
 export const KEYS = { enter: "\uE007", escape: "\uE00C" } as const;
 

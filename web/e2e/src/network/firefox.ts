@@ -3,10 +3,11 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { vi } from "vitest";
 import WebSocket from "ws";
-import { Engine, TIMEOUT_MS } from "./engine.js";
+import { Engine } from "./engine.js";
 import type { Host } from "./host.js";
 
 const PORT = 9222;
+const TIMEOUT_MS = 60_000;
 /** Synthetic devices without a prompt. The autoplay policy and ICE keep their defaults. */
 const PREFERENCES = `
 user_pref("media.navigator.streams.fake", true);

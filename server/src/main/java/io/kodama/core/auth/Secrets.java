@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
-import java.util.Base64;
 import java.text.Normalizer;
+import java.util.Base64;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -57,9 +57,13 @@ public final class Secrets {
         .replaceAll("(.{4})(?!$)", "$1-");
   }
 
-  /** Normalizes a typed two-factor or recovery code. Accepts full-width characters, and the dashes that Japanese input methods produce. */
+  /**
+   * Normalizes a typed two-factor or recovery code. Accepts full-width characters, and the dashes
+   * that Japanese input methods produce.
+   */
   public static String normalizeCode(String input) {
-    return Normalizer.normalize(input, Normalizer.Form.NFKC).replaceAll("[\\s\\p{Pd}ー−]", "")
+    return Normalizer.normalize(input, Normalizer.Form.NFKC)
+        .replaceAll("[\\s\\p{Pd}ー−]", "")
         .toLowerCase(Locale.ROOT)
         .replace('o', '0')
         .replaceAll("[il]", "1");
