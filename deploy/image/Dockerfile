@@ -11,6 +11,8 @@ COPY web/embed/package.json embed/
 COPY web/e2e/package.json e2e/
 RUN npm ci
 COPY web ./
+COPY docs/README.md /src/docs/
+COPY docs/user /src/docs/user
 RUN npm run build
 
 FROM maven:3.9.16-eclipse-temurin-25 AS server

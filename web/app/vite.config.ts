@@ -9,6 +9,7 @@ import { emoji } from "./build/emoji.ts";
 import { icons } from "./build/icons.ts";
 import { checkInitialTexts } from "./build/initial-texts.ts";
 import { lazyAdminApi } from "./build/lazy-admin-api.ts";
+import { manual } from "./build/manual.ts";
 import { selectors } from "./build/selectors.ts";
 import { shellPrecache } from "./build/shell-precache.ts";
 
@@ -21,6 +22,7 @@ export default defineConfig({
     react(),
     tailwindcss(),
     emoji(),
+    manual(),
     early(),
     checkInitialTexts(),
     selectors(),

@@ -35,6 +35,7 @@ const PRECACHED_CHUNKS = [
   "uploadStorage",
   "resumable-upload",
   "SettingsPage",
+  "SwitcherResults",
   "NotificationSettings",
 ];
 

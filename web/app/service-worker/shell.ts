@@ -63,6 +63,7 @@ export function isServerPath(path: string): boolean {
   return [
     "/api/",
     "/api-docs",
+    "/manual/",
     // The cached page's opener policy would detach an OAuth popup from its client.
     "/authorize/",
     "/sign-in/",

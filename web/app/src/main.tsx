@@ -11,7 +11,6 @@ import { session } from "./early";
 import { handleNotificationClicks } from "./features/notifications/push";
 import { LanguageProvider, loadLanguage, syncLanguage, useLanguage } from "./i18n/i18n";
 import { syncTheme } from "./theme/theme";
-import { restoreHues } from "./ui/userColor";
 import "./styles.css";
 
 const root = document.getElementById("root");
@@ -24,8 +23,8 @@ syncTheme();
 syncLanguage();
 syncPreferences();
 handleNotificationClicks();
-restoreHues();
 
+writeStorage("kodama.hues", null); // Up to 0.3.0, this held reassigned user colors.
 writeStorage("kodama.lastVisit", null); // Up to 0.3.0, this held rooms and messages.
 const purgeOtherUsersCopy = () => {
   if (session.state.get().status !== "restoring" && !leaseOf(session.user?.userId ?? "")) {

@@ -96,13 +96,15 @@ describe.each(["en", "ja"])("in %s", (language) => {
       await page.getByText("Sure, give me an hour").waitFor();
       await shoot(page, "thread");
       await page.goto(pathOf("channel"));
-      await page.locator("header button[aria-expanded]").click();
+      await page.locator("header button[aria-expanded]:not([aria-haspopup])").click();
+      await page.getByRole("tab").nth(1).click();
       await page.locator("[data-part=panel]").getByText("Ben Carter").waitFor();
       await shoot(page, "details");
-      await page.locator("header button[aria-expanded]").click();
+      await page.locator("header button[aria-expanded]:not([aria-haspopup])").click();
 
       await page.keyboard.press("Control+k");
       await page.getByRole("searchbox").fill("the");
+      await page.keyboard.press("Control+Enter");
       await page.locator("#main mark").first().waitFor();
       await shoot(page, "search");
 

@@ -129,14 +129,30 @@ export function sidebar(page: Page) {
   return page.getByRole("navigation", { name: "Conversations" });
 }
 
+/** The bottom navigation on phones. */
+export function tabBar(page: Page) {
+  return page.getByRole("navigation", { name: "Main navigation" });
+}
+
+/** The overlay that Ctrl+K opens. */
+export function switcher(page: Page) {
+  return page.getByRole("dialog", { name: "Go to a conversation" });
+}
+
 /** The room details panel. */
 export function details(page: Page) {
   return page.getByRole("complementary", { name: "Conversation details" });
 }
 
-export async function openDetails(page: Page): Promise<void> {
+type DetailsTab = "About" | "Members" | "Files" | "Settings";
+
+export function selectDetailsTab(page: Page, name: DetailsTab): Promise<void> {
+  return details(page).getByRole("tab", { name }).click();
+}
+
+export async function openDetails(page: Page, tab?: DetailsTab): Promise<void> {
   await page.getByRole("main").getByRole("button", { name: "Conversation details" }).click();
-  await details(page).waitFor();
+  await (tab ? selectDetailsTab(page, tab) : details(page).waitFor());
 }
 
 export async function openSettings(page: Page): Promise<void> {

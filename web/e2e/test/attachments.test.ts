@@ -61,7 +61,7 @@ test("sends an image and a document to another user, and deletes them", {
   ]);
   expect(download.suggestedFilename()).toBe("plan.txt");
 
-  await openDetails(there.page);
+  await openDetails(there.page, "Files");
   const stored = details(there.page).getByRole("region", { name: "Files and images" });
   await stored.getByRole("link", { name: "花見.png", exact: true }).waitFor();
   await stored.getByRole("link", { name: "plan.txt", exact: true }).waitFor();

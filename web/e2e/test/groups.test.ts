@@ -6,6 +6,7 @@ import {
   chooseFromMenu,
   closeDialog,
   composer,
+  selectDetailsTab,
   sendMessage,
   sidebar,
 } from "../src/browser.js";
@@ -44,6 +45,7 @@ test("an administrator creates, fills, renames and deletes a group", async () =>
   await closeDialog(page);
   await expect.poll(roomsOfKen).toBe(1);
   const owner = await open(ann, `/r/${roomId}/about`);
+  await selectDetailsTab(owner, "Members");
   await owner.getByText(`Via @${handle}`).scrollIntoViewIfNeeded();
   await checkScreen(owner, "group-sources");
 

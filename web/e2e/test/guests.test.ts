@@ -10,6 +10,7 @@ import {
   openDetails,
   openMenu,
   openSettings,
+  selectDetailsTab,
   sendMessage,
   sidebar,
 } from "../src/browser.js";
@@ -67,9 +68,12 @@ test("an invited guest is marked, and is offered only what guests may do", async
   await message(guest, "Here is the plan").getByText("Ken", { exact: true }).waitFor();
   await button(guest, "👍: Unknown user").waitFor();
   await ann.api.putMember(roomId, (await registeredInBrowser(url, username)).userId, "admin");
-  await openDetails(guest);
+  await openDetails(guest, "Settings");
   await button(guest, "Banned users").waitFor();
   expect(await guest.getByRole("button", { name: /Invite|webhook|channel/ }).count()).toBe(0);
+  await selectDetailsTab(guest, "Members");
+  await guest.getByRole("region", { name: "Members" }).waitFor();
+  expect(await button(guest, "Invite").count()).toBe(0);
   await checkScreen(guest, "guest-view");
   await openMenu(guest, () => button(guest, "New conversation").click());
   expect(await guest.getByRole("menuitem").allTextContents()).toEqual(["New direct message"]);

@@ -7,8 +7,8 @@ import {
   delivery,
   details,
   message,
-  searchField,
   sidebar,
+  switcher,
   Visitor,
 } from "../src/browser.js";
 
@@ -116,13 +116,12 @@ test("supports all everyday tasks without a mouse", async () => {
   await keyboard.press("Control+k");
   await keyboard.type(name);
   await keyboard.press("ArrowDown");
-  await arrived(page.getByRole("main").getByRole("link", { name: `${name}-one` }));
+  await arrived(switcher(page).getByRole("link", { name: `${name}-one` }));
   await keyboard.press("ArrowUp");
-  await arrived(searchField(page));
-  await keyboard.press("Escape");
+  await arrived(switcher(page).getByRole("searchbox"));
   await keyboard.press("Escape");
   await arrived(composer(page));
-  await keyboard.press("Alt+ArrowUp");
+  await keyboard.press("Alt+ArrowDown");
   await page.getByRole("heading", { name: `${name}-one` }).waitFor();
   await message(page, "First line").waitFor();
   const link = sidebar(page).getByRole("link", { name: "Ken Keyboard" });

@@ -91,13 +91,13 @@ test("lists unread rooms first and does not reorder them while the user looks", 
   const { page } = visitor;
   await visitor.openSignedIn(ann);
 
-  // Mentions first, then direct rooms, then the rest.
-  await expect.poll(() => listed(page)).toEqual(["Alpha", "Ken", "Zeta", "Beta"]);
+  // Direct rooms first, then mentions, then the rest.
+  await expect.poll(() => listed(page)).toEqual(["Ken", "Alpha", "Zeta", "Beta"]);
   await sidebar(page).getByText("Ken mentioned you").waitFor();
   await sidebar(page).getByRole("link", { name: "Alpha" }).click();
   await message(page, "are you there?").waitFor();
   await sidebar(page).getByText("Ken mentioned you").waitFor({ state: "detached" });
-  expect(await listed(page)).toEqual(["Alpha", "Ken", "Zeta", "Beta"]);
+  expect(await listed(page)).toEqual(["Ken", "Alpha", "Zeta", "Beta"]);
   await sidebar(page).getByRole("link", { name: "Beta" }).click();
   await expect.poll(() => listed(page)).toEqual(["Ken", "Zeta", "Alpha", "Beta"]);
 });

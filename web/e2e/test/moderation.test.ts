@@ -9,6 +9,7 @@ import {
   message,
   messageToolsReady,
   openMenu,
+  selectDetailsTab,
   sendMessage,
 } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
@@ -113,6 +114,7 @@ test("a report from a phone reaches an administrator, who deletes the message", 
 test("the owner turns on slow mode, bans a member and lifts the ban", async () => {
   const { ann, ken, path } = await channel();
   const [owner, member] = await Promise.all([open(ann, `${path}/about`), open(ken, path)]);
+  await selectDetailsTab(owner, "Settings");
   await owner.getByLabel("Slow mode").selectOption({ label: "1 hour" });
   await member.getByRole("timer").waitFor();
   await checkScreen(owner, "slow-setting");
@@ -129,12 +131,14 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await message(fresh, "Third").getByText("Slow mode is on.").waitFor();
   await fresh.getByText("you can send again in").waitFor();
 
+  await selectDetailsTab(owner, "Members");
   await chooseFromMenu(owner, "Actions for Ken", "Ban from the conversation");
   await owner.getByLabel("Duration").selectOption({ label: "7 days" });
   await checkScreen(owner, "ban-dialog");
   await closeDialog(owner, "Ban");
   await button(member, "Join channel").click();
   await member.getByText("This account is banned").waitFor();
+  await selectDetailsTab(owner, "Settings");
   await button(owner, "Banned users").click();
   await owner.getByText(/^Until /).waitFor();
   await checkScreen(owner, "ban-list");

@@ -5,6 +5,7 @@ import { type Account, account, registeredInBrowser, sendMany } from "../src/acc
 import {
   message,
   messages,
+  openSearch,
   searchField,
   sidebar,
   signOut,
@@ -205,7 +206,7 @@ test("Back and closing the search restore the position in a room and in a list",
   await page.getByRole("button", { name: "Jump to the latest" }).waitFor();
 
   await returnsTo(reading, async () => {
-    await page.keyboard.press("Control+k");
+    await openSearch(page);
     await searchField(page).press("Escape");
   });
   await returnsTo(reading, async () => {

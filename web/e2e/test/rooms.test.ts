@@ -9,6 +9,7 @@ import {
   message,
   messages,
   openDetails,
+  selectDetailsTab,
   sendMessage,
   sidebar,
   Visitor,
@@ -18,6 +19,7 @@ const url = inject("url");
 
 /** Selects an item from a member's menu in the details panel. */
 async function act(page: Page, name: string, item: string): Promise<void> {
+  await selectDetailsTab(page, "Members");
   await details(page)
     .getByRole("button", { name: `Actions for ${name}` })
     .click();
@@ -45,6 +47,7 @@ test("an owner manages a group, and each member sees the changes", async () => {
   await sidebar(there.page).getByRole("link", { name: "Tea" }).click();
   await composer(there.page).waitFor();
   await openDetails(page);
+  await selectDetailsTab(page, "Members");
   await details(page).getByRole("button", { name: "Invite" }).click();
   await dialog.getByRole("searchbox").fill(mei.username);
   await dialog.getByRole("button", { name: `@${mei.username}` }).click();
@@ -62,6 +65,7 @@ test("an owner manages a group, and each member sees the changes", async () => {
   await there.page.getByText("3 members").waitFor();
 
   // Rename the room and change a member's role.
+  await selectDetailsTab(page, "About");
   await details(page).getByRole("button", { name: "Rename" }).click();
   await dialog.getByLabel("Name", { exact: true }).fill("Coffee");
   await dialog.getByRole("button", { name: "Save" }).click();

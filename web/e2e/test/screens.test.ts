@@ -10,6 +10,7 @@ import {
   openSearch,
   openSettings,
   searchField,
+  selectDetailsTab,
   sendMessage,
   sidebar,
   startDirect,
@@ -136,14 +137,20 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   await page.getByRole("button", { name: "Create", exact: true }).click();
   await page.getByRole("heading", { name: "木霊 Tea" }).waitFor();
   yield "empty conversation";
-  await openDetails(page);
+  await openDetails(page, "Members");
   await details(page).getByText(`@${ken.username}`).waitFor();
   yield "details";
   await page.getByRole("button", { name: /^Actions for Ken/ }).click();
   await page.getByRole("menuitem").first().waitFor();
   yield "member's menu";
   await page.keyboard.press("Escape");
-  for (const name of ["Invite", "Rename", "Leave", "Delete"]) {
+  for (const [tab, name] of [
+    ["Members", "Invite"],
+    ["About", "Rename"],
+    ["About", "Leave"],
+    ["Settings", "Delete"],
+  ] as const) {
+    await selectDetailsTab(page, tab);
     await page.getByRole("complementary").getByRole("button", { name }).click();
     await dialog.waitFor();
     yield name;

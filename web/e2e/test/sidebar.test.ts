@@ -1,6 +1,17 @@
 import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
-import { button, closeDialog, composer, sidebar } from "../src/browser.js";
+import {
+  button,
+  chooseFromMenu,
+  closeDialog,
+  composer,
+  openDetails,
+  searchField,
+  selectDetailsTab,
+  sidebar,
+  switcher,
+  tabBar,
+} from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 import { visitors } from "../src/visitors.js";
 
@@ -16,7 +27,7 @@ async function group() {
   });
   const path = `/r/${roomId}`;
   const page = await open(ann, path);
-  await button(page, "Conversation details").click();
+
   return { ann, ken, roomId, path, page };
 }
 
@@ -25,7 +36,8 @@ test("sections and favorites appear on the user's other device", async () => {
   const other = await open(ann, path);
   const roomIn = (name: string) =>
     sidebar(other).getByRole("region", { name }).getByRole("link", { name: "Launch" });
-  await button(page, "New section").click();
+  await chooseFromMenu(page, "Launch", "Move to section");
+  await page.getByRole("menuitem", { name: "New section" }).click();
   await page.getByRole("textbox", { name: "Name", exact: true }).fill("Projects");
   await closeDialog(page, "Save");
   await roomIn("Projects").waitFor();
@@ -33,7 +45,9 @@ test("sections and favorites appear on the user's other device", async () => {
   await sidebar(other)
     .getByRole("button", { name: "Projects", exact: true, expanded: false })
     .waitFor();
-  await page.getByRole("switch", { name: "Favorite" }).click();
+  await sidebar(page).getByRole("link", { name: "Launch" }).press("Shift+F10");
+  await page.getByRole("menuitem", { name: "Add to favorites" }).press("Enter");
+  await sidebar(page).getByRole("region", { name: "Favorites" }).locator("a:focus").waitFor();
   await roomIn("Favorites").waitFor();
   expect(await ann.api.sidebar()).toEqual({
     rev: 3,
@@ -47,10 +61,12 @@ test("a member sees a new topic, and cannot post in an announcement room", async
   const { ken, path, page } = await group();
   const member = await open(ken, path);
   await composer(member).waitFor();
+  await openDetails(page);
   await button(page, "Edit topic").click();
   await page.getByRole("textbox", { name: "Topic" }).fill("Ships <b>Friday</b>");
   await closeDialog(page, "Save");
   await member.getByText("Ships <b>Friday</b>").waitFor();
+  await selectDetailsTab(page, "Settings");
   await page.getByRole("switch", { name: "Only admins can post" }).click();
   await composer(member).waitFor({ state: "hidden" });
   await member.getByText("Write the first message.").waitFor({ state: "hidden" });
@@ -102,4 +118,41 @@ test("the channel browser shows topics", async () => {
   await page.getByRole("dialog").getByRole("searchbox").fill(name);
   await page.getByRole("dialog").getByText(topic).waitFor();
   await checkScreen(page, "channel-topics");
+});
+
+test("Ctrl+K returns to the previous room and leads to the search", async () => {
+  const { ann, page } = await group();
+  for (const name of ["Tea", "Never opened"]) {
+    await ann.api.createRoom({ roomType: "group", name });
+  }
+  await sidebar(page).getByRole("link", { name: "Tea" }).click();
+  await button(page, "Tea").waitFor();
+  await page.keyboard.press("Control+k");
+  await checkScreen(page, "switcher");
+  await page.keyboard.press("Enter");
+  await button(page, "Launch").waitFor();
+  await composer(page).and(page.locator(":focus")).waitFor();
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type("no such name\n");
+  await switcher(page).waitFor({ state: "detached" });
+  expect(await searchField(page).inputValue()).toBe("no such name");
+});
+
+test("a phone leaves a room by a long press, and keeps the tab bar on all tabs", async () => {
+  const ann = await account(url, "Ann");
+  await ann.api.createRoom({ roomType: "group", name: "Launch" });
+  const page = await open(ann, "/", { viewport: { width: 390, height: 800 } });
+  const row = sidebar(page).getByRole("link", { name: "Launch" });
+  await row.dispatchEvent("pointerdown", { pointerType: "touch" });
+  await page.getByRole("menuitem", { name: "Leave" }).click();
+  await closeDialog(page, "Leave");
+  await row.waitFor({ state: "detached" });
+  for (const name of ["Inbox", "Later", "People", "Chats", "You"]) {
+    await tabBar(page).getByRole("link", { name }).click();
+    await tabBar(page).locator("[aria-current]", { hasText: name }).waitFor();
+  }
+  await page.goto(
+    (await page.getByRole("link", { name: "User guide" }).getAttribute("href")) ?? "",
+  );
+  await page.getByRole("navigation", { name: "User guide" }).waitFor();
 });

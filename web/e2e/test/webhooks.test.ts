@@ -18,7 +18,7 @@ test("an incoming webhook posts to a conversation until it is deleted", async ()
   const ann = await account(url, "Ann");
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Builds" });
   await here.openSignedIn(ann, `/r/${roomId}`);
-  await openDetails(page);
+  await openDetails(page, "Settings");
   await details(page).getByRole("button", { name: "Add an incoming webhook" }).click();
   await dialog.getByLabel("Webhook name").fill("Tanuki CI");
   await dialog.getByRole("button", { name: "Add an incoming webhook" }).click();
@@ -52,7 +52,7 @@ test("shows a paused outgoing webhook to members, and lets an admin resume it", 
   const sectionOf = async (user: typeof ann) => {
     const visitor = await Visitor.open(url);
     await visitor.openSignedIn(user, `/r/${roomId}`);
-    await openDetails(visitor.page);
+    await openDetails(visitor.page, user === ann ? "Settings" : "About");
     return details(visitor.page).getByRole("region", { name: "Outgoing webhooks" });
   };
 

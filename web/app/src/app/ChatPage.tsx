@@ -1,4 +1,4 @@
-import { Suspense, useState } from "react";
+import { Suspense, useCallback, useState } from "react";
 import { loadOnFirstInput } from "../browser/firstInput";
 import { CoveredContext, useWidth } from "../browser/page";
 import { handleInternalLink, navigate, type Route } from "../browser/router";
@@ -10,9 +10,13 @@ import { OnboardingLink } from "../features/invitations/OnboardingLink";
 import { ModerationDialogs } from "../features/moderation/ModerationDialogs";
 import { NotificationPrompt } from "../features/notifications/NotificationPrompt";
 import { useUnreadAlerts } from "../features/notifications/useUnreadAlerts";
-import { Sidebar } from "../features/rooms/Sidebar";
+import { RoomMenuLayer } from "../features/rooms/menu/RoomMenuLayer";
+import { RecentRooms, useRecordVisit } from "../features/rooms/RecentRooms";
+import { RoomItem } from "../features/rooms/RoomItem";
+import { Sidebar } from "../features/rooms/sidebar/Sidebar";
 import { Welcome } from "../features/rooms/Welcome";
 import { DueReminders } from "../features/saved/DueReminders";
+import { QuickSwitcher } from "../features/search/QuickSwitcher";
 import { SearchButton } from "../features/search/SearchButton";
 import { SidebarFooter } from "../features/settings/SidebarFooter";
 import { SignOutFallback } from "../features/settings/SignOutFallback";
@@ -22,13 +26,20 @@ import { EmojiTextContext, MentionContext } from "../markdown/Markdown";
 import { cx } from "../ui/classes";
 import { Loading } from "../ui/Loading";
 import { lazyComponent } from "../ui/lazy";
+import { isTabPage } from "../ui/Tab";
 import { ConnectionBanner } from "./ConnectionBanner";
 import { MainPane } from "./MainPane";
-import { SidebarLinks, SidebarTabs } from "./SidebarLinks";
+import { plainEmojiSlot } from "./messageSlots";
+import { OwnAvatar } from "./OwnAvatar";
+import { SidebarLinks } from "./SidebarLinks";
 import { SidePanel } from "./SidePanel";
+import { TabBar } from "./TabBar";
 import { Toasts } from "./Toasts";
 import { usePageShortcuts } from "./usePageShortcuts";
 
+const AvailabilityDialog = lazyComponent(
+  () => import("../features/notifications/AvailabilityDialog"),
+);
 const ShortcutsDialog = lazyComponent(() => import("../features/settings/ShortcutsDialog"));
 
 loadOnFirstInput(loadRecovery);
@@ -60,9 +71,16 @@ function ChatLayout({ route }: { readonly route: Route }) {
   // On phones the room list is a separate page. On wider screens it is a sidebar.
   const listAlone = width === "narrow" && route.page === "home";
   const isCovered = width === "narrow" && panelRoute !== undefined;
-  const [showsShortcuts, setShowsShortcuts] = useState(false);
+  const hasPanel = panelRoute !== undefined || (route.page === "inbox" && !!route.context);
+  const [overlay, setOverlay] = useState<"shortcuts" | "switcher" | "availability">();
+  const closeOverlay = useCallback(() => setOverlay(undefined), []);
+  const isSwitching = overlay === "switcher";
+  const avatar = (compact: boolean) => (
+    <OwnAvatar compact={compact} onPress={() => setOverlay("availability")} />
+  );
+  useRecordVisit(roomId);
   useUnreadAlerts(roomId);
-  usePageShortcuts(route, () => setShowsShortcuts(true));
+  usePageShortcuts(route, setOverlay);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a link that is pressed by key is clicked too
     // biome-ignore lint/a11y/noStaticElementInteractions: what is clicked are the links in it
@@ -88,21 +106,22 @@ function ChatLayout({ route }: { readonly route: Route }) {
           {listAlone && <h1 className="sr-only">{t("app.name")}</h1>}
           <Sidebar
             openRoomId={roomId}
-            rail={panelRoute !== undefined && width === "middle"}
+            rail={hasPanel && width === "middle"}
             searchSlot={(rail) => <SearchButton folded={rail} />}
             linksSlot={(rail) => <SidebarLinks rail={rail} />}
             promptSlot={<NotificationPrompt />}
             emptySlot={
               width === "narrow" ? <Welcome onlyUserSlot={<OnboardingLink />} /> : undefined
             }
-            footerSlot={(rail) => (
-              <SidebarFooter rail={rail} narrow={width === "narrow"} tabsSlot={<SidebarTabs />} />
-            )}
+            headerSlot={width === "narrow" && avatar(true)}
+            footerSlot={(rail) =>
+              width !== "narrow" && <SidebarFooter rail={rail}>{avatar(rail)}</SidebarFooter>
+            }
           />
         </div>
         {!listAlone && (
           <div inert={isCovered} className="sheet flex min-h-0 min-w-0 flex-1">
-            <CoveredContext value={isCovered}>
+            <CoveredContext value={isCovered || isSwitching}>
               <Suspense
                 fallback={
                   <Loading onClose={() => navigate({ page: "home" }, "up")}>
@@ -115,11 +134,25 @@ function ChatLayout({ route }: { readonly route: Route }) {
             </CoveredContext>
           </div>
         )}
-        {room && panelRoute && <SidePanel key={room.roomId} room={room} route={panelRoute} />}
+        <CoveredContext value={isSwitching}>
+          {room && panelRoute && <SidePanel key={room.roomId} room={room} route={panelRoute} />}
+        </CoveredContext>
       </div>
+      {width === "narrow" && isTabPage(route) && !hasPanel && <TabBar />}
+      {isSwitching && (
+        <QuickSwitcher
+          Room={RoomItem}
+          recentSlot={<RecentRooms openRoomId={roomId} />}
+          onClose={closeOverlay}
+        />
+      )}
       <Suspense>
-        {showsShortcuts && <ShortcutsDialog onClose={() => setShowsShortcuts(false)} />}
+        {overlay === "shortcuts" && <ShortcutsDialog onClose={closeOverlay} />}
+        {overlay === "availability" && (
+          <AvailabilityDialog emojiSlot={plainEmojiSlot} onClose={closeOverlay} />
+        )}
       </Suspense>
+      <RoomMenuLayer />
       <ModerationDialogs />
       <Toasts />
     </div>

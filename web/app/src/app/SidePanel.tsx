@@ -9,10 +9,7 @@ import { Loading } from "../ui/Loading";
 import { lazyComponent } from "../ui/lazy";
 import { REPLY_SLOTS, Tools } from "./messageSlots";
 
-const RoomDetails = lazyComponent(() => import("../features/rooms/RoomDetails"));
-const RoomNotifications = lazyComponent(
-  () => import("../features/notifications/RoomNotifications"),
-);
+const RoomDetails = lazyComponent(() => import("../features/rooms/details/RoomDetails"));
 const ThreadPanel = lazyComponent(() => import("../features/threads/ThreadPanel"));
 const ThreadConversation = lazyComponent(() => import("../features/threads/ThreadConversation"));
 
@@ -38,11 +35,7 @@ export function SidePanel({
     >
       <Suspense fallback={<Loading onClose={() => closePanel(room)} />}>
         {route.root === undefined ? (
-          <RoomDetails
-            room={room}
-            notificationsSlot={<RoomNotifications room={room} />}
-            onClose={() => closePanel(room)}
-          />
+          <RoomDetails room={room} onClose={() => closePanel(room)} />
         ) : (
           <ThreadPane key={route.root} room={room} rootSeq={route.root} seq={route.seq} />
         )}

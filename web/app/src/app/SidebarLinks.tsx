@@ -1,4 +1,4 @@
-import { AtSign, Bookmark } from "lucide-react";
+import { Bookmark, Inbox } from "lucide-react";
 import type { ReactNode } from "react";
 import { type Route, useRoute } from "../browser/router";
 import { useChat } from "../chat/context";
@@ -7,9 +7,8 @@ import { useUnreadActivity } from "../features/inbox/useUnreadActivity";
 import { useT } from "../i18n/i18n";
 import { cx } from "../ui/classes";
 import { Link } from "../ui/Link";
-import { Tab } from "../ui/Tab";
 
-/** The sidebar links above the room list: mentions and threads, and saved messages. */
+/** The sidebar links above the room list: the inbox and saved messages. */
 export function SidebarLinks({ rail }: { readonly rail: boolean }) {
   const t = useT();
   const { saved } = useChat();
@@ -25,7 +24,7 @@ export function SidebarLinks({ rail }: { readonly rail: boolean }) {
           isNew
           rail={rail}
         >
-          <AtSign size={17} strokeWidth={1.75} aria-hidden="true" />
+          <Inbox size={17} strokeWidth={1.75} aria-hidden="true" />
         </SidebarLink>
       </li>
       <li>
@@ -34,27 +33,6 @@ export function SidebarLinks({ rail }: { readonly rail: boolean }) {
         </SidebarLink>
       </li>
     </ul>
-  );
-}
-
-/** The same links as bottom tabs, for phones. */
-export function SidebarTabs() {
-  const t = useT();
-  const { mentions, threads } = useUnreadActivity();
-  const count = mentions + threads;
-  return (
-    <>
-      <Tab
-        to={{ page: "inbox" }}
-        label={t("inbox.title")}
-        badge={count > 0 ? { count, label: t("inbox.new", { count }) } : undefined}
-      >
-        <AtSign size={23} strokeWidth={1.75} aria-hidden="true" />
-      </Tab>
-      <Tab to={{ page: "later" }} label={t("saved.title")}>
-        <Bookmark size={23} strokeWidth={1.75} aria-hidden="true" />
-      </Tab>
-    </>
   );
 }
 
@@ -75,7 +53,8 @@ function SidebarLink({
   readonly children: ReactNode;
 }) {
   const t = useT();
-  const here = useRoute().page === to.page;
+  const { page } = useRoute();
+  const here = (page === "home" ? "inbox" : page) === to.page;
   return (
     <Link
       to={to}

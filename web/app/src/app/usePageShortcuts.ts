@@ -37,13 +37,23 @@ function focusRegion(step: 1 | -1): void {
   parts[(next + parts.length) % parts.length]?.focus();
 }
 
-export function usePageShortcuts(route: Route, showShortcuts: () => void): void {
+export function usePageShortcuts(
+  route: Route,
+  show: (overlay: "shortcuts" | "switcher") => void,
+): void {
   useEffect(
     () =>
       onShortcuts({
         nextPart: () => focusRegion(1),
         previousPart: () => focusRegion(-1),
-        shortcuts: showShortcuts,
+        shortcuts: () => show("shortcuts"),
+        search: () => {
+          if (route.page === "search") {
+            return false; // The search page handles the shortcut.
+          }
+          // Switching rooms would discard what the user has entered in a dialog.
+          return document.querySelector("[role=dialog][data-state=open]") ?? show("switcher");
+        },
         close: () => {
           if (route.page === "room" && route.panel !== undefined) {
             navigate({ page: "room", roomId: route.roomId }, "up");
@@ -52,6 +62,6 @@ export function usePageShortcuts(route: Route, showShortcuts: () => void): void 
           }
         },
       }),
-    [route, showShortcuts],
+    [route, show],
   );
 }

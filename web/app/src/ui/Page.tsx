@@ -1,9 +1,11 @@
 import { ArrowLeft } from "lucide-react";
 import type { ReactNode } from "react";
+import { useRoute } from "../browser/router";
 import { useT } from "../i18n/i18n";
 import { Link } from "./Link";
+import { isTabPage } from "./Tab";
 
-/** The layout of a page next to the room list. On phones it has a back button. */
+/** The layout of a page next to the room list. On phones it has a back button, unless it is a tab. */
 export function Page({
   title,
   actionsSlot,
@@ -15,6 +17,7 @@ export function Page({
   readonly children: ReactNode;
 }) {
   const t = useT();
+  const isTab = isTabPage(useRoute());
   return (
     <main
       id="main"
@@ -22,16 +25,18 @@ export function Page({
       className="flex min-w-0 flex-1 flex-col outline-none [--around:var(--paper)]"
     >
       <header className="flex min-h-13 shrink-0 items-center gap-1 px-1 md:min-h-14 md:px-5">
-        <Link
-          to={{ page: "home" }}
-          how="up"
-          aria-label={t("app.toList")}
-          title={t("app.toList")}
-          className="inline-flex size-11 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-wash md:hidden"
-        >
-          <ArrowLeft size={20} aria-hidden="true" />
-        </Link>
-        <h1 className="flex-1 truncate text-base font-bold">{title}</h1>
+        {!isTab && (
+          <Link
+            to={{ page: "home" }}
+            how="up"
+            aria-label={t("app.toList")}
+            title={t("app.toList")}
+            className="inline-flex size-11 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-wash md:hidden"
+          >
+            <ArrowLeft size={20} aria-hidden="true" />
+          </Link>
+        )}
+        <h1 className="flex-1 truncate text-base font-bold max-md:first:pl-3">{title}</h1>
         <div className="flex shrink-0 items-center gap-1 pr-2 md:pr-0">{actionsSlot}</div>
       </header>
       <div data-scroller className="quiet-scroll min-h-0 flex-1 overflow-y-auto">

@@ -3,6 +3,11 @@ import { type Route, useRoute } from "../browser/router";
 import { cx } from "./classes";
 import { Link } from "./Link";
 
+/** Whether phones show the tab bar on this page, instead of a back button. */
+export function isTabPage({ page }: Route): boolean {
+  return ["home", "inbox", "later", "people", "settings"].includes(page);
+}
+
 /** A tab in the bottom navigation bar on phones. */
 export function Tab({
   to,

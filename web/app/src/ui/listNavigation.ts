@@ -14,6 +14,7 @@ export const READABLE_ITEM = { "data-choice": "reading" } as const;
  * Keyboard navigation for a container with a search field and a list, as in a quick switcher. Arrow
  * keys move between the field and the items, and Enter in the field selects the first item. While
  * the list is loading (`aria-busy`), Enter waits for it, so that a stale result is never selected.
+ * In an empty field, Enter works only if the field has `data-suggests`.
  */
 export function useListNavigation<T extends HTMLElement>(): RefObject<T | null> {
   const holder = useRef<T>(null);
@@ -44,7 +45,11 @@ export function useListNavigation<T extends HTMLElement>(): RefObject<T | null> 
         return;
       }
       const field = element.querySelector<HTMLInputElement>("input[type=search]");
-      if (key === "Enter" && target === field && field?.value.trim()) {
+      if (
+        key === "Enter" &&
+        target === field &&
+        (field?.value.trim() || field?.hasAttribute("data-suggests"))
+      ) {
         event.preventDefault();
         takeFirst();
       }

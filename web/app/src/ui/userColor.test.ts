@@ -1,57 +1,19 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { assignDistinctHues, defaultHue, restoreHues, userColor } from "./userColor";
+import { hueOf, userColor } from "./userColor";
 
 const IDS = Array.from({ length: 2_000 }, (_, i) => String(7_234_881_920_114_688n + BigInt(i)));
-const HUES = [...new Set(IDS.map(defaultHue))].sort((a, b) => a - b);
+const HUES = [...new Set(IDS.map(hueOf))].sort((a, b) => a - b);
 const STYLES = readFileSync(join(import.meta.dirname, "../styles.css"), "utf8");
 const [LIGHT = "", DARK = ""] = STYLES.split(':root[data-theme="dark"]');
 
-test("a user's hue is stable", () => {
-  expect(defaultHue("42")).toBe(defaultHue("42"));
-  expect(userColor("42").style).toEqual({ "--hue": `var(--hue-42, ${defaultHue("42")})` });
-});
-
-/** Returns the hue that the page shows for a user. */
-function shown(userId: string): number {
-  return Number(
-    document.documentElement.style.getPropertyValue(`--hue-${userId}`) || defaultHue(userId),
-  );
-}
-
-test("users in one room get different hues, and the oldest keeps theirs", () => {
-  const alike = IDS.filter((id) => defaultHue(id) === defaultHue(IDS[0] ?? "")).slice(0, 10);
-  const [first = ""] = alike;
-  assignDistinctHues([...alike].reverse(), alike);
-  const hues = alike.map(shown);
-  expect(new Set(hues).size).toBe(alike.length);
-  expect(shown(first)).toBe(defaultHue(first));
-
-  assignDistinctHues(alike, alike);
-  expect(alike.map(shown)).toEqual(hues);
-  document.documentElement.removeAttribute("style");
-  restoreHues();
-  expect(alike.map(shown)).toEqual(hues);
-});
-
-test("a reassigned hue is one that no known user has", () => {
-  const [item = "", other = ""] = IDS.filter(
-    (id) => defaultHue(id) === defaultHue(IDS[1] ?? ""),
-  ).slice(20);
-  const known = IDS.filter((id) => defaultHue(id) !== 225).slice(0, 200);
-  assignDistinctHues([item, other], known);
-  expect(shown(other)).toBe(225);
-});
-
-test("a room with more users than hues is left unchanged", () => {
-  const many = IDS.slice(1_000, 1_030);
-  assignDistinctHues(many, many);
-  expect(many.map(shown)).toEqual(many.map(defaultHue));
+test("a user's color depends only on the ID", () => {
+  expect(userColor("42").style).toEqual({ "--hue": hueOf("42") });
 });
 
 test("users are spread evenly over distinct hues", () => {
-  const max = Math.max(...HUES.map((item) => IDS.filter((id) => defaultHue(id) === item).length));
+  const max = Math.max(...HUES.map((item) => IDS.filter((id) => hueOf(id) === item).length));
   const apart = HUES.map((item, i) => ((HUES[(i + 1) % HUES.length] ?? 0) - item + 360) % 360);
 
   expect(HUES.length).toBeGreaterThan(8);

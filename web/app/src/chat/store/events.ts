@@ -1,7 +1,6 @@
 import type { KodamaClient, Message, RoomChange, User } from "@kodama/client";
 import { currentTranslator } from "../../i18n/i18n";
 import { describeRejection, reportUnhandled } from "../../requests/errors";
-import { assignDistinctHues } from "../../ui/userColor";
 import { LARGE_ROOM, SMALL_ROOM } from "./members";
 import type { Membership } from "./membership";
 import type { RoomList } from "./roomList";
@@ -154,11 +153,6 @@ export function applyEvents(chat: EventContext): (() => void)[] {
         state.listedRoomId !== before.listedRoomId
       ) {
         watchPresence();
-      }
-      for (const [roomId, { byId }] of state.members === before.members ? [] : state.members) {
-        if (byId.size !== before.members.get(roomId)?.byId.size) {
-          assignDistinctHues(byId.keys(), state.users.keys());
-        }
       }
     }),
   ];

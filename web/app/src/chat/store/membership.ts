@@ -70,30 +70,34 @@ export class Membership {
 
   /** Loads a room's members. If they exceed one page, loads only a few, unless their list is shown. */
   async load(roomId: string): Promise<void> {
-    const store = this.#store;
-    const seen = new Set<string>();
-    const limit = this.#needsOnlySample(roomId) ? INCLUDED_MEMBERS : PAGE_SIZE;
     try {
-      let cursor: string | undefined;
-      do {
-        const page = await this.#api.members(roomId, { limit, cursor });
-        for (const member of page.members) {
-          seen.add(member.userId);
-        }
-        // The room's size may have been unknown until now.
-        const isEnough =
-          limit < PAGE_SIZE || this.#needsOnlySample(roomId) || seen.size >= MAX_MEMBERS;
-        cursor = isEnough ? undefined : page.nextCursor;
-        this.#addPage(roomId, page, cursor === undefined ? seen : undefined);
-      } while (cursor !== undefined);
+      await this.loadPages(roomId);
     } catch {
-      const { members, rooms } = store.getState();
+      const { members, rooms } = this.#store.getState();
       const known = members.get(roomId);
       // A room that was just removed needs no error state.
       if (known?.status !== "ready" && rooms.has(roomId)) {
         this.#putMembers(roomId, { ...(known ?? NO_MEMBERS), status: "failed" });
       }
     }
+  }
+
+  /** Like `load`, but rejects if a request fails. */
+  async loadPages(roomId: string, signal?: AbortSignal): Promise<void> {
+    const seen = new Set<string>();
+    const limit = this.#needsOnlySample(roomId) ? INCLUDED_MEMBERS : PAGE_SIZE;
+    let cursor: string | undefined;
+    do {
+      const page = await this.#api.members(roomId, { limit, cursor }, signal && { signal });
+      for (const member of page.members) {
+        seen.add(member.userId);
+      }
+      // The room's size may have been unknown until now.
+      const isEnough =
+        limit < PAGE_SIZE || this.#needsOnlySample(roomId) || seen.size >= MAX_MEMBERS;
+      cursor = isEnough ? undefined : page.nextCursor;
+      this.#addPage(roomId, page, cursor === undefined ? seen : undefined);
+    } while (cursor !== undefined);
   }
 
   /** Reloads a room and its members. */

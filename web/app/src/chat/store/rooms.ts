@@ -134,7 +134,7 @@ export function withoutRoom(rooms: Rooms, roomId: string): Rooms {
 export function byActivity(rooms: Rooms): readonly Room[] {
   return [...rooms.values()]
     .filter((room) => room.role !== null)
-    .sort((a, b) => activity(b).localeCompare(activity(a)) || a.roomId.localeCompare(b.roomId));
+    .sort((a, b) => activityOf(b).localeCompare(activityOf(a)) || a.roomId.localeCompare(b.roomId));
 }
 
 /** Returns the room above (-1) or below (1) the open one, or the first room if none is open. */
@@ -159,7 +159,7 @@ export function nextUnread(
   return round.find((room) => room.unread > 0 || room.unreadMentions);
 }
 
-function activity(room: Room): string {
+export function activityOf(room: Room): string {
   return room.lastMessage?.timestamp ?? room.createdAt ?? "";
 }
 

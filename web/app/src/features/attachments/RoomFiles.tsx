@@ -1,6 +1,6 @@
 import type { Message, SentFile } from "@kodama/client";
 import { Download, FileText } from "lucide-react";
-import { useCallback, useEffect, useState } from "react";
+import { useCallback, useEffect } from "react";
 import { useChat } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
@@ -12,37 +12,30 @@ import { usePages } from "../../requests/usePages";
 import { cx } from "../../ui/classes";
 import { FileName } from "../../ui/FileName";
 import { Link } from "../../ui/Link";
+import { Empty } from "../../ui/Notice";
 import { FileAnchor } from "./FileAnchor";
 import { FileImage } from "./FileImage";
 import { useFileLink } from "./fileLinks";
 import { useFileSource } from "./useFileSource";
 
-/** The first page is small, enough for recent files. More load on request. */
-const FIRST_PAGE_SIZE = 5;
-const PAGE_SIZE = 50;
-const RETRY_MS = 5_000;
+const PAGE_SIZE = 30;
 
-/** Lists the files shared in a room, newest first. Renders nothing if there are none. */
+/** Lists the files shared in a room, newest first. */
 export function RoomFiles({ roomId }: { readonly roomId: string }) {
   const t = useT();
   const { client } = useChat();
-  const [attempt, setAttempt] = useState(0);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new function loads the list again
+
   const load = useCallback(
     async (cursor: string | undefined, signal: AbortSignal) => {
-      const range = { limit: cursor === undefined ? FIRST_PAGE_SIZE : PAGE_SIZE, cursor };
+      const range = { limit: PAGE_SIZE, cursor };
       const { files, nextCursor } = await client.api.files.list(roomId, range, { signal });
       return { items: files, nextCursor };
     },
-    [client, roomId, attempt],
+    [client, roomId],
   );
   const pages = usePages(load);
   const { items, change } = pages;
-  const hasFailed = items.length === 0 && pages.failure != null;
-  useEffect(() => {
-    const timer = hasFailed ? setTimeout(() => setAttempt(attempt + 1), RETRY_MS) : undefined;
-    return () => clearTimeout(timer);
-  }, [hasFailed, attempt]);
+
   useEffect(() => {
     const follow = (message: Message) => {
       if (message.roomId === roomId && (message.files || message.messageType === "deleted")) {
@@ -56,9 +49,11 @@ export function RoomFiles({ roomId }: { readonly roomId: string }) {
       }
     };
   }, [client, roomId, change]);
-  return items.length === 0 ? null : (
+  return (
     <section aria-label={t("files.title")} className="px-2 pt-3">
-      <h3 className="px-3 pb-1 text-sm font-bold">{t("files.title")}</h3>
+      {items.length === 0 && !pages.loading && pages.failure == null && (
+        <Empty title={t("files.empty")} />
+      )}
       <ul>
         {items.map((file) => (
           <li key={file.fileId}>

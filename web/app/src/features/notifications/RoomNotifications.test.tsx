@@ -1,7 +1,7 @@
 import type { RoomNotificationSettings } from "@kodama/client";
 import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { click, showInChat } from "../../../test/show";
+import { showInChat } from "../../../test/show";
 import { room } from "../../../test/values";
 import { useChatState } from "../../chat/context";
 import RoomNotifications from "./RoomNotifications";
@@ -11,7 +11,7 @@ function StoredRoom() {
   return stored && <RoomNotifications room={stored} />;
 }
 
-test("mutes a room", async () => {
+test("saves the notification level of a room", async () => {
   const save = vi.fn(async (_roomId: string, _settings: RoomNotificationSettings) => undefined);
   const chat = showInChat(
     <StoredRoom />,
@@ -21,10 +21,7 @@ test("mutes a room", async () => {
   Object.assign(chat, { rooms: { invalidate: vi.fn() } });
 
   await act(async () => fireEvent.click(screen.getByRole("radio", { name: "Nothing" })));
-  click("Mute for 8 hours");
-  await screen.findByRole("button", { name: /^Muted until/ });
 
-  const [roomId, settings] = save.mock.lastCall ?? [];
-  expect([roomId, settings?.level]).toEqual(["r1", "none"]);
-  expect(Date.parse(settings?.mutedUntil ?? "")).toBeGreaterThan(Date.now() + 7 * 3_600_000);
+  expect(save).toHaveBeenCalledWith("r1", { level: "none" });
+  expect(screen.getByRole("radio", { name: "Nothing" })).toBeChecked();
 });

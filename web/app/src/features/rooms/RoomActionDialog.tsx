@@ -1,6 +1,6 @@
 import type { Member, Room, User } from "@kodama/client";
 import { type FormEvent, useMemo, useState } from "react";
-import { navigate } from "../../browser/router";
+import { navigate, parseRoute } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
@@ -34,7 +34,12 @@ export function RoomActionDialog({
   const t = useT();
   const chat = useChat();
   const name = useRoomTitle(room);
-  const goHome = () => navigate({ page: "home" }, "replace");
+  const closeRoom = () => {
+    const route = parseRoute(location.pathname);
+    if (route.page === "room" && route.roomId === room.roomId) {
+      navigate({ page: "home" }, "replace");
+    }
+  };
   switch (change.kind) {
     case "rename":
       return <RenameDialog room={room} onClose={onClose} />;
@@ -75,7 +80,7 @@ export function RoomActionDialog({
           )}
           action={t("admin.leave")}
           onClose={onClose}
-          onConfirm={() => chat.rooms.leave(room.roomId).then(goHome)}
+          onConfirm={() => chat.rooms.leave(room.roomId).then(closeRoom)}
         />
       );
     case "delete":
@@ -85,7 +90,7 @@ export function RoomActionDialog({
           hint={t("admin.delete.hint")}
           action={t("admin.delete")}
           onClose={onClose}
-          onConfirm={() => chat.rooms.delete(room.roomId).then(goHome)}
+          onConfirm={() => chat.rooms.delete(room.roomId).then(closeRoom)}
         />
       );
     case "remove":

@@ -6,15 +6,15 @@ import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
 import { RoomItem } from "./RoomItem";
 
-vi.mock("../drafts/plugin", () => ({ draftsOf: () => ({ get: () => "" }) }));
-
 function showUnreadRoom(membersCount: number, userId: string) {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   store.setState({ users: new Map([["ben", member("ben")]]) });
   const request = vi.fn();
   const lastMessage = message(1, { userId, content: "Hello" });
   render(
-    <ChatProvider value={{ store, users: { request } } as unknown as Chat}>
+    <ChatProvider
+      value={{ client: { userId: SELF }, store, users: { request } } as unknown as Chat}
+    >
       <RoomItem room={room({ membersCount, unread: 1, lastMessage })} open={false} />
     </ChatProvider>,
   );

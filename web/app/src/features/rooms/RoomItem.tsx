@@ -1,6 +1,7 @@
 import type { Room } from "@kodama/client";
 import { Archive, BellOff, Hash, Lock, Pencil, Phone } from "lucide-react";
 import { memo, useEffect, useRef } from "react";
+import { useWidth } from "../../browser/page";
 import type { Route } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
 import { INCLUDED_MEMBERS } from "../../chat/store/members";
@@ -14,7 +15,7 @@ import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
 import { LIST_ITEM } from "../../ui/listNavigation";
 import { userColor } from "../../ui/userColor";
-import { draftsOf } from "../drafts/plugin";
+import { useHasDraft } from "../drafts/hooks";
 import { StatusBadge } from "../users/UserBadges";
 
 /** In larger rooms, previews do not load their author: every member's app would ask at once. */
@@ -38,19 +39,23 @@ export const RoomItem = memo(function RoomItem({
   readonly open: boolean;
   readonly rail?: boolean;
   /** Use `replace` when the current page should not stay in the history. */
-  readonly how?: "replace";
+  readonly how?: "push" | "replace";
 }) {
   const t = useT();
   const name = useRoomName(room);
   const mention = room.mentions?.[0];
   const muted = isMuted(room.notificationSettings);
-  const draft = useHasDraft(room, open);
+  const draft = useHasDraft(room.roomId) && !open;
+  const isNarrow = useWidth() === "narrow";
   const hasCall = useChatState(({ calls }) => calls.has(room.roomId));
   const item = useLoadGroupMembers(room);
   const isUnread = mention !== undefined || (room.unread > 0 && !open && !muted);
   return (
     <Link
       {...LIST_ITEM}
+      ref={item}
+      data-room={room.roomId}
+      draggable={false}
       to={routeTo(room)}
       {...(how && { how })}
       aria-current={open ? "page" : undefined}
@@ -64,15 +69,13 @@ export const RoomItem = memo(function RoomItem({
         isUnread ? "font-semibold text-ink" : muted ? "text-ink-faint" : !open && "text-ink-soft",
       )}
     >
-      <span ref={item} className="contents">
-        <RoomIcon room={room} name={name} rail={rail} />
-      </span>
+      <RoomIcon room={room} name={name} rail={rail} isNarrow={isNarrow} />
       <span className={rail ? "sr-only" : "min-w-0 flex-1"}>
         <span translate="no" className="flex gap-1.5">
           <bdi className="truncate">{name}</bdi>
           {room.peer && <StatusBadge userId={room.peer.userId} />}
         </span>
-        {isUnread && room.unread > 0 && <Preview room={room} />}
+        {isNarrow && isUnread && room.unread > 0 && <Preview room={room} />}
       </span>
       {hasCall && !rail && (
         <Phone size={14} role="img" aria-label={t("call.ongoing")} className="shrink-0 text-moss" />
@@ -111,10 +114,10 @@ export function routeTo({ roomId, unread, mentions }: Room): Route {
 /** Loads a room's extra details once it is visible. */
 function useLoadGroupMembers(room: Room) {
   const chat = useChat();
-  const item = useRef<HTMLSpanElement>(null);
+  const item = useRef<HTMLAnchorElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a room is looked at once
   useEffect(() => {
-    const link = item.current?.parentElement;
+    const link = item.current;
     if (!link || typeof IntersectionObserver === "undefined") {
       return;
     }
@@ -129,34 +132,26 @@ function useLoadGroupMembers(room: Room) {
   return item;
 }
 
-/**
- * A draft changes only while its room is open, and opening or leaving the room re-renders this row.
- */
-function useHasDraft(room: Room, open: boolean): boolean {
-  const chat = useChat();
-  return !open && draftsOf(chat).get(room.roomId).trim() !== "";
-}
-
 function RoomIcon({
   room,
   name,
   rail,
+  isNarrow,
 }: {
   readonly room: Room;
   readonly name: string;
   readonly rail: boolean;
+  readonly isNarrow: boolean;
 }) {
   const online = useOnline(room.peer?.userId);
   if (room.peer) {
     return (
-      <>
-        <span className="flex md:hidden">
-          <Avatar id={room.peer.userId} name={room.peer.displayName} size="small" online={online} />
-        </span>
-        <span className="hidden md:flex">
-          <Avatar id={room.peer.userId} name={room.peer.displayName} size="tiny" online={online} />
-        </span>
-      </>
+      <Avatar
+        id={room.peer.userId}
+        name={room.peer.displayName}
+        size={isNarrow ? "small" : "tiny"}
+        online={online}
+      />
     );
   }
   if (room.name === null) {
@@ -257,7 +252,7 @@ function Preview({ room }: { readonly room: Room }) {
     return null;
   }
   return (
-    <span className="block truncate pb-1 text-fine leading-snug font-normal text-ink-soft md:hidden">
+    <span className="block truncate pb-1 text-fine leading-snug font-normal text-ink-soft">
       {room.roomType === "direct" ? (
         <span dir="auto">{text}</span>
       ) : room.membersCount > MAX_MEMBERS_FOR_AUTHOR_LOOKUP ? (

@@ -45,7 +45,12 @@ test.each([
   ["keeps the first section first", moveSection("One", -1), [ONE, TWO]],
   ["ignores a section that another device deleted", moveSection("Gone", 1), [ONE, TWO]],
 ])("%s", (_, change, sections) => {
-  expect(change(LAYOUT)).toEqual({ ...LAYOUT, sections });
+  const layout = { ...LAYOUT, favorites: ["b"] };
+  expect(change(layout)).toEqual({ ...layout, sections });
+});
+
+test("a favorite that is moved to a section leaves the favorites", () => {
+  expect(moveRoom("a", "Two")(LAYOUT).favorites).toEqual([]);
 });
 
 test("adds a favorite once, and removes it", () => {

@@ -52,6 +52,8 @@ export function moveRoom(roomId: string, name: string): LayoutChange {
     const sections = isNew ? [...layout.sections, { name, roomIds: [] }] : layout.sections;
     return {
       ...layout,
+      // A favorite would not appear in the section.
+      favorites: toggle(layout.favorites, roomId, false),
       sections: sections.map((section) => ({
         ...section,
         roomIds: toggle(section.roomIds, roomId, section.name === name),

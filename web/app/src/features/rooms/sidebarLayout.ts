@@ -22,6 +22,24 @@ export const layoutOf = perChat((chat) =>
   }),
 );
 
+/** A list of words that is stored only in this browser, until the user signs out. */
+function storedList(name: string, initial: string) {
+  return perChat((chat) => {
+    const key = `${storageKey(chat)}.${name}`;
+    const store = createStore<readonly string[]>(() =>
+      (readStorage(key) ?? initial).split(" ").filter(Boolean),
+    );
+    store.subscribe((list) => writeStorage(key, list.join(" ")));
+    return store;
+  });
+}
+
+/** The collapsed default sections. The layout has that state for the user's own sections. */
+export const collapsedOf = storedList("collapsed", "quiet");
+
+/** The IDs of the rooms that the user opened last, newest first. */
+export const visitedOf = storedList("visited", "");
+
 export function useSidebarLayout(): SidebarLayout {
   return useStore(layoutOf(useChat()));
 }

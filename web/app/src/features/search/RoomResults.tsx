@@ -6,6 +6,7 @@ import { useChat, useChatState } from "../../chat/context";
 import { roomName, useOnline } from "../../chat/store/names";
 import { byActivity } from "../../chat/store/rooms";
 import { type Translate, useT } from "../../i18n/i18n";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useSearch } from "../../requests/useSearch";
 import { matchRank } from "../../text/fold";
@@ -19,7 +20,7 @@ import { AccountBadge } from "../users/UserBadges";
 export type RoomSlot = ComponentType<{
   readonly room: Room;
   readonly open: boolean;
-  readonly how: "replace";
+  readonly how: "push" | "replace";
 }>;
 
 const ROW_CLASSES =
@@ -30,9 +31,17 @@ const COLLAPSED_COUNT = 5;
 
 /**
  * Matches by name: the user's own rooms immediately, then users and channels from the server.
- * Opening one replaces the search page in the history, so Back returns to the previous page.
+ * By default, opening one replaces the page in the history, so Back returns to the previous page.
  */
-export function RoomResults({ query, Room }: { readonly query: string; readonly Room: RoomSlot }) {
+export function RoomResults({
+  query,
+  Room,
+  how = "replace",
+}: {
+  readonly query: string;
+  readonly Room: RoomSlot;
+  readonly how?: "push" | "replace";
+}) {
   const t = useT();
   const chat = useChat();
   const { api } = chat.client;
@@ -55,6 +64,8 @@ export function RoomResults({ query, Room }: { readonly query: string; readonly 
   const users = useSearch<User>(query, findUsers);
   const channels = useSearch<Channel>(query, findChannels);
 
+  const searches = [more, users, channels];
+  const failed = searches.filter(({ failure }) => failure != null);
   const own = useMatchingRooms(query.replace(/^[#@]/, ""), t);
   const listed = new Set([selfId, ...own.flatMap((room) => room.peer?.userId ?? [])]);
   const others = users.items.filter((user) => !listed.has(user.userId));
@@ -63,19 +74,19 @@ export function RoomResults({ query, Room }: { readonly query: string; readonly 
   const openDirect = (user: User) =>
     void opening.run(async () => {
       const room = await chat.rooms.direct(user);
-      navigate({ page: "room", roomId: room.roomId }, "replace");
+      navigate({ page: "room", roomId: room.roomId }, how);
     });
 
   return (
     <section
       aria-label={t("search.places")}
-      aria-busy={more.searching || users.searching || channels.searching}
+      aria-busy={own.length === 0 && searches.some(({ searching }) => searching)}
     >
       {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
       <ResultGroup title={t("search.yours")} items={own}>
         {(room) => (
           <li key={room.roomId}>
-            <Room room={room} open={false} how="replace" />
+            <Room room={room} open={false} how={how} />
           </li>
         )}
       </ResultGroup>
@@ -92,7 +103,7 @@ export function RoomResults({ query, Room }: { readonly query: string; readonly 
             <button
               {...LIST_ITEM}
               type="button"
-              onClick={() => navigate({ page: "room", roomId }, "replace")}
+              onClick={() => navigate({ page: "room", roomId }, how)}
               className={ROW_CLASSES}
             >
               <span aria-hidden="true" className="flex w-7 shrink-0 justify-center md:w-5">
@@ -108,6 +119,12 @@ export function RoomResults({ query, Room }: { readonly query: string; readonly 
           </li>
         )}
       </ResultGroup>
+      {failed[0] && (
+        <LoadStatus
+          quiet
+          of={{ ...failed[0], reload: () => failed.map(({ reload }) => reload()) }}
+        />
+      )}
     </section>
   );
 }

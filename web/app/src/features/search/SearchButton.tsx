@@ -1,33 +1,17 @@
 import { Search } from "lucide-react";
-import { useEffect } from "react";
 import { navigate, useRoute } from "../../browser/router";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
-import { onShortcuts } from "../../ui/shortcuts";
+import { IS_APPLE } from "../../ui/shortcuts";
 import { searchOf } from "./plugin";
-
-const APPLE = /Mac|iPhone|iPad/.test(navigator.platform);
 
 /** The search button above the room list. Only its icon shows while the sidebar is collapsed. */
 export function SearchButton({ folded }: { readonly folded: boolean }) {
   const t = useT();
   const search = searchOf(useChat());
   const here = useRoute().page === "search";
-  useEffect(
-    () =>
-      onShortcuts({
-        search: () => {
-          if (here) {
-            return false; // The search page handles the shortcut.
-          }
-          search.begin();
-          navigate({ page: "search" });
-          return true;
-        },
-      }),
-    [search, here],
-  );
+
   return (
     <button
       type="button"
@@ -53,7 +37,7 @@ export function SearchButton({ folded }: { readonly folded: boolean }) {
           translate="no"
           className="hidden font-sans text-xs font-semibold md:block"
         >
-          {APPLE ? "⌘ K" : "Ctrl K"}
+          {IS_APPLE ? "⌘ K" : "Ctrl K"}
         </span>
       )}
     </button>

@@ -1,5 +1,6 @@
-import { ChevronRight } from "lucide-react";
+import { ChevronRight, ExternalLink } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import { BASE } from "../../browser/base";
 import { setPreferences, usePreferences } from "../../browser/preferences";
 import { navigate } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
@@ -24,6 +25,8 @@ import { ProfileDialog } from "../users/ProfileDialog";
 import { StatusDialog } from "../users/StatusDialog";
 import { UserBadge } from "../users/UserBadges";
 import ShortcutsDialog from "./ShortcutsDialog";
+
+const ROW = "flex min-h-13 w-full items-center justify-between gap-4 text-left hover:text-ink-soft";
 
 /** The user's profile and preferences. Each change applies immediately. */
 export default function SettingsPage({
@@ -64,12 +67,24 @@ export default function SettingsPage({
         <ThemeChoice />
         <LanguageChoice />
       </SettingGroup>
+      <SettingGroup title={t("settings.help")}>
+        <a
+          href={`${BASE}/manual/getting-started.html`}
+          target="_blank"
+          rel="noreferrer"
+          className={ROW}
+        >
+          <span>{t("settings.manual")}</span>
+          <ExternalLink size={17} aria-hidden="true" className="text-ink-faint" />
+        </a>
+        {hasKeyboard() && <LinkRow onPress={() => setDialog("keys")}>{t("keys.title")}</LinkRow>}
+      </SettingGroup>
       <SettingGroup title={t("settings.account")}>
         <LinkRow onPress={() => setDialog("security")}>{t("security.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("qr")}>{t("qr.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("blocked")}>{t("blocks.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("assistants")}>{t("mcp.title")}</LinkRow>
-        {hasKeyboard() && <LinkRow onPress={() => setDialog("keys")}>{t("keys.title")}</LinkRow>}
+
         {self.admin === true && (
           <LinkRow onPress={() => navigate({ page: "ops" })}>{t("sidebar.ops")}</LinkRow>
         )}
@@ -98,11 +113,7 @@ function LinkRow({
   readonly children: string;
 }) {
   return (
-    <button
-      type="button"
-      onClick={onPress}
-      className="flex min-h-13 w-full items-center justify-between gap-4 text-left hover:text-ink-soft"
-    >
+    <button type="button" onClick={onPress} className={ROW}>
       <span>{children}</span>
       <ChevronRight size={18} aria-hidden="true" className="text-ink-faint" />
     </button>

@@ -1,5 +1,6 @@
 import type { Room, UserStatus } from "@kodama/client";
-import { ArrowLeft, PanelRight, Search } from "lucide-react";
+import { ArrowLeft, ChevronDown, PanelRight, Search } from "lucide-react";
+import { useRef } from "react";
 import { useWidth } from "../../browser/page";
 import { navigate, previousRoute, useRoute } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
@@ -14,6 +15,7 @@ import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
 import { CallButton } from "../calls/CallButton";
+import { closeRoomMenu, openRoomMenu, useRoomMenu } from "../rooms/menu/openMenu";
 import { searchOf } from "../search/plugin";
 import { formatFilter } from "../search/query";
 
@@ -44,8 +46,12 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
       </Link>
       {room.peer && <Avatar id={room.peer.userId} name={room.peer.displayName} online={isOnline} />}
       <div className="min-w-0 flex-1">
-        <h1 translate="no" className="truncate text-base leading-snug font-bold" title={label}>
-          <bdi>{label}</bdi>
+        <h1 translate="no" className="flex text-base leading-snug font-bold" title={label}>
+          {room.role === null ? (
+            <bdi className="truncate">{label}</bdi>
+          ) : (
+            <TitleButton roomId={room.roomId} name={label} />
+          )}
         </h1>
         <p className="truncate text-fine leading-snug text-ink-faint">
           {room.peer?.former || room.peer?.deactivated ? (
@@ -85,6 +91,26 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
         </button>
       )}
     </header>
+  );
+}
+
+/** The room's name, which opens the room menu. */
+function TitleButton({ roomId, name }: { readonly roomId: string; readonly name: string }) {
+  const button = useRef<HTMLButtonElement>(null);
+  const isOpen = useRoomMenu((menu) => menu?.anchor === button.current);
+  return (
+    <button
+      ref={button}
+      type="button"
+      data-room={roomId}
+      aria-haspopup="menu"
+      aria-expanded={isOpen}
+      onClick={({ currentTarget }) => (isOpen ? closeRoomMenu() : openRoomMenu(currentTarget))}
+      className="-mx-1 -my-px flex min-h-6 min-w-0 items-center gap-1 rounded-md px-1 hover:bg-wash print:flex!"
+    >
+      <bdi className="truncate">{name}</bdi>
+      <ChevronDown size={15} aria-hidden="true" className="shrink-0 text-ink-faint print:hidden" />
+    </button>
   );
 }
 

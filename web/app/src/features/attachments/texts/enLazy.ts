@@ -1,6 +1,7 @@
 export const texts = {
   "quota.own": "File storage",
   "quota.used": "{used} of {all} used",
+  "files.empty": "No files yet",
   "files.title": "Files and images",
   "file.show": "Enlarge {name}",
   "file.open": "Open {name}",

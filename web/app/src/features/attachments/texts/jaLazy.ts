@@ -4,6 +4,7 @@ import type { texts as english } from "./enLazy";
 export const texts: Translated<typeof english> = {
   "quota.own": "ストレージ使用量",
   "quota.used": "{all}のうち{used}を使用中",
+  "files.empty": "ファイルはまだありません",
   "files.title": "ファイルと画像",
   "file.show": "{name}を拡大",
   "file.open": "{name}を開く",

@@ -33,8 +33,6 @@ export const texts = {
   "notify.quiet.hint": "Notifications are delayed until quiet hours end.",
   "notify.quiet.from": "From",
   "notify.quiet.to": "To",
-  "notify.mute": "Mute for {hours} hours",
-  "notify.unmute": "Muted until {time}. Unmute",
   "notify.email": "Email for missed messages",
   "notify.email.hint": "For mentions and direct messages that stay unread for {delay}.",
   "notify.email.noAddress": "Your account has no email address. Ask an administrator to add one.",

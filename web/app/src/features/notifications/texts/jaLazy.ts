@@ -39,8 +39,6 @@ export const texts: Translated<typeof english> = {
   "notify.quiet.hint": "この間の新着は、終わってからお知らせします。",
   "notify.quiet.from": "開始",
   "notify.quiet.to": "終了",
-  "notify.mute": "{hours}時間ミュート",
-  "notify.unmute": "{time}までミュート中。解除する",
   "notify.email": "未読メッセージのメール通知",
   "notify.email.hint": "{delay}たっても未読のメンションとダイレクトメッセージをお知らせします。",
   "notify.email.noAddress": "メールアドレスが未登録です。管理者に登録を依頼してください。",

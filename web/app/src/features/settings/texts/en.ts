@@ -1,13 +1,14 @@
 export const texts = {
   "footer.chats": "Chats",
   "footer.people": "People",
+  "footer.tabs": "Main navigation",
+  "footer.paused": "Notifications paused",
   "footer.you": "You",
   "settings.title": "Settings",
   "profile.signOut.unsent": {
     one: "{count} message has not been sent yet and would be lost. Sign out anyway?",
     other: "{count} messages have not been sent yet and would be lost. Sign out anyway?",
   },
-  "profile.menu": "Your profile and settings",
   "keys.search": "Search people, conversations and messages",
   "keys.rooms": "Previous or next conversation",
   "keys.unread": "Next unread conversation",

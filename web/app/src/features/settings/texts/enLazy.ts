@@ -1,4 +1,6 @@
 export const texts = {
+  "settings.help": "Help",
+  "settings.manual": "User guide",
   "settings.display": "Preferences",
   "settings.enter": "Enter key",
   "settings.enter.sends": "Send message",

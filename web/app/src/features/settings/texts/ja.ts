@@ -4,12 +4,13 @@ import type { texts as english } from "./en";
 export const texts: Translated<typeof english> = {
   "footer.chats": "会話",
   "footer.people": "メンバー",
+  "footer.tabs": "メインメニュー",
+  "footer.paused": "通知を一時停止中",
   "footer.you": "自分",
   "settings.title": "設定",
   "profile.signOut.unsent": {
     other: "未送信のメッセージが{count}件あり、失われます。ログアウトしますか？",
   },
-  "profile.menu": "プロフィールと設定",
   "keys.search": "メンバー・会話・メッセージを検索",
   "keys.rooms": "上下の会話へ移動",
   "keys.unread": "次の未読の会話へ移動",

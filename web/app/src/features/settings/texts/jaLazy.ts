@@ -2,6 +2,8 @@ import type { Translated } from "../../../i18n/dictionary";
 import type { texts as english } from "./enLazy";
 
 export const texts: Translated<typeof english> = {
+  "settings.help": "ヘルプ",
+  "settings.manual": "ユーザーガイド（英語）",
   "settings.display": "入力と表示",
   "settings.enter": "Enterキー",
   "settings.enter.sends": "送信",

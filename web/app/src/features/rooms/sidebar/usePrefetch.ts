@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat, useChatState } from "../../../chat/context";
 
 /** Lets the open room load first, and skips rooms that the user only passes. */
 const DELAY_MS = 2_000;

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { Spinner } from "../../ui/Spinner";
+import { useChat, useChatState } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { Spinner } from "../../../ui/Spinner";
 
 /** Loads the next page of rooms when the end of the list nears the viewport. */
 export default function MoreRooms() {

@@ -1,11 +1,12 @@
 import { act, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
-import { SELF } from "../../../test/values";
-import type { Chat } from "../../chat/chat";
-import { ChatProvider } from "../../chat/context";
-import { createChatStore } from "../../chat/store/store";
-import { LanguageProvider, useLanguage } from "../../i18n/i18n";
-import { SidebarFooter } from "./SidebarFooter";
+import { SELF } from "../../test/values";
+import type { Chat } from "../chat/chat";
+import { ChatProvider } from "../chat/context";
+import { createChatStore } from "../chat/store/store";
+import { SidebarFooter } from "../features/settings/SidebarFooter";
+import { LanguageProvider, useLanguage } from "../i18n/i18n";
+import { TabBar } from "./TabBar";
 
 afterEach(() => act(() => useLanguage.setState({ language: "en" })));
 
@@ -20,7 +21,7 @@ test.each([
   render(
     <LanguageProvider>
       <ChatProvider value={{ store } as unknown as Chat}>
-        <SidebarFooter rail={false} narrow={expected.layout === "phone"} />
+        {expected.layout === "phone" ? <TabBar /> : <SidebarFooter rail={false} />}
       </ChatProvider>
     </LanguageProvider>,
   );

@@ -1,13 +1,8 @@
 import { expect, test } from "vitest";
-import { room } from "../../../test/values";
-import {
-  applyLayout,
-  EMPTY_ORDER,
-  type OrderContext,
-  orderRooms,
-  type RoomOrder,
-  toSections,
-} from "./roomOrder";
+import { room } from "../../../../test/values";
+import { EMPTY_LAYOUT } from "../sidebarLayout";
+import { EMPTY_ORDER, type OrderContext, orderRooms, type RoomOrder } from "./roomOrder";
+import { toSections } from "./sections";
 
 const CALM: OrderContext = {
   openRoomId: undefined,
@@ -27,17 +22,26 @@ const mei = room({ roomId: "mei", roomType: "direct", name: null, ...at(4) });
 const few = room({ roomId: "few", roomType: "group", name: null, ...at(9) });
 const rooms = [general, tea, ken, mei, few];
 
-function shown(places: RoomOrder, of = rooms) {
-  const { unread, channels, directs } = toSections(of, places, "en");
-  return [unread, channels, directs].map((section) => section.map(({ roomId }) => roomId));
+const VIEW = { layout: EMPTY_LAYOUT, collapsed: [], language: "en", now: Date.UTC(2026, 0, 16) };
+
+function shown(
+  places: RoomOrder,
+  of = rooms,
+  view = VIEW,
+  kinds = ["unreads", "channels", "directs"],
+) {
+  const sections = toSections(of, places, view);
+  return kinds.map((wanted) =>
+    sections.find(({ kind }) => kind === wanted)?.rooms.map(({ roomId }) => roomId),
+  );
 }
 
 const read = (room: (typeof rooms)[number]) => ({ ...room, unread: 0 });
 
-test("unread rooms come first: mentions, then direct rooms, then the newest", () => {
+test("mentions lead the unread rooms, and unread direct rooms lead their section", () => {
   const places = orderRooms(EMPTY_ORDER, rooms, { ...CALM, isMentioned: (id) => id === "general" });
 
-  expect(shown(places)).toEqual([["general", "ken", "tea"], [], ["few", "mei"]]);
+  expect(shown(places)).toEqual([["general", "tea"], [], ["ken", "few", "mei"]]);
 });
 
 test("a room that is read stays until the next one is opened", () => {
@@ -47,7 +51,7 @@ test("a room that is read stays until the next one is opened", () => {
   });
   const after = rooms.map((room) => (room.roomId === "ken" ? read(room) : room));
   const looking = orderRooms(opened, after, { ...CALM, openRoomId: "ken" });
-  expect(shown(looking, after)[0]).toEqual(["ken", "tea", "general"]);
+  expect(shown(looking, after)[2]).toEqual(["ken", "few", "mei"]);
 
   const next = orderRooms(looking, after, { ...CALM, openRoomId: "mei" });
   expect(shown(next, after)).toEqual([["tea", "general"], [], ["few", "mei", "ken"]]);
@@ -116,31 +120,35 @@ test("placement is idempotent", () => {
   expect(orderRooms(once, rooms, context)).toEqual(once);
 });
 
-test("lists a room once: as unread, else as a favorite, else in its first section", () => {
-  const rooms = (...ids: string[]) => ids.map((roomId) => room({ roomId }));
+test("lists a room once: as a favorite, else in its first section, also while it is unread", () => {
   const sections = [
-    { name: "One", roomIds: ["e", "left", "a", "b", "c"] },
-    { name: "Two", roomIds: ["c"] },
+    { name: "One", roomIds: ["mei", "left", "tea", "general"] },
+    { name: "Two", roomIds: ["general"] },
   ];
+  const layout = { rev: 1, favorites: ["tea"], sections };
   expect(
-    applyLayout(
-      { unread: rooms("a"), channels: rooms("b", "c", "d"), directs: rooms("e", "f") },
-      { rev: 1, favorites: ["a", "b"], sections },
-      undefined,
+    toSections(rooms, orderRooms(EMPTY_ORDER, rooms, CALM), { ...VIEW, layout }).map(
+      ({ kind, rooms }) => [kind, ...rooms],
     ),
-  ).toMatchObject({
-    unread: rooms("a"),
-    favorites: rooms("b"),
-    custom: [{ rooms: rooms("e", "c") }, { rooms: [] }],
-    channels: rooms("d"),
-    directs: rooms("f"),
-  });
+  ).toEqual([
+    ["favorites", tea],
+    ["custom", mei, general],
+    ["custom"],
+    ["directs", ken, few],
+    ["unreads"],
+    ["channels"],
+    ["quiet"],
+  ]);
 });
 
-test("a collapsed section shows only the open room", () => {
-  const channels = [room({ roomId: "a" }), room({ roomId: "b" })];
-  const sections = [{ name: "One", roomIds: ["a", "b"], collapsed: true }];
-  expect(
-    applyLayout({ unread: [], channels, directs: [] }, { rev: 1, favorites: [], sections }, "b"),
-  ).toMatchObject({ custom: [{ rooms: [{ roomId: "b" }] }], channels: [] });
+test.each([
+  [29, []],
+  [30, ["mei"]],
+])("after %i days, folds quiet rooms that are neither unread nor placed", (days, quiet) => {
+  const view = {
+    ...VIEW,
+    layout: { ...EMPTY_LAYOUT, favorites: ["few"] },
+    now: VIEW.now + days * 86_400_000,
+  };
+  expect(shown(orderRooms(EMPTY_ORDER, rooms, CALM), rooms, view, ["quiet"])).toEqual([quiet]);
 });

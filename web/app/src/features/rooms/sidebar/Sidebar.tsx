@@ -1,33 +1,27 @@
+import type { Room } from "@kodama/client";
 import { Compass, Hash, PenLine, UserRound, UsersRound } from "lucide-react";
-import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from "react";
-import { BASE } from "../../browser/base";
-import { navigate } from "../../browser/router";
-import { useTeamName } from "../../browser/teamName";
-import { useChatState, useIsGuest } from "../../chat/context";
-import { isMuted } from "../../chat/store/muted";
-import { byActivity, nextRoom, nextUnread } from "../../chat/store/rooms";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { IconButton } from "../../ui/Button";
-import { cx } from "../../ui/classes";
-import { lazyComponent } from "../../ui/lazy";
-import { useListNavigation } from "../../ui/listNavigation";
-import { Menu, MenuItem, MenuSeparator } from "../../ui/Menu";
-import { onShortcuts } from "../../ui/shortcuts";
-import type { CreateKind } from "./CreateRoomDialog";
-import { routeTo } from "./RoomItem";
+import { type ReactNode, Suspense, useEffect, useState } from "react";
+import { BASE } from "../../../browser/base";
+import { navigate } from "../../../browser/router";
+import { useTeamName } from "../../../browser/teamName";
+import { useIsGuest } from "../../../chat/context";
+import { nextRoom, nextUnread } from "../../../chat/store/rooms";
+import { useT } from "../../../i18n/i18n";
+import { IconButton } from "../../../ui/Button";
+import { cx } from "../../../ui/classes";
+import { lazyComponent } from "../../../ui/lazy";
+import { useListNavigation } from "../../../ui/listNavigation";
+import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
+import { onShortcuts } from "../../../ui/shortcuts";
+import { hasUnread } from "../../notifications/badge";
+import type { CreateKind } from "../CreateRoomDialog";
+import { routeTo } from "../RoomItem";
 import { RoomList } from "./RoomList";
-import {
-  type ArrangedSections,
-  applyLayout,
-  EMPTY_ORDER,
-  orderRooms,
-  toSections,
-} from "./roomOrder";
-import { useSidebarLayout } from "./sidebarLayout";
 import { usePrefetch } from "./usePrefetch";
+import { useSections } from "./useSections";
 
-const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"));
-const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
+const BrowseChannelsDialog = lazyComponent(() => import("../BrowseChannelsDialog"));
+const CreateRoomDialog = lazyComponent(() => import("../CreateRoomDialog"));
 
 /** The sidebar: search, the user's rooms, and a footer with their account. */
 export function Sidebar({
@@ -37,6 +31,7 @@ export function Sidebar({
   linksSlot,
   promptSlot,
   emptySlot,
+  headerSlot,
   footerSlot,
 }: {
   readonly openRoomId: string | undefined;
@@ -49,34 +44,40 @@ export function Sidebar({
   readonly promptSlot?: ReactNode;
   /** Shown if the user has no rooms. */
   readonly emptySlot?: ReactNode;
+  /** Shown at the end of the title row. */
+  readonly headerSlot?: ReactNode;
   readonly footerSlot: (rail: boolean) => ReactNode;
 }) {
   const t = useT();
   const team = useTeamName((state) => state.name);
   const [dialog, setDialog] = useState<CreateKind | "browse" | null>(null);
-  const rooms = useSections(openRoomId);
-  const all = useMemo(
-    () => [
-      ...rooms.unread,
-      ...rooms.favorites,
-      ...rooms.custom.flatMap((section) => section.rooms),
-      ...rooms.channels,
-      ...rooms.directs,
-    ],
-    [rooms],
+  const sections = useSections(openRoomId);
+  const isOpen = (room: Room) => room.roomId === openRoomId;
+  const expanded = sections.flatMap(({ rooms, collapsed }) =>
+    collapsed ? rooms.filter(isOpen) : rooms,
   );
-  usePrefetch(nextUnread(all, openRoomId, 1)?.roomId);
+  const unread = sections.flatMap(({ rooms }) =>
+    rooms.filter((room) => isOpen(room) || hasUnread(room)),
+  );
+  usePrefetch(nextUnread(unread, openRoomId, 1)?.roomId);
   const choices = useListNavigation<HTMLElement>();
   useEffect(() => {
-    const go = (next: (typeof all)[number] | undefined) =>
-      next !== undefined && navigate(routeTo(next));
+    const go = (next: Room | undefined) => {
+      if (next) {
+        navigate(routeTo(next));
+        requestAnimationFrame(() =>
+          choices.current?.querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" }),
+        );
+      }
+      return next !== undefined;
+    };
     return onShortcuts({
-      previousRoom: () => go(nextRoom(all, openRoomId, -1)),
-      nextRoom: () => go(nextRoom(all, openRoomId, 1)),
-      previousUnread: () => go(nextUnread(all, openRoomId, -1)),
-      nextUnread: () => go(nextUnread(all, openRoomId, 1)),
+      previousRoom: () => go(nextRoom(expanded, openRoomId, -1)),
+      nextRoom: () => go(nextRoom(expanded, openRoomId, 1)),
+      previousUnread: () => go(nextUnread(unread, openRoomId, -1)),
+      nextUnread: () => go(nextUnread(unread, openRoomId, 1)),
     });
-  }, [all, openRoomId]);
+  });
 
   return (
     <div className={cx("h-full shrink-0", rail ? "w-14" : "w-full md:w-60 wide:w-68")}>
@@ -103,12 +104,13 @@ export function Sidebar({
                 {team}
               </bdi>
               <NewMenu onChoose={setDialog} />
+              {headerSlot}
             </>
           )}
         </div>
         {searchSlot(rail)}
         <RoomList
-          rooms={rooms}
+          sections={sections}
           openRoomId={openRoomId}
           rail={rail}
           onCreate={setDialog}
@@ -168,21 +170,4 @@ function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "brows
       )}
     </Menu>
   );
-}
-
-/** Returns the user's rooms in sections. They are reordered only when another room is opened. */
-function useSections(openRoomId: string | undefined): ArrangedSections {
-  const layout = useSidebarLayout();
-  const rooms = useChatState((state) => state.rooms);
-  const language = useLanguage((state) => state.language);
-  const order = useRef(EMPTY_ORDER);
-  return useMemo(() => {
-    const own = byActivity(rooms);
-    order.current = orderRooms(order.current, own, {
-      openRoomId,
-      isMentioned: (roomId) => !!rooms.get(roomId)?.unreadMentions,
-      isMuted: (roomId) => isMuted(rooms.get(roomId)?.notificationSettings),
-    });
-    return applyLayout(toSections(own, order.current, language), layout, openRoomId);
-  }, [rooms, openRoomId, language, layout]);
 }

@@ -10,130 +10,18 @@ import {
   UserMinus,
   Users,
 } from "lucide-react";
-import { useMemo, useState } from "react";
-import { navigate } from "../../browser/router";
-import { useChat, useChatState, useIsBlocked, useIsGuest } from "../../chat/context";
-import { byRank, NO_MEMBERS } from "../../chat/store/members";
-import { nameOf, useOnline } from "../../chat/store/names";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { isolateName, Sentence } from "../../i18n/Sentence";
-import { useAction } from "../../requests/useAction";
-import { matchRank } from "../../text/fold";
-import { Avatar } from "../../ui/Avatar";
-import { Button, IconButton } from "../../ui/Button";
-import { Menu, MenuItem, MenuSeparator } from "../../ui/Menu";
-import { ErrorNotice } from "../../ui/Notice";
-import { Spinner } from "../../ui/Spinner";
-import { BlockMenuItem } from "../moderation/BlockControls";
-import { StatusBadge } from "../users/UserBadges";
+import { useChatState, useIsBlocked } from "../../../chat/context";
+import { nameOf, useOnline } from "../../../chat/store/names";
+import { useT } from "../../../i18n/i18n";
+import { isolateName, Sentence } from "../../../i18n/Sentence";
+import { Avatar } from "../../../ui/Avatar";
+import { IconButton } from "../../../ui/Button";
+import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
+import { BlockMenuItem } from "../../moderation/BlockControls";
+import { StatusBadge } from "../../users/UserBadges";
 
-/** Lists a room's members with the actions available for each. */
-export function Members({
-  room,
-  onInvite,
-  onRemove,
-  onBan,
-  onTransferOwnership,
-}: {
-  readonly room: Room;
-  readonly onInvite: () => void;
-  readonly onRemove: (member: Member) => void;
-  readonly onBan: (member: Member) => void;
-  readonly onTransferOwnership: (member: Member) => void;
-}) {
-  const t = useT();
-  const isGuest = useIsGuest();
-  const chat = useChat();
-  const administers = room.role === "owner" || room.role === "admin";
-  const language = useLanguage((state) => state.language);
-  const list = useChatState((state) => state.members.get(room.roomId)) ?? NO_MEMBERS;
-  const sorted = useMemo(() => byRank(list, language), [list, language]);
-  const [filter, setFilter] = useState("");
-  const changing = useAction();
-  const shown = sorted.filter(({ displayName, username, reading = "" }) =>
-    [displayName, username, reading].some((name) => matchRank(name, filter) !== undefined),
-  );
-  const bots = shown.filter(({ bot }) => bot);
-  // The confirmation must say which of two users with the same name is meant.
-  const withFullName = (member: Member) => ({
-    ...member,
-    displayName: nameOf(chat.store.getState(), member.userId) ?? member.displayName,
-  });
-  const item = (member: Member) => (
-    <li
-      key={member.userId}
-      className="[contain-intrinsic-size:auto_3.25rem] [content-visibility:auto]"
-    >
-      <MemberItem
-        room={room}
-        member={member}
-        onRole={(role) =>
-          void changing.run(() => chat.members.setRole(room.roomId, member.userId, role))
-        }
-        onDirect={(direct) =>
-          void changing.run(() => chat.members.setDirect(room.roomId, member.userId, direct))
-        }
-        onMessage={() =>
-          void changing.run(async () => {
-            const { roomId } = await chat.rooms.direct(member);
-            navigate({ page: "room", roomId });
-          })
-        }
-        onRemove={() => onRemove(withFullName(member))}
-        onBan={() => onBan(withFullName(member))}
-        onTransferOwnership={() => onTransferOwnership(withFullName(member))}
-      />
-    </li>
-  );
-  return (
-    <section aria-label={t("members.title")} className="px-2 pt-3">
-      <div className="flex min-h-10 items-center gap-2 px-3 pb-1">
-        <h3 className="flex-1 text-sm font-bold">
-          {t("room.members", { count: room.membersCount })}
-        </h3>
-        {administers && !isGuest && !room.archived && room.roomType !== "direct" && (
-          <Button size="small" onClick={onInvite}>
-            {t("members.invite")}
-          </Button>
-        )}
-      </div>
-      {list.byId.size > 8 && (
-        <div className="px-3 pb-2">
-          <input
-            type="search"
-            value={filter}
-            aria-label={t("members.filter")}
-            placeholder={t("members.filter")}
-            onChange={(event) => setFilter(event.target.value)}
-            className="h-9 w-full rounded-lg border border-edge bg-raise px-3 text-sm placeholder:text-ink-faint"
-          />
-        </div>
-      )}
-      {changing.error !== null && <ErrorNotice>{changing.error}</ErrorNotice>}
-      {list.status === "loading" && (
-        <div className="flex justify-center p-4">
-          <Spinner label={t("app.loading")} />
-        </div>
-      )}
-      {list.status === "failed" && (
-        <div className="flex justify-center p-4">
-          <Button onClick={() => void chat.members.load(room.roomId)}>{t("app.retry")}</Button>
-        </div>
-      )}
-      <ul>{shown.filter(({ bot }) => !bot).map(item)}</ul>
-      {bots.length > 0 && (
-        <>
-          <h4 className="px-3 pt-3 pb-1 text-fine font-semibold text-ink-faint">
-            {t("bots.title")}
-          </h4>
-          <ul>{bots.map(item)}</ul>
-        </>
-      )}
-    </section>
-  );
-}
-
-function MemberItem({
+/** A member's row, with the actions that the user's role allows. */
+export function MemberItem({
   room,
   member,
   onRole,

@@ -1,0 +1,62 @@
+import type { Room } from "@kodama/client";
+import { useChat, useIsGuest } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { useAction } from "../../../requests/useAction";
+import { Button } from "../../../ui/Button";
+import { ErrorNotice } from "../../../ui/Notice";
+import { RoomArchiveButton } from "../../compliance/RoomArchiveButton";
+import { RoomRetention } from "../../compliance/RoomRetention";
+import { IncomingWebhooks } from "../../integrations/incoming/IncomingWebhooks";
+import { OutgoingWebhooks } from "../../integrations/outgoing/OutgoingWebhooks";
+import { SlowModeSetting } from "../../moderation/SlowModeSetting";
+import RoomNotifications from "../../notifications/RoomNotifications";
+import type { RoomAction } from "../RoomActionDialog";
+import { AnnouncementSetting } from "./AnnouncementSetting";
+import { canEdit, canManage } from "./permissions";
+
+/** The settings that the user's role allows, with irreversible actions last. */
+export function RoomSettings({
+  room,
+  onChoose,
+}: {
+  readonly room: Room;
+  readonly onChoose: (action: RoomAction) => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const managesWebhooks = !useIsGuest() && canManage(room);
+  const archiving = useAction();
+  const toggleArchived = () =>
+    room.archived
+      ? void archiving.run(() => chat.rooms.archive(room.roomId, false))
+      : onChoose({ kind: "archive" });
+  return (
+    <div className="pt-1 pb-5">
+      <RoomNotifications room={room} />
+      {canEdit(room) && <AnnouncementSetting room={room} />}
+      {canEdit(room) && <SlowModeSetting room={room} />}
+      <RoomRetention room={room} />
+      {managesWebhooks && <IncomingWebhooks room={room} />}
+      {managesWebhooks && <OutgoingWebhooks room={room} />}
+      <RoomArchiveButton room={room} />
+      {canManage(room) && (
+        <div className="flex flex-wrap gap-1 px-2.5 pt-3">
+          <Button kind="quiet" size="small" onClick={() => onChoose({ kind: "bans" })}>
+            {t("bans.title")}
+          </Button>
+          {room.role === "owner" && (
+            <>
+              <Button kind="quiet" size="small" busy={archiving.busy} onClick={toggleArchived}>
+                {t(room.archived ? "admin.restore" : "admin.archive")}
+              </Button>
+              <Button kind="quietDanger" size="small" onClick={() => onChoose({ kind: "delete" })}>
+                {t("admin.delete")}
+              </Button>
+            </>
+          )}
+          {archiving.error !== null && <ErrorNotice>{archiving.error}</ErrorNotice>}
+        </div>
+      )}
+    </div>
+  );
+}
