@@ -6,7 +6,6 @@ import {
   CALL_ARGS,
   expectMedia,
   incomingCall,
-  leaveCall,
   openCaller,
   startCall,
 } from "../src/calls.js";

@@ -69,6 +69,9 @@ test("an anonymous vote survives other votes and a reload, and reaches a second 
   await ann.api.updateRoom(roomId, { topic: "Orders close at 11" });
   await second.locator("main header").getByText("Orders close at 11").waitFor();
   await checkScreen(second, "polls");
+  await button(second, "Show voters").click();
+  await second.getByRole("region", { name: "Friday" }).getByText("Ken", { exact: true }).waitFor();
+  await checkScreen(second, "poll-voters");
 });
 
 test("lists the members who have not confirmed or read a message, also from a thread", async () => {
