@@ -2676,6 +2676,13 @@ paths:
         - name: before_seq
           in: query
           schema: {type: integer, format: int64, minimum: 0}
+        - name: from_time
+          in: query
+          description: |
+            Starts the page at the first message at or after this time, and otherwise works like `after_seq`. The page is empty if all
+            messages are older. Cannot be combined with `after_seq`, `before_seq` or `around_seq`. Imported messages have their original
+            time. Old messages that were imported after newer ones can be missed if they are fewer than 1/64 of the room.
+          schema: {type: string, format: date-time}
         - name: around_seq
           in: query
           schema: {type: integer, format: int64, minimum: 0}
@@ -4355,6 +4362,29 @@ paths:
                 value: {seq: 14}
       responses:
         "204": {description: The thread's read marker is at or past this reply.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/thread/unread:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    post:
+      operationId: markThreadUnread
+      x-permission: write
+      tags: [messages]
+      summary: Mark a thread as unread
+      description: |
+        Moves the caller's read marker in the thread back to just before this reply, and follows the thread. Given the root message, all
+        replies become unread. The room's read marker and the caller's mentions do not change. Idempotent.
+      responses:
+        "204": {description: The thread's read marker is before this reply.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -8913,7 +8943,12 @@ components:
         read_seq:
           $ref: "#/components/schemas/Seq"
           description: The `seq` of the last message that the caller has read.
-        unread: {type: integer, minimum: 0, description: "The number of unread messages after `read_seq`, excluding deleted messages."}
+        unread:
+          type: integer
+          minimum: 0
+          description: |
+            The number of unread messages after `read_seq`, excluding deleted messages and those that the caller has sent since 0.4.0. The
+            server recognizes the caller's messages among at least the room's newest 1,000; with Cassandra, the caller's newest 100.
         last_message:
           $ref: "#/components/schemas/Message"
           description: The latest message. Absent if there is none.
@@ -9677,7 +9712,7 @@ components:
               message:
                 $ref: "#/components/schemas/Message"
                 description: The thread's root message.
-              unread: {type: integer, minimum: 0, description: The number of replies that the caller has not read.}
+              unread: {type: integer, minimum: 0, description: The number of other users' replies that the caller has not read.}
               read_seq: {$ref: "#/components/schemas/Seq"}
         next_cursor: {type: string}
     MessageEdit:

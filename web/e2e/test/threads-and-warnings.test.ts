@@ -84,6 +84,9 @@ test("reaches any reply of a long thread from a pin, also while it is open", asy
   await thread(page).getByRole("textbox", { name: "Reply" }).fill("Agreed");
   await page.keyboard.press("Enter");
   await onScreen(reply(page, "Agreed"));
+
+  await page.goto(`/r/${roomId}/2`);
+  await onScreen(reply(page, "Reply 1."));
 });
 
 test("opens a thread on a phone at the first unread reply, or at a linked one", async () => {
@@ -101,6 +104,8 @@ test("opens a thread on a phone at the first unread reply, or at a linked one", 
 
   await page.goto(`/r/${roomId}/71`);
   await onScreen(reply(page, "Reply 70."));
+  await thread(page).getByRole("button", { name: "unread messages" }).waitFor();
+  expect(await readSeq()).toBeLessThan(40);
   await reply(page, "Reply 20.").evaluate((first) => first.scrollIntoView({ block: "center" }));
   await page.getByRole("button", { name: "Earlier replies" }).tap();
   await reply(page, "Reply 1.").waitFor();

@@ -82,6 +82,27 @@ test("a mention stays until it is on screen, and the sidebar leads to it", async
   expect(visitor.consoleErrors).toEqual([]);
 });
 
+test("a jump past the unread line reads nothing until the user returns to it", async () => {
+  const { ann, roomId, expectRoom } = await setUp();
+  const texts = Array.from({ length: 200 }, (_, i) => `note ${i + 1}.`);
+  await sendMany(url, ken, roomId, texts.with(189, `@${ann.username} look`));
+  await expectRoom({ unread: 200, unreadMentions: 1 });
+  const visitor = await Visitor.open(url);
+  const { page } = visitor;
+  await visitor.openSignedIn(ann, `/r/${roomId}/190`);
+  await expectRoom({ unread: 200, unreadMentions: 0 });
+
+  await page.getByRole("button", { name: "200 unread messages" }).click();
+  await expect.poll(async () => (await ann.api.room(roomId)).readSeq).toBeGreaterThan(0);
+  await page.getByRole("log").getByRole("button", { name: "Jump to date" }).first().click();
+  await page.getByLabel("Date", { exact: true }).fill("2999-01-01");
+  await page.keyboard.press("Enter");
+  await message(page, "note 200.").waitFor();
+  await page.getByRole("button", { name: /^1\d\d unread messages/ }).waitFor();
+  await page.getByRole("main").getByRole("button", { name: "Mark as read" }).click();
+  await expectRoom({ unread: 0 });
+});
+
 test("nothing is read behind a modal dialog", async () => {
   const { ann, roomId, send, expectRoom } = await setUp();
   const visitor = await Visitor.open(url);

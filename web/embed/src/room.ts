@@ -1,6 +1,7 @@
 import {
   KodamaClient,
   type PostsFrom,
+  pageAttention,
   type Timeline,
   TimelineCache,
   TokenSession,
@@ -24,6 +25,9 @@ const send = get<HTMLButtonElement>("send");
 
 /** Within this distance of the bottom, the list scrolls to show new messages. */
 const NEAR_END_PX = 40;
+
+/** The host page usually has the focus, so it is not required. */
+const attention = pageAttention({ needsFocus: false });
 
 const blocked = new Set<string>();
 /** The `seq` of each blocked user's message that the reader chose to see. */
@@ -146,7 +150,7 @@ function itemContext(client: KodamaClient, { users }: Profiles, update: () => vo
 
 function render(client: KodamaClient, timeline: Timeline, context: ItemContext): void {
   const { messages, pending, hasBefore, hasAfter } = timeline.get();
-  const wasAtEnd = scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < NEAR_END_PX;
+  const wasAtEnd = isAtEnd();
   const fromEnd = scroller.scrollHeight - scroller.scrollTop;
   earlier.hidden = !hasBefore;
   const focusedId = list.querySelector(":focus")?.id;
@@ -155,8 +159,16 @@ function render(client: KodamaClient, timeline: Timeline, context: ItemContext):
   );
   focus(focusedId);
   scroller.scrollTop = wasAtEnd ? scroller.scrollHeight : scroller.scrollHeight - fromEnd;
-  const last = messages.at(-1);
-  if (last && wasAtEnd && !document.hidden) {
+  markRead(client, timeline);
+}
+
+function isAtEnd(): boolean {
+  return scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < NEAR_END_PX;
+}
+
+function markRead(client: KodamaClient, timeline: Timeline): void {
+  const last = timeline.get().messages.at(-1);
+  if (last && isAtEnd() && attention.get()) {
     client.read(last.roomId, last.seq);
   }
 }
@@ -177,7 +189,7 @@ async function open(): Promise<void> {
       return token;
     },
   });
-  const client = new KodamaClient({ session, head: true });
+  const client = new KodamaClient({ session, head: true, isShown: attention.get });
   const { roomId } = first;
   client.focus([roomId]);
   const profiles = new Profiles(client.api);
@@ -191,6 +203,7 @@ async function open(): Promise<void> {
   };
   const context = itemContext(client, profiles, update);
   timeline.subscribe(update);
+  attention.subscribe(() => markRead(client, timeline));
   client.on("outbox", (entry) => {
     if (entry.state === "refused") {
       get("alert").textContent = describeRejection(entry);

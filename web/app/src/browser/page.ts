@@ -1,20 +1,20 @@
+import { pageAttention } from "@kodama/client";
 import { createContext, use, useCallback, useMemo, useSyncExternalStore } from "react";
 
-function subscribe(listener: () => void): () => void {
-  document.addEventListener("visibilitychange", listener);
-  return () => document.removeEventListener("visibilitychange", listener);
-}
+const attention = pageAttention();
+
+/**
+ * Whether the user is working in this page: it is visible and focused, and had recent input. Only
+ * then may it mark messages as read or suppress a notification.
+ */
+export const isAttending = attention.get;
 
 function subscribeToFocus(listener: () => void): () => void {
-  addEventListener("focus", listener);
-  addEventListener("blur", listener);
-  const end = subscribe(listener);
+  const end = attention.subscribe(listener);
   const modals = new MutationObserver(listener);
   modals.observe(document.body, { attributeFilter: ["style"] });
   return () => {
     modals.disconnect();
-    removeEventListener("focus", listener);
-    removeEventListener("blur", listener);
     end();
   };
 }
@@ -22,13 +22,12 @@ function subscribeToFocus(listener: () => void): () => void {
 /** True inside a part of the page that is rendered but cannot be seen. */
 export const CoveredContext = createContext(false);
 
-/** Whether the user can see this part of the page: its window is visible and focused, and nothing covers it. */
+/** Whether the user can see this part of the page: the user is attending, and nothing covers it. */
 export function usePageActive(): boolean {
   const isAttended = useSyncExternalStore(
     subscribeToFocus,
     () =>
-      document.visibilityState === "visible" &&
-      document.hasFocus() &&
+      isAttending() &&
       // Radix sets this while a modal dialog is open.
       document.body.style.pointerEvents !== "none",
   );

@@ -6,6 +6,7 @@ import {
   type Session,
   type TimelineStore,
 } from "@kodama/client";
+import { isAttending } from "../browser/page";
 import { onPageLeave } from "../browser/pageLeave";
 import { currentTranslator } from "../i18n/i18n";
 import { describeError } from "../requests/errors";
@@ -90,6 +91,7 @@ export class Chat {
       maxCatchUp: MAX_CATCH_UP,
       features: ["state", "focus", "sidebar", "calls", "ephemeral"],
       head: true,
+      isShown: isAttending,
       ...options,
     });
     const { api, changes, connection } = this.client;

@@ -266,6 +266,20 @@ describe("threads", () => {
     expect(listed()).toEqual([thread("r1", 1, 5)]);
   });
 
+  it("stay unread after being marked so, until they are opened again", async () => {
+    await server.connect();
+    await changeThreads(thread("r1", 1, 2));
+    const { reads } = server.chat;
+    reads.markThreadUnread(message(2, { threadSeq: 1 }));
+    reads.thread("r1", 1, 2);
+    expect((await server.settle()).filter((path) => path.includes("/thread/"))).toEqual([
+      "/rooms/r1/messages/2/thread/unread",
+    ]);
+    reads.openThread("r1", 1);
+    reads.thread("r1", 1, 2);
+    expect(await server.settle()).toContain("/rooms/r1/messages/1/thread/read");
+  });
+
   it("that the user does not follow cause no request, until they are listed", async () => {
     await server.connect();
     server.send({ type: "message", ...message(2, { threadSeq: 1 }) });

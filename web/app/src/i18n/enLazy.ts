@@ -17,6 +17,7 @@ import { texts as search } from "../features/search/texts/enLazy";
 import { texts as settings } from "../features/settings/texts/enLazy";
 import { texts as signin } from "../features/signin/texts/enLazy";
 import { texts as threads } from "../features/threads/texts/enLazy";
+import { texts as timeline } from "../features/timeline/texts/enLazy";
 import { texts as users } from "../features/users/texts/enLazy";
 import { texts as common } from "./texts/enLazy";
 
@@ -42,5 +43,6 @@ export const enLazy = {
   ...settings,
   ...signin,
   ...threads,
+  ...timeline,
   ...users,
 } as const;

@@ -17,6 +17,7 @@ import { texts as search } from "../features/search/texts/jaLazy";
 import { texts as settings } from "../features/settings/texts/jaLazy";
 import { texts as signin } from "../features/signin/texts/jaLazy";
 import { texts as threads } from "../features/threads/texts/jaLazy";
+import { texts as timeline } from "../features/timeline/texts/jaLazy";
 import { texts as users } from "../features/users/texts/jaLazy";
 import type { LazyTexts } from "./dictionary";
 import { texts as common } from "./texts/jaLazy";
@@ -43,5 +44,6 @@ export const jaLazy: LazyTexts = {
   ...settings,
   ...signin,
   ...threads,
+  ...timeline,
   ...users,
 };

@@ -44,7 +44,8 @@ export interface ClientOptions {
   readonly wakeUps?: EventTarget | undefined;
   /**
    * Returns whether the user can see this client. The server sends push notifications for messages
-   * that arrive while no client is visible. Default: whether the page is visible.
+   * that arrive while no client is visible. Default: whether the page is visible. Pass
+   * `pageAttention().get` to also require the focus and recent input.
    */
   readonly isShown?: (() => boolean) | undefined;
   /** Overrides timeouts and intervals. Intended for tests. */

@@ -76,6 +76,7 @@ export { type LiveEvents, liveEvents, type Watch } from "./live-events/live-even
 export type * from "./live-events/types.js";
 export { IndexedDbOutboxStore, MemoryOutboxStore } from "./outbox/outbox-store.js";
 export type * from "./outbox/types.js";
+export { type PageAttentionOptions, pageAttention } from "./runtime/page-attention.js";
 export { DEFAULT_TIMING, type Timing } from "./runtime/timing.js";
 export type * from "./runtime/types.js";
 export { randomUuid } from "./runtime/uuid.js";

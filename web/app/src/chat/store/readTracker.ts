@@ -31,6 +31,8 @@ interface Pending {
   seq: number;
   /** Read markers by the `seq` of the thread's first message. */
   threads: Record<string, number>;
+  /** By the same key: the reply that the user marked as unread, before any read in `threads`. */
+  unreadReplies?: Record<string, number>;
   /** By the `seq` of a seen mention: whether the room itself shows the message. */
   mentions: Record<string, boolean>;
 }
@@ -40,7 +42,7 @@ interface Pending {
  * others. A read shows at once, and is kept over outages and reloads until the server has it.
  */
 export class ReadTracker {
-  /** Rooms in which the user marked a message unread. Nothing in them is read until they are opened again. */
+  /** Rooms and threads in which the user marked a message unread. Nothing in them is read until they are opened again. */
   readonly held = new Set<string>();
   readonly #chat: ChatParts;
   readonly #key: string;
@@ -83,7 +85,10 @@ export class ReadTracker {
     const key = `${roomId} ${rootSeq}`;
     const listed = () => findThread(threads.list.items, roomId, rootSeq);
     const before = listed();
-    if (seq <= Math.max(this.#threadMarkers.get(key) ?? rootSeq, before?.readSeq ?? 0)) {
+    if (
+      this.held.has(key) ||
+      seq <= Math.max(this.#threadMarkers.get(key) ?? rootSeq, before?.readSeq ?? 0)
+    ) {
       return;
     }
     // An unread thread can also be beyond the loaded pages of the list.
@@ -95,6 +100,7 @@ export class ReadTracker {
       return;
     }
     this.#threadMarkers.set(key, seq);
+    this.#unreported.delete(key);
     threads.read(roomId, rootSeq, seq);
     if (before?.unread && !listed()?.unread) {
       store.setState(({ rooms }) => ({
@@ -109,8 +115,31 @@ export class ReadTracker {
     });
   }
 
+  /** Call when a thread is opened. Its marker may have moved back since this page last read it. */
+  openThread(roomId: string, rootSeq: number): void {
+    const key = `${roomId} ${rootSeq}`;
+    this.held.delete(key);
+    this.#threadMarkers.delete(key);
+  }
+
+  /** Marks a reply and the later ones as unread in their thread. The room's marker stays. */
+  markThreadUnread({ roomId, seq, threadSeq: rootSeq = seq }: Message): void {
+    const key = `${roomId} ${rootSeq}`;
+    this.held.add(key);
+    this.#unreported.delete(key);
+    this.#chat.threads.unread(roomId, rootSeq, seq);
+    this.#change(roomId, (pending) => {
+      if ((pending.threads[rootSeq] ?? 0) >= seq) {
+        pending.threads[rootSeq] = seq - 1;
+      }
+      pending.unreadReplies ??= {};
+      pending.unreadReplies[rootSeq] = Math.min(pending.unreadReplies[rootSeq] ?? seq, seq);
+    });
+  }
+
   /** The server marks a thread as read up to the user's own reply. */
   replied(roomId: string, rootSeq: number, seq: number): void {
+    this.openThread(roomId, rootSeq);
     this.#threadMarkers.set(`${roomId} ${rootSeq}`, seq);
   }
 
@@ -185,6 +214,13 @@ export class ReadTracker {
     if (!pending) {
       return;
     }
+    for (const [rootSeq, seq] of Object.entries(pending.unreadReplies ?? {})) {
+      await client.api.threads.markUnread(roomId, seq).catch(unlessRejected);
+      if (pending.unreadReplies?.[rootSeq] === seq) {
+        delete pending.unreadReplies[rootSeq];
+      }
+      rooms.invalidateThreads(roomId);
+    }
     for (const [rootSeq, seq] of Object.entries(pending.threads)) {
       await client.api.threads.markRead(roomId, Number(rootSeq), seq).catch(unlessRejected);
       if (pending.threads[rootSeq] === seq) {
@@ -208,7 +244,8 @@ export class ReadTracker {
 
   /** Stores a room's entry beside those of other tabs. Returns whether it needs an HTTP request. */
   #persist(roomId: string, pending: Pending): boolean {
-    const needsRequest = Object.keys({ ...pending.threads, ...pending.mentions }).length > 0;
+    const needsRequest =
+      Object.keys({ ...pending.threads, ...pending.unreadReplies, ...pending.mentions }).length > 0;
     this.#pending.set(roomId, pending);
     const entry = needsRequest || pending.seq > 0 ? pending : undefined;
     writeStorage(this.#key, JSON.stringify({ ...this.#stored(), [roomId]: entry }));

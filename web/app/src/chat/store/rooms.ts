@@ -35,7 +35,7 @@ export function mergeRoom(known: Room | undefined, fresh: Room): Room {
   return isOvertaken ? { ...room, unread: Math.min(known.unread, maxUnread(room)) } : room;
 }
 
-/** Counts a live message. The user's own message is not counted, because its read marker usually follows. */
+/** Counts a live message. The user's own message is never unread. */
 export function withMessage(rooms: Rooms, message: Message, selfId: string): Rooms {
   const room = rooms.get(message.roomId);
   if (room === undefined || message.seq <= room.lastSeq) {

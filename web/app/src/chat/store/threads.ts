@@ -87,6 +87,13 @@ export class ThreadStore {
     });
   }
 
+  /** Shows a thread as unread from `seq`. The exact count follows from the server. */
+  unread(roomId: string, rootSeq: number, seq: number): void {
+    this.#update(roomId, rootSeq, (thread) =>
+      thread.readSeq < seq ? thread : { ...thread, readSeq: seq - 1, unread: thread.unread + 1 },
+    );
+  }
+
   /**
    * Follows or unfollows a thread. The change applies locally at once and on the server as soon as
    * possible.

@@ -115,9 +115,6 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
       seq > room.lastSeq + 1
     ) {
       rooms.invalidate(roomId);
-    } else if (message.userId === selfId && message.threadSeq === undefined) {
-      // An own reply is followed by a `state` frame, which refetches the room.
-      rooms.verifyUnreadCount(roomId, true);
     }
   }
 
@@ -214,7 +211,6 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
       const room = roomOf(roomId);
       if (state === "confirmed" && seq && (room?.unread === 0 || room?.readSeq === seq - 1)) {
         reads.room(roomId, seq);
-        rooms.verifyUnreadCount(roomId, false);
       }
     }),
     client.on("read", (mark) => {

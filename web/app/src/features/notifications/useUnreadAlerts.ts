@@ -1,4 +1,5 @@
 import { useEffect } from "react";
+import { isAttending } from "../../browser/page";
 import { useTeamName } from "../../browser/teamName";
 import { useChat, useChatState } from "../../chat/context";
 import { hasUnread } from "./badge";
@@ -14,7 +15,7 @@ export function useUnreadAlerts(openRoomId: string | undefined): void {
   useEffect(
     () =>
       chat.client.on("message", (message) => {
-        if (message.roomId !== openRoomId || !document.hasFocus()) {
+        if (message.roomId !== openRoomId || !isAttending()) {
           import("./messageSound").then(
             ({ playMessageSound }) => playMessageSound(message, chat.store),
             () => undefined, // The title and the sidebar still show the message.

@@ -1,7 +1,8 @@
 import type { Message, Room, Thread, ThreadView } from "@kodama/client";
 import { ArrowDown } from "lucide-react";
-import { useMemo, useState } from "react";
+import { Suspense, useMemo, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
+import { useServerList } from "../../chat/store/serverList";
 import { findThread } from "../../chat/store/threads";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
@@ -11,6 +12,8 @@ import { findAwaitingReply } from "../timeline/awaitingReply";
 import { BubbleSizer, BubbleSizerContext } from "../timeline/bubbleSizer";
 import CommandResponseRow from "../timeline/CommandResponseRow";
 import { DayDivider, UnreadDivider } from "../timeline/Dividers";
+import SkippedUnread from "../timeline/jump/SkippedUnread";
+import { useDateJump } from "../timeline/jump/useDateJump";
 import { MessageRow } from "../timeline/MessageRow";
 import { useRowLayout } from "../timeline/rowLayout";
 import { type Row, RowBuilder } from "../timeline/rows";
@@ -40,7 +43,17 @@ export function ThreadReplies({
   const layout = useRowLayout(room);
   const [sizer] = useState(() => new BubbleSizer());
   const { root, replies, newCount } = useRows(room, thread, view, readSeq);
-  const { list, atEnd, goTo, goToEnd } = useThreadPosition({ thread, view, seq, onRead });
+  const followed = useServerList(useChat().threads.list, (all) =>
+    findThread(all, room.roomId, thread.rootSeq),
+  );
+  const { list, atEnd, skipsUnread, goTo, goToUnread, goToEnd } = useThreadPosition({
+    thread,
+    view,
+    seq,
+    followed,
+    onRead: (to) => room.role !== null && onRead(to),
+  });
+  const dateJump = useDateJump(room, thread.rootSeq, goTo);
   const goToRoom = useGoToMessage();
   const go: GoToMessage = (roomId, to) =>
     messages.some((message) => message.seq === to) ? goTo(to) : goToRoom(roomId, to);
@@ -53,10 +66,11 @@ export function ThreadReplies({
   const show = (row: Row) => {
     switch (row.kind) {
       case "day":
-        return <DayDivider key={row.key} at={row.at} />;
+        return <DayDivider key={row.key} at={row.at} onClick={dateJump.open} />;
       case "new":
         return <UnreadDivider key={row.key} count={newCount} />;
       case "event":
+      case "expiredRoot":
         return null;
       case "commandResponse":
         return (
@@ -84,6 +98,12 @@ export function ThreadReplies({
   const count = view.root?.replies?.count ?? (view.root ? view.messages.length : 0);
   return (
     <div className="relative flex min-h-0 flex-1 flex-col">
+      {skipsUnread && followed && (
+        <div className="pointer-events-none absolute inset-x-2 top-2 z-10 flex justify-center">
+          <SkippedUnread room={room} thread={followed} onGo={() => void goToUnread()} />
+        </div>
+      )}
+      <Suspense>{dateJump.dialog}</Suspense>
       <div
         ref={list}
         role="log"
@@ -162,9 +182,9 @@ function useRows(
   );
   const selfId = useChatState((state) => state.self.userId);
   const [builders] = useState(() => [new RowBuilder(), new RowBuilder()] as const);
-  // The marker as it was when the thread opened, so that the line does not move while reading.
+  // The lowest marker since the thread opened, so that the line does not move while reading.
   const [opened, setOpened] = useState(readSeq);
-  if (opened === undefined && readSeq !== undefined) {
+  if (readSeq !== undefined && (opened === undefined || readSeq < opened)) {
     setOpened(readSeq);
   }
   const unread = messages.filter(

@@ -32,9 +32,9 @@ export class ThreadScroll {
     return scrollHeight - clientHeight - scrollTop;
   }
 
-  /** The `seq` of the newest reply on screen; 0 if there is none. */
-  get newestSeen(): number {
-    return Number(this.#repliesOnScreen().at(-1)?.dataset["seq"] ?? 0);
+  /** The `seq` of each reply on screen, ascending. */
+  get seen(): readonly number[] {
+    return this.#repliesOnScreen().map((reply) => Number(reply.dataset["seq"]));
   }
 
   toEnd(): void {

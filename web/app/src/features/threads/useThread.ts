@@ -1,6 +1,8 @@
 import { Thread, type ThreadView } from "@kodama/client";
-import { useCallback, useEffect, useState, useSyncExternalStore } from "react";
+import { useEffect, useState, useSyncExternalStore } from "react";
+import { useStore } from "zustand";
 import { useChat, useChatState } from "../../chat/context";
+import { useLoad } from "../../requests/useLoad";
 
 const LOADING: ThreadView = {
   status: "loading",
@@ -26,23 +28,15 @@ export function useThread(
 ): { readonly thread: Thread | null; readonly view: ThreadView; readonly retry: () => void } {
   const { timelines, threads } = useChat();
   const online = useChatState((state) => state.connection.status === "online");
-  const [markers, setMarkers] = useState<ThreadView["status"]>(() =>
-    threads.list.store.getState().list === null ? "loading" : "ready",
-  );
-  const hasMarkers = markers === "ready";
+  const isListed = useStore(threads.list.store, ({ list }) => list !== null);
+  const [hasMarkers, setHasMarkers] = useState(isListed);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a failure while offline does not count once online
+  const markers = useLoad(() => threads.list.load(), [threads, online], { enabled: !hasMarkers });
+  const hasFailed = !hasMarkers && !markers.loading && markers.failure !== null;
   // Offline, it waits for the connection. Any other failure must not keep the thread from opening.
-  const loadMarkers = useCallback(() => {
-    const done = (status: typeof markers) => setMarkers((old) => (old === "ready" ? old : status));
-    threads.list.load().then(
-      () => done("ready"),
-      () => done(online ? "ready" : "failed"),
-    );
-  }, [threads, online]);
-  useEffect(() => {
-    if (!hasMarkers) {
-      loadMarkers();
-    }
-  }, [hasMarkers, loadMarkers]);
+  if (!hasMarkers && (isListed || (hasFailed && online))) {
+    setHasMarkers(true);
+  }
 
   const [thread, setThread] = useState<Thread | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the first `aroundSeq` counts
@@ -62,7 +56,7 @@ export function useThread(
   const view = useSyncExternalStore(source.subscribe, source.get);
   return {
     thread,
-    view: markers === "failed" ? FAILED : view,
-    retry: () => (thread ? thread.retry() : loadMarkers()),
+    view: hasFailed ? FAILED : view,
+    retry: () => (thread ? thread.retry() : void markers.reload()),
   };
 }

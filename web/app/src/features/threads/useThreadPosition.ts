@@ -1,8 +1,9 @@
-import type { Thread, ThreadView } from "@kodama/client";
+import type { FollowedThread, Thread, ThreadView } from "@kodama/client";
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import { usePageActive } from "../../browser/page";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { ReadProgress } from "../timeline/scroll/readProgress";
 import {
   highlight,
   type ScrollTarget,
@@ -16,17 +17,19 @@ const END = Number.POSITIVE_INFINITY;
 /**
  * Positions a thread's list. It opens at the reply `seq`, else at the first unread reply, else at
  * the end. It jumps to requested replies, loads newer ones near the bottom, and reports the newest
- * visible one.
+ * visible one unless a jump has skipped unread replies.
  */
 export function useThreadPosition({
   thread,
   view,
   seq,
+  followed,
   onRead,
 }: {
   readonly thread: Thread;
   readonly view: ThreadView;
   readonly seq: number | undefined;
+  readonly followed: FollowedThread | undefined;
   readonly onRead: (seq: number) => void;
 }) {
   const t = useT();
@@ -41,6 +44,9 @@ export function useThreadPosition({
   const [loaded, setLoaded] = useState<ScrollTarget | null>(null);
   const reached = useRef<ScrollTarget>(null);
   const reported = useRef(0);
+  const [progress] = useState(() => new ReadProgress());
+  const [skipsUnread, setSkipsUnread] = useState(false);
+  useLayoutEffect(() => chat.reads.openThread(thread.roomId, thread.rootSeq), [chat, thread]);
 
   const sent = view.pending.at(-1);
   const [sentAtMs, setSentAtMs] = useState(sent?.createdAtMs ?? 0);
@@ -106,10 +112,26 @@ export function useThreadPosition({
     if (!view.error && position.below < list.current.clientHeight) {
       void thread.loadAfter();
     }
-    const seen = position.newestSeen;
-    if (attended && seen > reported.current) {
-      reported.current = seen;
-      onRead(seen);
+    const { seen } = position;
+    const [oldest, newest] = [seen[0], seen.at(-1)];
+    if (!oldest || !newest) {
+      return;
+    }
+    const selfId = chat.client.userId;
+    const skips =
+      !!followed &&
+      progress.skipsUnread({
+        view,
+        marker: followed,
+        selfId,
+        oldest,
+        jump: scrollTarget,
+        attended,
+      });
+    setSkipsUnread(skips);
+    if (attended && !skips && newest > reported.current) {
+      reported.current = newest;
+      onRead(newest);
     }
   });
 
@@ -134,6 +156,20 @@ export function useThreadPosition({
     list,
     atEnd,
     goTo: (to: number) => setScrollTarget({ seq: to }),
+    skipsUnread,
+    goToUnread: async () => {
+      const readSeq = Math.max(followed?.readSeq ?? 0, thread.rootSeq);
+      await thread.loadAround(readSeq);
+      const { messages, error } = thread.get();
+      const first = messages.find((reply) => reply.seq > readSeq);
+      if (error) {
+        chat.notify(t("history.failed"));
+      } else if (first) {
+        chat.reads.openThread(thread.roomId, thread.rootSeq);
+        reported.current = 0;
+        setScrollTarget({ seq: first.seq });
+      }
+    },
     goToEnd: () => setScrollTarget({ seq: END }),
   };
 }

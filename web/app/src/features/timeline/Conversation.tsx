@@ -184,6 +184,9 @@ function Conversation({
               onLoadAfter={onLoadAfter}
               onLoadNewest={onLoadNewest}
               onLoadAround={onLoadAround}
+              onLoadUnread={async () =>
+                timeline?.loadAround(Math.max(room.readSeq, view.expiredSeq ?? 0) + 1)
+              }
               onRetry={onRetry}
               onView={onView}
               onRead={onRead}

@@ -10,11 +10,34 @@ import { Empty } from "../../ui/Notice";
 import { mayPost } from "../messages/permissions";
 import type { Row } from "./rows";
 
-export function DayDivider({ at }: { readonly at: Date }) {
+interface DayProps {
+  readonly at: Date;
+  /** Opens "Jump to date". */
+  readonly onClick: (day: Date) => void;
+}
+
+function DayButton({ at, onClick, className }: DayProps & { readonly className: string }) {
+  const action = useT()("history.date");
   const day = useDates().separator(at, useToday());
   return (
-    <h2 className="pt-3 pb-1.5 text-center text-fine leading-5 font-semibold text-ink-faint">
+    <button
+      type="button"
+      aria-haspopup="dialog"
+      aria-label={`${day}: ${action}`}
+      title={action}
+      onClick={() => onClick(at)}
+      className={`h-7 whitespace-nowrap rounded-full px-3 font-semibold hover:text-ink ${className}`}
+    >
       {day}
+    </button>
+  );
+}
+
+export function DayDivider(props: DayProps) {
+  const day = useDates().separator(props.at, useToday());
+  return (
+    <h2 aria-label={day} className="flex justify-center pt-2 pb-0.5">
+      <DayButton {...props} className="text-fine text-ink-faint hover:bg-wash" />
     </h2>
   );
 }
@@ -23,19 +46,15 @@ export function DayDivider({ at }: { readonly at: Date }) {
  * A floating label with the date of the topmost visible row. Re-renders only when the day changes.
  */
 export const FloatingDay = memo(
-  function FloatingDay({ row }: { readonly row: Row }) {
-    const dates = useDates();
-    const today = useToday();
-    if (row.kind !== "bubble") {
-      return null;
-    }
+  function FloatingDay({ row, onClick }: { readonly row: Row } & Pick<DayProps, "onClick">) {
     return (
-      <div
-        aria-hidden="true"
-        className="pointer-events-none absolute top-2 left-1/2 z-10 -translate-x-1/2 whitespace-nowrap rounded-full bg-raise px-3 py-0.5 text-xs font-semibold text-ink-soft shadow-lift"
-      >
-        {dates.separator(row.bubble.at, today)}
-      </div>
+      row.kind === "bubble" && (
+        <DayButton
+          at={row.bubble.at}
+          onClick={onClick}
+          className="pointer-events-auto bg-raise text-xs text-ink-soft shadow-lift"
+        />
+      )
     );
   },
   ({ row }, { row: next }) => dayOf(row) === dayOf(next),

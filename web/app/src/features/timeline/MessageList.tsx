@@ -1,16 +1,18 @@
 import type { Room, TimelineView } from "@kodama/client";
-import { ArrowUp } from "lucide-react";
-import { memo, useCallback, useMemo, useRef, useState } from "react";
+import { memo, Suspense, useCallback, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { CoveredContext, usePageActive } from "../../browser/page";
 import { useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { cx } from "../../ui/classes";
+import { lazyComponent } from "../../ui/lazy";
 import { Spinner } from "../../ui/Spinner";
 import { handleArrowKeys } from "../messages/messageFocus";
+import { useGoToMessage } from "../messages/navigation";
 import { EmptyRoom, FloatingDay, RoomStartDivider } from "./Dividers";
 import { JumpButton } from "./JumpButton";
+import { useDateJump } from "./jump/useDateJump";
 import { LoadFailure } from "./LoadFailure";
 import { useRowLayout } from "./rowLayout";
 import { type Row, RowBuilder, type TimelineEvent } from "./rows";
@@ -23,17 +25,22 @@ import { type ScrollTarget, useScrollToMessage } from "./scroll/useScrollToMessa
 import { useVirtualRows } from "./scroll/useVirtualRows";
 import type { NewMessages } from "./unreadDivider";
 import { useRoomEvents } from "./useRoomEvents";
+import type { RoomView } from "./useTimeline";
 import { useUnreadDivider } from "./useUnreadDivider";
 import { VisibleRows } from "./VisibleRows";
 
+const SkippedUnread = lazyComponent(() => import("./jump/SkippedUnread"));
+
 export interface MessageListProps {
   readonly room: Room;
-  readonly view: TimelineView;
+  readonly view: RoomView;
   readonly scrollTarget: ScrollTarget | null;
   readonly onLoadBefore: () => void;
   readonly onLoadAfter: () => void;
   readonly onLoadNewest: () => void;
   readonly onLoadAround: (seq: number) => Promise<void>;
+  /** Loads the messages around the read marker. */
+  readonly onLoadUnread: () => Promise<void>;
   readonly onRetry: () => void;
   /** Called with the newest visible message, even if the page is not in the foreground. */
   readonly onView: (seq: number) => void;
@@ -67,7 +74,7 @@ function List(props: MessageListProps) {
   const layout = useRowLayout(room);
   const attended = usePageActive();
   const [atEnd, setAtEnd] = useState(true);
-  const line = useUnreadDivider(room, view, attended && atEnd, self.userId);
+  const [line, resetLine] = useUnreadDivider(room, view, attended && atEnd, self.userId);
   const events = useRoomEvents(room, view);
   const rows = useRows(events, view, line, self.userId);
   const ready = view.status === "ready";
@@ -97,16 +104,21 @@ function List(props: MessageListProps) {
   useAnchorOnResize(scroller, scrollState);
   const toLatest = useScrollToLatest(view, scrollState, onLoadNewest);
   useScrollOnSend(view.pending.at(-1)?.clientId, toLatest);
-  useScrollOnSend(events.findLast((event) => "command" in event)?.number, toLatest);
+  const responses = events.filter((event) => event.kind === "commandResponse");
+  useScrollOnSend(responses.findLast((event) => "command" in event)?.number, toLatest);
   useScrollToMessage(props.scrollTarget, ready ? rows : null, scrollState, onLoadAround);
   useSkipReplies(view, onLoadBefore, onLoadAfter);
-  const { seeking, seek } = useScrollToUnread(line, scrollState, onLoadAround);
+  const { seeking, seek } = useScrollToUnread(scrollState, () => {
+    resetLine();
+    return props.onLoadUnread();
+  });
+  const skipsUnread = useStore(inView, (state) => state.skipsUnread) && room.unread > 0;
+  const goToMessage = useGoToMessage();
+  const dateJump = useDateJump(room, undefined, (seq) => goToMessage(room.roomId, seq));
 
   const top = scrollState.lastSeen().offset + 8;
   const firstShown = rows[virtualizer.getVirtualItems().find(({ end }) => end > top)?.index ?? 0];
   const isEmpty = ready && rows.length === 0 && !view.hasBefore && !view.hasAfter;
-  const unreadAbove =
-    opened && line !== null && view.hasBefore && line.since < (view.messages[0]?.seq ?? 0);
   return (
     <div className="relative min-h-0 flex-1">
       {isEmpty && <EmptyRoom room={room} />}
@@ -115,7 +127,14 @@ function List(props: MessageListProps) {
           <Spinner label={t("history.loading")} />
         </div>
       )}
-      {opened && !isAtEnd && firstShown && <FloatingDay row={firstShown} />}
+      <div className="pointer-events-none absolute inset-x-2 top-2 z-10 flex flex-col items-center gap-2">
+        <Suspense>
+          {skipsUnread && <SkippedUnread room={room} busy={seeking} onGo={seek} />}
+        </Suspense>
+        {opened && !isAtEnd && firstShown && (
+          <FloatingDay row={firstShown} onClick={dateJump.open} />
+        )}
+      </div>
       <div
         ref={scroller}
         role="log"
@@ -159,22 +178,13 @@ function List(props: MessageListProps) {
               virtualizer={virtualizer}
               scroller={scroller}
               newCount={line?.count ?? 0}
+              onDayClick={dateJump.open}
             />
           </CoveredContext>
           <div ref={pane} className="pointer-events-none absolute inset-0 z-20" />
         </div>
       </div>
-      {unreadAbove && (
-        <button
-          type="button"
-          disabled={seeking}
-          onClick={seek}
-          className="rise absolute top-3 left-1/2 inline-flex min-h-9 -translate-x-1/2 items-center gap-2 rounded-full bg-accent px-4 text-sm font-semibold text-accent-ink shadow-raised hover:bg-accent-hover"
-        >
-          <ArrowUp size={16} aria-hidden="true" />
-          <span>{t("history.firstUnread", { count: line.count })}</span>
-        </button>
-      )}
+      <Suspense>{dateJump.dialog}</Suspense>
       {opened && <JumpButton room={room} inView={inView} onJump={toLatest} />}
     </div>
   );

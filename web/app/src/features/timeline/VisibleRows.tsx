@@ -13,6 +13,7 @@ import type { RowLayout } from "./rowLayout";
 import type { Row, TimelineEvent } from "./rows";
 import type { VirtualRows } from "./scroll/useVirtualRows";
 
+const ExpiredRoot = lazyComponent(() => import("./embeds/ExpiredRoot"));
 const CommandResponseRow = lazyComponent(() => import("./CommandResponseRow"));
 
 const NO_USERS: readonly Member[] = [];
@@ -27,6 +28,7 @@ export function VisibleRows({
   virtualizer,
   scroller,
   newCount,
+  onDayClick,
 }: {
   readonly room: Room;
   readonly view: TimelineView;
@@ -37,6 +39,7 @@ export function VisibleRows({
   readonly scroller: RefObject<HTMLElement | null>;
   /** The count shown on the unread divider. */
   readonly newCount: number;
+  readonly onDayClick: (day: Date) => void;
 }) {
   const sizer = useBubbleSizing(layout, scroller);
   const { readers, at } = useReaders(room, view, events);
@@ -45,7 +48,13 @@ export function VisibleRows({
   const show = (row: Row) => {
     switch (row.kind) {
       case "day":
-        return <DayDivider at={row.at} />;
+        return <DayDivider at={row.at} onClick={onDayClick} />;
+      case "expiredRoot":
+        return (
+          <Suspense>
+            <ExpiredRoot roomId={room.roomId} rootSeq={row.rootSeq} />
+          </Suspense>
+        );
       case "new":
         return <UnreadDivider count={newCount} />;
       case "event":

@@ -74,7 +74,7 @@ function sameUsers(some: readonly Member[], others: readonly Member[]): boolean 
  */
 export function withoutNewcomers(list: MemberList, events: readonly TimelineEvent[]): MemberList {
   const cameAfter = new Map(
-    events.flatMap(({ kind, userId, afterSeq }) => (kind === "joined" ? [[userId, afterSeq]] : [])),
+    events.flatMap((event) => (event.kind === "joined" ? [[event.userId, event.afterSeq]] : [])),
   );
   const readers = [...list.byId].filter(
     ([userId, { readSeq }]) => readSeq > (cameAfter.get(userId) ?? -1),

@@ -28,6 +28,7 @@ export function estimateRowHeight(row: Row | undefined, layout: RowLayout, width
   switch (row?.kind) {
     case undefined:
     case "event":
+    case "expiredRoot":
       return 32;
     case "commandResponse":
       return 92;

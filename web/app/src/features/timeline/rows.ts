@@ -21,10 +21,19 @@ export type Row =
   | { readonly kind: "day"; readonly key: string; readonly at: Date }
   | { readonly kind: "new"; readonly key: string }
   | { readonly kind: "commandResponse"; readonly key: string; readonly response: CommandResponse }
+  | (ExpiredRoot & { readonly key: string })
   | EventRow;
 
 /** A timeline entry that is not a message. */
-export type TimelineEvent = RoomEvent | CommandResponse;
+export type TimelineEvent = RoomEvent | CommandResponse | ExpiredRoot;
+
+/** An expired message that still has replies. It takes the position of the first loaded one. */
+export interface ExpiredRoot {
+  readonly kind: "expiredRoot";
+  readonly rootSeq: number;
+  readonly afterSeq: number;
+  readonly timestamp: string;
+}
 
 /** A join, leave or rename event. Consecutive events of the same kind share one row. */
 export interface EventRow {
@@ -222,6 +231,8 @@ class RowBuffer {
     const before = this.rows.at(-1);
     if (event.kind === "commandResponse") {
       this.rows.push({ kind: "commandResponse", key: `response${event.number}`, response: event });
+    } else if (event.kind === "expiredRoot") {
+      this.rows.push({ ...event, key: `expired-${event.rootSeq}` });
     } else if (
       !newDay &&
       before?.kind === "event" &&

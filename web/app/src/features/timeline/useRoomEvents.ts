@@ -2,6 +2,7 @@ import type { Room, TimelineView } from "@kodama/client";
 import { useEffect, useMemo } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import type { TimelineEvent } from "./rows";
+import type { RoomView } from "./useTimeline";
 
 const NO_EVENTS: readonly TimelineEvent[] = [];
 
@@ -9,7 +10,7 @@ const NO_EVENTS: readonly TimelineEvent[] = [];
  * Returns the membership events and ephemeral bot responses for the loaded messages. Older events
  * are fetched when the user scrolls back to them.
  */
-export function useRoomEvents(room: Room, view: TimelineView): readonly TimelineEvent[] {
+export function useRoomEvents(room: Room, view: RoomView): readonly TimelineEvent[] {
   const { roomCache } = useChat();
   const { roomId } = room;
   const page = useChatState((state) => state.roomEvents.get(roomId));
@@ -20,7 +21,14 @@ export function useRoomEvents(room: Room, view: TimelineView): readonly Timeline
       void roomCache.loadOlderEvents(roomId);
     }
   }, [roomCache, roomId, first, missingUpTo]);
-  return useWithResponses(page?.events ?? NO_EVENTS, room, view);
+  const stored = page?.events ?? NO_EVENTS;
+  const { expiredRoots } = view;
+  const events = useMemo(
+    () =>
+      expiredRoots ? [...stored, ...expiredRoots].sort((a, b) => a.afterSeq - b.afterSeq) : stored,
+    [stored, expiredRoots],
+  );
+  return useWithResponses(events, room, view);
 }
 
 /** Merges the bots' ephemeral responses in a room, or in one of its threads, into `events`. */

@@ -15,12 +15,11 @@ function open(...answers: readonly Partial<TimelineView>[]) {
   const self = { userId: SELF, username: "self", displayName: "Self" };
   const store = createChatStore(self);
   store.setState({ storedRooms: new Set(["r1"]) });
-  const reads = { held: new Set<string>() };
   const timelines = answers.map((answer) => {
     const view = { messages: [], pending: [], ...answer };
     return { subscribe: () => () => undefined, get: () => view, close: () => undefined };
   });
-  const chat = { store, reads, timelines: { open: () => timelines.shift() } } as unknown as Chat;
+  const chat = { store, timelines: { open: () => timelines.shift() } } as unknown as Chat;
   const wrapper = ({ children }: { readonly children: ReactNode }) => (
     <ChatProvider value={chat}>{children}</ChatProvider>
   );
@@ -38,7 +37,7 @@ function open(...answers: readonly Partial<TimelineView>[]) {
     },
     { wrapper },
   );
-  return { store, reads, result, everShown, shown: () => contents(result.current) };
+  return { store, result, everShown, shown: () => contents(result.current) };
 }
 
 const kept = message(1, { content: "kept" });
@@ -72,14 +71,14 @@ it("shows the loaded messages when the room list fails to load", () => {
   expect(shown()).toEqual(["kept", "new"]);
 });
 
-it("holds the read marker if the first unread message failed to load", () => {
-  const { store, reads } = open({
-    status: "ready",
-    messages: [message(300)],
-    hasBefore: true,
-    error: new Error(),
-  });
-  expect(reads.held.size).toBe(0);
-  act(() => store.setState({ rooms: listOf({ lastSeq: 300, readSeq: 1, unread: 299 }) }));
-  expect([...reads.held]).toEqual(["r1"]);
+it("keeps one placeholder for an expired message that has replies", () => {
+  const messages = [
+    message(7),
+    message(8, { threadSeq: 2 }),
+    message(9, { threadSeq: 2 }),
+    message(10, { threadSeq: 5 }),
+  ];
+  const { store, result } = open({ status: "ready", messages, hasBefore: true, expiredSeq: 4 });
+  act(() => store.setState({ roomsStatus: "failed" }));
+  expect(result.current.expiredRoots).toMatchObject([{ rootSeq: 2, afterSeq: 7 }]);
 });

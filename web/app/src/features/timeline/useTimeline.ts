@@ -8,6 +8,13 @@ import {
 import { useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react";
 import { useChat, useChatState } from "../../chat/context";
 
+import type { ExpiredRoot } from "./rows";
+
+/** A timeline without its thread-only replies. */
+export interface RoomView extends TimelineView {
+  readonly expiredRoots?: readonly ExpiredRoot[];
+}
+
 const LOADING: TimelineView = {
   status: "loading",
   messages: [],
@@ -30,17 +37,39 @@ const noop = {
 const EXPIRED = 3;
 
 /** Removes thread-only replies, and messages that expired while the room was open. */
-function inRoom(view: TimelineView): TimelineView {
+function inRoom(view: TimelineView): RoomView {
   const { messages, pending, hasBefore } = view;
   const expired = hasBefore ? 0 : countLeadingDeleted(messages);
   if (expired < EXPIRED && messages.every(isInRoom) && pending.every(isInRoom)) {
     return view;
   }
+  const shown = messages.slice(expired < EXPIRED ? 0 : expired).filter(isInRoom);
+  const expiredRoots = findExpiredRoots(view, shown.at(-1)?.seq ?? 0);
   return {
     ...view,
-    messages: messages.slice(expired < EXPIRED ? 0 : expired).filter(isInRoom),
+    messages: shown,
     pending: pending.filter(isInRoom),
+    ...(expiredRoots.length > 0 && { expiredRoots }),
   };
+}
+
+function findExpiredRoots(
+  { messages, hasBefore, expiredSeq = 0 }: TimelineView,
+  lastShown: number,
+): readonly ExpiredRoot[] {
+  const firstKept = hasBefore ? expiredSeq + 1 : (messages[0]?.seq ?? 0);
+  const roots = new Map<number, ExpiredRoot>();
+  for (const { seq, threadSeq: rootSeq, messageType, timestamp } of messages) {
+    if (rootSeq && rootSeq < firstKept && messageType !== "deleted" && !roots.has(rootSeq)) {
+      roots.set(rootSeq, {
+        kind: "expiredRoot",
+        rootSeq,
+        afterSeq: Math.min(seq - 1, lastShown),
+        timestamp,
+      });
+    }
+  }
+  return [...roots.values()];
 }
 
 /** Counts the leading deleted messages. One that still has replies stays, because it links to them. */
@@ -87,7 +116,7 @@ export function useTimeline(
   targetSeq?: number,
 ): {
   readonly timeline: Timeline | null;
-  readonly view: TimelineView;
+  readonly view: RoomView;
   readonly opening: string;
 } {
   const chat = useChat();
@@ -110,18 +139,6 @@ export function useTimeline(
   const timeline = started?.opening === opening ? started.timeline : null;
   const source = timeline ?? noop;
   const live = useSyncExternalStore(source.subscribe, source.get);
-
-  // A room whose first unread message failed to load shows later ones. They must not mark it as read.
-  const skipsUnread =
-    live.error !== undefined &&
-    live.hasBefore &&
-    room.unread > 0 &&
-    room.readSeq + 1 < (live.messages[0]?.seq ?? 0);
-  useLayoutEffect(() => {
-    if (skipsUnread) {
-      chat.reads.held.add(roomId);
-    }
-  }, [chat, roomId, skipsUnread]);
 
   // Newer messages wait for the room list, which decides where the room opens.
   const waits = useChatState((state) => state.roomsStatus !== "failed") && isStored;

@@ -2,13 +2,13 @@ import type { Room, TimelineView } from "@kodama/client";
 import { useLayoutEffect, useRef, useState } from "react";
 import { nextUnreadDivider, type UnreadDividerState } from "./unreadDivider";
 
-/** Returns the position of the unread divider, if there is one. */
+/** Returns the position of the unread divider, if there is one, and a function that moves it to the read marker. */
 export function useUnreadDivider(
   room: Room,
   view: TimelineView,
   attended: boolean,
   selfId: string,
-): UnreadDividerState {
+): readonly [UnreadDividerState, () => void] {
   const { readSeq, unread } = room;
   const opened = () => nextUnreadDivider(null, { kind: "opened", readSeq, unread });
   const [line, setLine] = useState<UnreadDividerState>(opened);
@@ -39,5 +39,5 @@ export function useUnreadDivider(
       }
     }
   }, [last, view.messages, selfId, attended, readSeq]);
-  return line;
+  return [room.role === null ? null : line, () => setLine(opened)];
 }

@@ -256,6 +256,7 @@ export class Timeline implements Readable<TimelineView> {
       loadingBefore: this.#isLoadingBefore,
       hasAfter: this.#window.hasAfter,
       loadingAfter: this.#isLoadingAfter,
+      ...(this.#window.expiredSeq > 0 && { expiredSeq: this.#window.expiredSeq }),
       ...(this.#error && { error: this.#error }),
     };
   }

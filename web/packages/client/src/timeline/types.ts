@@ -17,6 +17,8 @@ export interface TimelineView {
   readonly pending: readonly OutboxEntry[];
   /** Whether there are messages before the first one in `messages`. */
   readonly hasBefore: boolean;
+  /** Present if retention has removed the messages up to this one. Requires the option `head`. */
+  readonly expiredSeq?: number;
   readonly loadingBefore: boolean;
   /**
    * Whether there are messages after the last one in `messages`, for example after scrolling far

@@ -47,6 +47,9 @@ export class ScrollAnchor {
   #position: number | null = null;
   #edges: Edges = { top: 0, viewport: 0 };
 
+  /** Counts the moves that skip rows, as scrolling does not. */
+  jumps = 0;
+
   /** Whether the list follows its end. */
   get atEnd(): boolean {
     return this.#anchor.kind === "end";
@@ -54,6 +57,7 @@ export class ScrollAnchor {
 
   /** Scrolls to the end and follows it. */
   toEnd(list: ScrollView): void {
+    this.jumps += Number(!this.atEnd);
     this.#anchor = endFor(list);
     this.restore(list);
   }
@@ -72,6 +76,7 @@ export class ScrollAnchor {
    * first unread message. Returns whether the list was already there.
    */
   toRow(key: string, list: ScrollView, top?: number): boolean {
+    this.jumps++;
     this.#anchor =
       top === undefined ? leading(key, list) : { kind: "row", key, top: list.top + top, free: top };
     return this.restore(list);
@@ -125,6 +130,7 @@ export class ScrollAnchor {
     this.#edges = edgesOf(list);
     const requested = this.#targetOffset(list, this.#edges);
     if (requested === null) {
+      this.jumps++;
       this.#anchor = anchorIn(list);
     }
     this.#position = this.#apply(list);

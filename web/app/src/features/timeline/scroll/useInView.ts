@@ -1,6 +1,8 @@
 import type { Room, TimelineView } from "@kodama/client";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { createStore, type StoreApi } from "zustand/vanilla";
+import { useChatState } from "../../../chat/context";
+import { ReadProgress } from "./readProgress";
 import { newestInView, shouldLoadAfter, shouldLoadBefore } from "./scroll";
 import type { ScrollState } from "./useVirtualRows";
 
@@ -15,6 +17,8 @@ export interface InView {
   readonly atEnd: boolean;
   /** The newest visible message, or 0 if there is none. */
   readonly newest: number;
+  /** Whether the list has jumped past unread messages. */
+  readonly skipsUnread: boolean;
 }
 
 interface InViewOptions {
@@ -33,7 +37,7 @@ interface InViewOptions {
 
 /**
  * Checks the viewport whenever it may have changed. Prefetches the next page, reports the newest
- * visible message, and marks it as read if the window has focus.
+ * visible message, and marks it as read if the user is attending and has skipped nothing.
  */
 export function useInView(options: InViewOptions): {
   readonly inView: StoreApi<InView>;
@@ -42,21 +46,42 @@ export function useInView(options: InViewOptions): {
 } {
   const { room, view, scrollState, opened, attended } = options;
   const { onLoadBefore, onLoadAfter, onView, onRead } = options;
-  const [inView] = useState(() => createStore<InView>(() => ({ atEnd: true, newest: 0 })));
-  const { readSeq } = room;
+  const [inView] = useState(() =>
+    createStore<InView>(() => ({ atEnd: true, newest: 0, skipsUnread: false })),
+  );
+  const { readSeq, unread, role } = room;
+  const selfId = useChatState((state) => state.self.userId);
+  const [progress] = useState(() => new ReadProgress());
+  const checkedJump = useRef(0);
   const openedAt = useRef<number>(undefined);
   const check = useCallback(() => {
     if (!opened) {
       return;
     }
-    const list = scrollState.lastSeen();
+    const { atEnd, jumps: jump } = scrollState.anchor;
+    // After a jump, the last scroll event can still have the old position.
+    const list = (jump !== checkedJump.current && scrollState.list()) || scrollState.lastSeen();
+    if (Math.abs(list.offset - scrollState.lastSeen().offset) < 1) {
+      checkedJump.current = jump;
+    }
     openedAt.current ??= list.offset;
-    const { atEnd } = scrollState.anchor;
     const seq = newestInView(list.rows, list);
     const before = inView.getState();
     const newest = seq ?? before.newest;
-    if (atEnd !== before.atEnd || newest !== before.newest) {
-      inView.setState({ atEnd, newest });
+    const oldest = list.rows.find((row) => row.seq && row.end > list.offset)?.seq ?? newest;
+    const skipsUnread =
+      seq === null
+        ? before.skipsUnread
+        : progress.skipsUnread({
+            view,
+            marker: { readSeq, unread },
+            selfId,
+            oldest,
+            jump,
+            attended,
+          });
+    if (atEnd !== before.atEnd || newest !== before.newest || skipsUnread !== before.skipsUnread) {
+      inView.setState({ atEnd, newest, skipsUnread });
     }
     if (view.error === undefined) {
       if (view.hasBefore && !view.loadingBefore && shouldLoadBefore(list, openedAt.current)) {
@@ -69,7 +94,7 @@ export function useInView(options: InViewOptions): {
     }
     if (seq !== null) {
       onView(seq);
-      if (seq > readSeq && attended) {
+      if (seq > readSeq && attended && !skipsUnread && role !== null) {
         onRead(seq);
       }
     }
@@ -78,6 +103,10 @@ export function useInView(options: InViewOptions): {
     attended,
     view,
     readSeq,
+    unread,
+    role,
+    selfId,
+    progress,
     scrollState,
     inView,
     onLoadBefore,

@@ -1,8 +1,7 @@
 import type { TimelineView } from "@kodama/client";
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import type { Row } from "../rows";
-import type { UnreadDividerState } from "../unreadDivider";
 import { isFilled } from "./scrollAnchor";
 import { keyOf, type ScrollTarget } from "./useScrollToMessage";
 import type { ScrollState } from "./useVirtualRows";
@@ -77,9 +76,8 @@ export function useSkipReplies(
 
 /** Jumps to the first unread message, loading it first if necessary. */
 export function useScrollToUnread(
-  line: UnreadDividerState,
   { anchor, list }: ScrollState,
-  onLoadAround: (seq: number) => Promise<void>,
+  load: () => Promise<void>,
 ): { readonly seeking: boolean; readonly seek: () => void } {
   const [state, setState] = useState<"idle" | "loading" | "loaded">("idle");
   useLayoutEffect(() => {
@@ -89,12 +87,9 @@ export function useScrollToUnread(
       anchor.toUnread(now);
     }
   }, [state, anchor, list]);
-  const since = line?.since;
-  const seek = useCallback(() => {
-    if (since !== undefined) {
-      setState("loading");
-      void onLoadAround(since).finally(() => setState("loaded"));
-    }
-  }, [since, onLoadAround]);
+  const seek = () => {
+    setState("loading");
+    void load().finally(() => setState("loaded"));
+  };
   return { seeking: state !== "idle", seek };
 }

@@ -9,6 +9,7 @@ export const texts = {
   "history.new": "{count} new",
   "history.jump": "Jump to the latest, {count} more",
   "history.firstUnread": { one: "{count} unread message", other: "{count} unread messages" },
+  "history.date": "Jump to date",
   "history.today": "Today",
   "history.today.date": "Today, {date}",
   "history.yesterday": "Yesterday",

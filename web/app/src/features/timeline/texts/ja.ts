@@ -12,6 +12,7 @@ export const texts: Translated<typeof english> = {
   "history.new": "ここから未読 {count}件",
   "history.jump": "最新へ移動、あと{count}件",
   "history.firstUnread": { other: "未読{count}件" },
+  "history.date": "日付へ移動",
   "history.today": "今日",
   "history.today.date": "今日 {date}",
   "history.yesterday": "昨日",

@@ -21,6 +21,7 @@ export abstract class MessageMethods extends ApiBase {
 
   messages(roomId: string, range: HistoryRange = {}, options?: CallOptions): Promise<MessagePage> {
     const path = withQuery(`${roomPath(roomId)}/messages`, {
+      from_time: range.fromTime,
       after_seq: range.afterSeq,
       before_seq: range.beforeSeq,
       around_seq: range.aroundSeq,

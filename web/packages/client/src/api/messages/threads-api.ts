@@ -19,6 +19,11 @@ export class ThreadsApi extends ApiBase {
     return this.http.post(`${messagePath(roomId, rootSeq)}/thread/read`, { seq }, options);
   }
 
+  /** Marks a reply and the later ones as unread, and follows their thread. The room's marker stays. */
+  markUnread(roomId: string, seq: number, options?: CallOptions): Promise<void> {
+    return this.http.post(`${messagePath(roomId, seq)}/thread/unread`, undefined, options);
+  }
+
   /** Follows a thread. Replying to a thread also follows it. */
   follow(roomId: string, rootSeq: number, options?: CallOptions): Promise<void> {
     return this.http.put(`${messagePath(roomId, rootSeq)}/follow`, undefined, options);

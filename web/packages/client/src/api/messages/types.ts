@@ -232,6 +232,8 @@ export interface HistoryRange {
   readonly beforeSeq?: number | undefined;
   /** Selects the messages around this one. Cannot be combined with `afterSeq` or `beforeSeq`. */
   readonly aroundSeq?: number | undefined;
+  /** Starts at the first message at or after this time. Cannot be combined with a position. */
+  readonly fromTime?: string | undefined;
   /** Selects only the replies to this root message. */
   readonly threadSeq?: number | undefined;
   /** Excludes replies that are shown only in their thread. */

@@ -232,6 +232,14 @@ public final class PostApi {
     transport.call("POST", messagePath(roomId, seq) + "/thread/read", Map.of("seq", readSeq));
   }
 
+  /**
+   * Marks a reply and the later ones of its thread as unread, and follows the thread. The room's
+   * read marker does not move.
+   */
+  public void markThreadUnread(String roomId, long seq) {
+    transport.call("POST", messagePath(roomId, seq) + "/thread/unread", null);
+  }
+
   /** Follows a thread. Replying to a thread also follows it. */
   public void follow(String roomId, long seq) {
     transport.call("PUT", messagePath(roomId, seq) + "/follow", null);

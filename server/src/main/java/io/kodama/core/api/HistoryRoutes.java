@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.READ;
 import io.kodama.core.api.history.EncodedPage;
 import io.kodama.core.api.history.HistoryPages;
 import io.kodama.core.api.history.HistoryQuery;
+import io.kodama.core.api.history.TimeSearch;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -16,16 +17,19 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.core.store.postgres.StoredMessages;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** Reads message history, in pages or one message at a time. */
 public final class HistoryRoutes implements Routes {
 
   private final MessageStore messages;
+  private final StoredMessages stored;
   private final MessageChangeStore changes;
   private final HistoryPages pages;
   private final RoomAccess access;
@@ -39,6 +43,7 @@ public final class HistoryRoutes implements Routes {
       ServerStatus status,
       Metrics metrics) {
     this.messages = stores.messages();
+    this.stored = stores.database().messages();
     this.changes = stores.changes();
     this.pages = new HistoryPages(stores.rooms(), messages, changes, metrics);
     this.access = access;
@@ -56,9 +61,13 @@ public final class HistoryRoutes implements Routes {
   private ApiResponse page(ApiRequest request) {
     RoomId room = request.roomInPath();
     HistoryQuery query = HistoryQuery.parse(request);
+    Instant fromTime = query.parseFromTime(request);
     IncludedParts parts = registry.select(Part.OF_HISTORY, request);
     long startNanos = System.nanoTime();
     Membership member = access.requireMember(room, request.userId());
+    if (fromTime != null) {
+      query = query.startingAfter(TimeSearch.seqBefore(stored, room, member.version(), fromTime));
+    }
     EncodedPage page =
         pages.read(member, request.viewer(), query, parts.isEmpty() && request.acceptsGzip());
     status.recordHistoryRead(Duration.ofNanos(System.nanoTime() - startNanos));

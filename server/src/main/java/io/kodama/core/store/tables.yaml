@@ -50,7 +50,7 @@ queued_forwards:
   expiry: job database-cleanup. When stored, or after 2 days.
 
 remote_authors:
-  erasure: kept. Only the user ID.
+  erasure: kept. Only the user ID and sequence numbers.
   retention: none
   hold: none
   export: internal

@@ -54,6 +54,12 @@ public final class ThreadRoutes implements Routes {
                 "POST", MessageChangeRoutes.MESSAGE_PATH + "/thread/read", WRITE, this::markRead)
             .notAudited(Exemption.PERSONAL),
         Endpoint.of(
+                "POST",
+                MessageChangeRoutes.MESSAGE_PATH + "/thread/unread",
+                WRITE,
+                this::markUnread)
+            .notAudited(Exemption.PERSONAL),
+        Endpoint.of(
                 "PUT",
                 MessageChangeRoutes.MESSAGE_PATH + "/follow",
                 WRITE,
@@ -110,6 +116,13 @@ public final class ThreadRoutes implements Routes {
     long seq = RequestFields.seq(request.body(ReadPositionRequest.class).seq(), "seq");
     access.requireMember(room, request.userId());
     return publishChange(request, store.markRead(room, request.seqInPath(), request.userId(), seq));
+  }
+
+  private ApiResponse markUnread(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    limits.checkMessageChange(request.userId());
+    access.requireMember(room, request.userId());
+    return publishChange(request, store.markUnread(room, request.seqInPath(), request.userId()));
   }
 
   private ApiResponse setFollowing(ApiRequest request, boolean follows) {

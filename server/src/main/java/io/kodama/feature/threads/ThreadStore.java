@@ -30,6 +30,7 @@ public record ThreadStore(ChatDatabase database) {
   private static final Sql LIST_FOLLOWED_THREADS = Sql.of("list_followed_threads");
   private static final Sql FOLLOW = Sql.of("follow_thread");
   private static final Sql MARK_THREAD_READ = Sql.of("mark_thread_read");
+  private static final Sql MARK_THREAD_UNREAD = Sql.of("mark_thread_unread");
 
   /**
    * The position at which a page ended.
@@ -148,6 +149,26 @@ public record ThreadStore(ChatDatabase database) {
                 .set("room_id", room)
                 .set("seq", seq)
                 .set("read_seq", readSeq)
+                .exists());
+  }
+
+  /**
+   * Follows a thread and moves the read marker back to just before a reply. Given the root message,
+   * all replies become unread.
+   *
+   * @return false if the room has no such message
+   */
+  public boolean markUnread(RoomId room, long seq, UserId user) {
+    return runWithLocalMessage(
+        room,
+        seq,
+        "mark a thread as unread in room " + room,
+        connection ->
+            MARK_THREAD_UNREAD
+                .on(connection)
+                .set("user_id", user)
+                .set("room_id", room)
+                .set("seq", seq)
                 .exists());
   }
 

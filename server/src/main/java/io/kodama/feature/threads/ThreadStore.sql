@@ -40,3 +40,14 @@ LEFT JOIN message_changes c ON c.room_id = m.room_id AND c.seq = m.seq
 WHERE m.room_id = :room_id AND m.seq = :seq
 ON CONFLICT (room_id, thread_seq, user_id) DO UPDATE SET read_seq = greatest(f.read_seq, excluded.read_seq)
 RETURNING thread_seq
+
+-- name: mark_thread_unread
+-- Follows the thread, because only followed threads can be unread. A follower's marker never moves forward.
+INSERT INTO thread_followers AS f (user_id, room_id, thread_seq, follows, read_seq)
+SELECT u.user_id, m.room_id, coalesce(c.thread_seq, m.seq), true, CASE WHEN c.thread_seq IS NULL THEN m.seq ELSE m.seq - 1 END
+FROM (SELECT user_id FROM users WHERE user_id = :user_id AND NOT former FOR KEY SHARE) u, messages m
+LEFT JOIN message_changes c ON c.room_id = m.room_id AND c.seq = m.seq
+WHERE m.room_id = :room_id AND m.seq = :seq
+ON CONFLICT (room_id, thread_seq, user_id) DO UPDATE
+SET follows = true, read_seq = least(CASE WHEN f.follows THEN f.read_seq END, excluded.read_seq)
+RETURNING thread_seq

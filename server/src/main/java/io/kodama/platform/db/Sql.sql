@@ -90,8 +90,9 @@ SELECT * FROM (
 f.file_id, f.name, f.content_type, f.size, f.width, f.height, f.duration_ms, f.previews
 
 -- name: skipped
--- How many messages of the room "r" after a member's read_seq do not count as unread: expired, deleted and
--- silent ones, and thread replies. The function skipped_messages computes the same, but starts an executor for each call.
+-- How many messages of the room "r" after the read_seq of :user_id do not count as unread: that user's own, expired, deleted and
+-- silent ones, and thread replies. The function skipped_messages computes the second term, but starts an executor for each call.
+(CASE WHEN read_seq < r.last_seq THEN own_messages(r.room_id, :user_id, read_seq, r.last_seq) ELSE 0 END +
 CASE WHEN r.has_details AND read_seq < r.last_seq THEN
   greatest(0, r.expired_seq - read_seq)
   + coalesce((
@@ -101,7 +102,7 @@ CASE WHEN r.has_details AND read_seq < r.last_seq THEN
     FROM message_changes WHERE room_id = r.room_id AND skipped IS NOT NULL AND seq > greatest(read_seq, r.expired_seq) ORDER BY seq DESC LIMIT 1), 0)
   + (SELECT count(*) FROM message_changes
      WHERE room_id = r.room_id AND deleted AND seq > greatest(read_seq, r.expired_seq) AND skipped IS NULL)
-ELSE 0 END
+ELSE 0 END)
 
 -- name: message_author
 -- The author of the reply, stream or message with files that has the message_changes row "c", in either message store.

@@ -198,6 +198,7 @@ final class AuthorizationTables {
       PUT     /messages/{seq}/follow     | 204 204 204 404 404 404
       DELETE  /messages/{seq}/follow     | 204 204 204 404 404 404
       POST    /messages/{seq}/thread/read | 204 204 204 404 404 404
+      POST    /messages/{seq}/thread/unread | 204 204 204 404 404 404
       GET     /pins                      | 200 200 200 404 404 404
       GET     /messages/{seq}/readers    | 200 200 200 404 404 404
       GET     /messages/{seq}/delivery   | 200 200 200 404 404 404
@@ -302,6 +303,7 @@ final class AuthorizationTables {
       PUT     /messages/{seq}/follow     | 404 404 204 404 404 404
       DELETE  /messages/{seq}/follow     | 404 404 204 404 404 404
       POST    /messages/{seq}/thread/read | 404 404 204 404 404 404
+      POST    /messages/{seq}/thread/unread | 404 404 204 404 404 404
       GET     /pins                      | 404 404 200 404 404 404
       GET     /messages/{seq}/readers    | 404 404 200 404 404 404
       GET     /messages/{seq}/delivery   | 404 404 200 404 404 404

@@ -32,7 +32,8 @@ class VersionGatingIT {
   private static final String ERROR = "until all servers are upgraded";
 
   /** New writing routes whose effects the previous release handles correctly. */
-  private static final Set<String> SAFE_NEW_ROUTES = Set.of();
+  private static final Set<String> SAFE_NEW_ROUTES =
+      Set.of("POST /rooms/:room_id/messages/:seq/thread/unread");
 
   private final ApiFixture api = ApiFixture.shared();
   private final ClusterVersions versions = api.database.versions();

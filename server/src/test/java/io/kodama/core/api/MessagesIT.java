@@ -227,7 +227,7 @@ class MessagesIT {
             new RoomSignal.ReadMoved(room, bob.userId(), 3),
             new RoomSignal.ReadMoved(room, bob.userId(), 5));
     assertThat(bob.get("/rooms/" + room).json().get("unread").longValue()).isZero();
-    assertThat(ann.get("/rooms/" + room).json().get("unread").longValue()).isEqualTo(5);
+    assertThat(ann.get("/rooms/" + room).json().get("read_seq").longValue()).isZero();
   }
 
   @Test

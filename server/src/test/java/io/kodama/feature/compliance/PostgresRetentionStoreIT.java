@@ -178,8 +178,10 @@ class PostgresRetentionStoreIT {
     List<Long> unread = new ArrayList<>();
     for (int i = 0; i < marks.size(); i++) {
       long mark = marks.get(i);
+      UserId reader = users.get(i);
       expected.add(
           fresh.stream()
+              .filter(m -> !m.userId().equals(reader))
               .filter(m -> m.seq() > mark && !m.isDeleted() && !m.placement().quiet())
               .count());
       unread.add(

@@ -114,6 +114,28 @@ class ThreadsIT {
   }
 
   @Test
+  void shouldMarkOnlyThreadUnreadWithoutOwnReplies() {
+    send(ann, room, "question", Map.of());
+    List.of(bob, bob, ann, bob).forEach(sender -> sendReply(sender, 1));
+    ann.post("/rooms/" + room + "/read", Map.of("seq", 5));
+
+    for (long seq : List.of(3L, 5L)) {
+      assertThat(ann.post(messagePath(room, seq) + "/thread/unread", Map.of()).status())
+          .isEqualTo(204);
+      assertThat(ann.get("/threads").json().findValuesAsText("unread")).containsExactly("2");
+    }
+    TestResponse state = ann.get("/rooms/" + room);
+    assertThat(List.of(state.text("read_seq"), state.text("unread"), state.text("unread_threads")))
+        .containsExactly("5", "0", "1");
+    bob.delete(messagePath(room, 5));
+    assertThat(ann.get("/threads").json().findValuesAsText("unread")).containsExactly("1");
+
+    cem.post(messagePath(room, 1) + "/thread/unread", Map.of());
+    assertThat(cem.get("/threads").json().findValuesAsText("unread")).containsExactly("3");
+    assertThat(cem.post(messagePath(room, 9) + "/thread/unread", Map.of()).status()).isEqualTo(404);
+  }
+
+  @Test
   void shouldListFollowedThreadsOfOneRoom() {
     RoomId other = api.createGroup(ann, bob);
     for (RoomId target : List.of(room, other)) {

@@ -2,8 +2,10 @@ package io.kodama.core.api.history;
 
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.PageRange;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,20 @@ public record HistoryQuery(
       throw ApiException.invalid("around_seq cannot be combined with after_seq or before_seq");
     }
     return new HistoryQuery(selection, range, around, limit);
+  }
+
+  /** Returns the parameter {@code from_time}, which excludes every other position. */
+  public @Nullable Instant parseFromTime(ApiRequest request) {
+    Instant time = RequestFields.optionalTime(request.queryText("from_time"), "from_time");
+    if (time != null && (aroundSeq != null || !(range instanceof PageRange.Newest))) {
+      throw ApiException.invalid(
+          "from_time cannot be combined with after_seq, before_seq or around_seq");
+    }
+    return time;
+  }
+
+  public HistoryQuery startingAfter(long seq) {
+    return new HistoryQuery(selection, new PageRange.After(seq), null, limit);
   }
 
   private static PageRange parseRange(@Nullable Long after, @Nullable Long before) {

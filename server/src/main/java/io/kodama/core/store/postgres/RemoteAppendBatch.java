@@ -253,6 +253,7 @@ final class RemoteAppendBatch {
     }
     statement.setLongs("author_rooms", external, message -> message.roomId().value());
     statement.setLongs("authors", external, message -> message.userId().value());
+    statement.setLongs("author_seqs", external, Message::seq);
     statement.setLongs("post_rooms", messages, message -> message.roomId().value());
     statement.setLongs("post_users", messages, message -> message.userId().value());
     statement.setUuids("post_clients", messages, Message::clientId);

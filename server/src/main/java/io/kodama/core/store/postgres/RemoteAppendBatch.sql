@@ -51,8 +51,12 @@ INSERT INTO remote_departures (room_id, seq) SELECT * FROM unnest(:room_ids::big
 ON CONFLICT DO NOTHING
 
 -- name: record_authors
-INSERT INTO remote_authors (room_id, user_id) SELECT DISTINCT * FROM unnest(:author_rooms::bigint[], :authors::bigint[])
-ON CONFLICT DO NOTHING
+-- The list grows at its start and is rarely cut, so that the write-ahead log usually gets only the new entries.
+INSERT INTO remote_authors AS a (room_id, user_id, recent_seqs)
+SELECT room_id, user_id, (array_agg(seq ORDER BY seq DESC))[1 : 150]
+FROM unnest(:author_rooms::bigint[], :authors::bigint[], :author_seqs::bigint[]) AS d (room_id, user_id, seq) GROUP BY room_id, user_id
+ON CONFLICT (room_id, user_id) DO UPDATE
+SET recent_seqs = (excluded.recent_seqs || a.recent_seqs)[1 : CASE WHEN cardinality(a.recent_seqs) < 150 THEN 150 ELSE 100 END]
 
 -- name: record_slow_mode_posts
 INSERT INTO slow_mode_posts (room_id, user_id, client_id, accepted_at)

@@ -68,10 +68,13 @@ WHERE c.room_id = d.room_id AND c.seq = d.seq AND num_nonnulls(c.thread_seq, c.r
 WITH d AS (SELECT * FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)),
   reactions_gone AS (DELETE FROM reactions r USING d WHERE r.room_id = d.room_id AND r.seq = d.seq),
   departed AS (DELETE FROM remote_departures x USING d WHERE x.room_id = d.room_id AND x.seq = d.seq),
-  moved AS (DELETE FROM messages m USING d WHERE m.room_id = d.room_id AND m.seq = d.seq RETURNING m.room_id, m.user_id, m.client_id),
+  moved AS (DELETE FROM messages m USING d WHERE m.room_id = d.room_id AND m.seq = d.seq RETURNING m.room_id, m.user_id, m.client_id, m.seq),
   forwarded AS (
     DELETE FROM queued_forwards q USING moved m WHERE (q.room_id, q.user_id, q.client_id) = (m.room_id, m.user_id, m.client_id))
-INSERT INTO remote_authors (room_id, user_id) SELECT DISTINCT room_id, user_id FROM moved ON CONFLICT DO NOTHING
+INSERT INTO remote_authors AS a (room_id, user_id, recent_seqs)
+SELECT room_id, user_id, (array_agg(seq ORDER BY seq DESC))[1 : 150] FROM moved GROUP BY room_id, user_id
+ON CONFLICT (room_id, user_id) DO UPDATE
+SET recent_seqs = ARRAY(SELECT DISTINCT seq FROM unnest(excluded.recent_seqs || a.recent_seqs) seq ORDER BY seq DESC LIMIT 150)
 
 -- name: postpone_offload
 -- Handles messages that did not move: unschedules those that are no longer in the database, and rechecks those that

@@ -1,0 +1,26 @@
+import type { Room } from "@kodama/client";
+import {  useState } from "react";
+import { lazyComponent } from "../../../ui/lazy";
+
+const DateDialog = lazyComponent(() => import("./DateDialog"));
+
+/** Returns "Jump to date" for a room or one of its threads. Render `dialog` in a `Suspense` outside the list. */
+export function useDateJump(
+  room: Room,
+  threadSeq: number | undefined,
+  onGo: (seq: number) => void,
+) {
+  const [day, open] = useState<Date>();
+  const dialog = day && (
+    
+      <DateDialog
+        room={room}
+        threadSeq={threadSeq}
+        initial={day}
+        onGo={onGo}
+        onClose={() => open(undefined)}
+      />
+    
+  );
+  return { open, dialog };
+}
