@@ -22,8 +22,7 @@ const PRECACHED_CHUNKS = [
 
   "tools",
   "richText",
-  "ForYouPage",
-  "ThreadList",
+  "InboxPane",
   "ThreadPanel",
   "ThreadConversation",
   "ThreadSummary",

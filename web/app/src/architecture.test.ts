@@ -39,7 +39,7 @@ const FEATURES: Dependencies = {
   drafts: [],
   emoji: [],
   importexport: [],
-  inbox: ["messages"],
+  inbox: ["composer", "drafts", "messages", "rooms", "timeline"],
   integrations: [],
   invitations: [],
   mcp: ["integrations", "signin"],
@@ -47,7 +47,7 @@ const FEATURES: Dependencies = {
   messages: ["drafts", "emoji", "moderation", "notifications", "users"],
   moderation: ["users"],
   notifications: ["users"],
-  offline: [],
+  offline: ["inbox"],
   rooms: [
     "attachments",
     "calls",

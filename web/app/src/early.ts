@@ -2,7 +2,7 @@ import { firstPage, KodamaApi, Session } from "@kodama/client";
 import { SERVER } from "./browser/base";
 import { currentLease } from "./browser/offlineLease";
 import { fetchOrUsePrefetched, prefetch } from "./browser/prefetch";
-import { parseRoute } from "./browser/router";
+import { isAtInbox, parseRoute } from "./browser/router";
 import { openingPage } from "./chat/openingPage";
 
 /*
@@ -15,10 +15,14 @@ export const session = new Session({ baseUrl: SERVER, fetch: fetchOrUsePrefetche
 async function prefetchChat(): Promise<void> {
   const api = new KodamaApi({ baseUrl: SERVER, tokens: session, fetch: prefetch });
   const route = parseRoute(location.pathname);
-  const rooms = api.rooms();
+  const isInbox = isAtInbox();
+  if (isInbox) {
+    import("./app/InboxPane").catch(() => undefined);
+  }
+  const rooms = api.rooms(isInbox ? { limit: 500 } : {});
   const requested: Promise<unknown>[] = [
     api.profileChanges(),
-    api.myState(["blocks", "notifications", "self"]),
+    api.myState(["blocks", "notifications", "self", ...(isInbox ? (["threads"] as const) : [])]),
     rooms,
   ];
   // An offline copy most likely has the messages.

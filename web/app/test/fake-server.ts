@@ -14,7 +14,7 @@ const toWire = (value: object) =>
 export class FakeServer {
   rooms: readonly Room[] = ["r1", "r2"].map((roomId) => room({ roomId, lastSeq: 1, readSeq: 1 }));
   head = { lastRev: 0, expiredSeq: 0, stateRev: "a", readMarkers: [] as object[] };
-  /** Response bodies by the name of the included part, or else by the last path segment. */
+  /** Response bodies by the name of the included part, by the path, or else by the last path segment. */
   readonly bodies: Bodies = {
     members: { members: [member(SELF), member(OTHER)] },
     pins: { messages: [] },
@@ -140,7 +140,11 @@ export class FakeServer {
       ...this.bodies,
       ...Object.fromEntries(this.rooms.map((room) => [room.roomId, room])),
       rooms: { rooms: this.rooms },
-      messages: { messages: [message(1, { roomId: segments[2] ?? "" })], hasMore: false, rev },
+      messages: this.bodies[pathname] ?? {
+        messages: [message(1, { roomId: segments[2] ?? "" })],
+        hasMore: false,
+        rev,
+      },
       changes: { messages: [], hasMore: false, rev },
     };
     const names = this.isOld ? undefined : searchParams.get("include")?.split(",");

@@ -43,6 +43,16 @@ function pathOf(type: Room["roomType"]): string {
   return `/r/${room?.roomId}`;
 }
 
+/** Makes the last messages of each room unread, because earlier screenshots have read them. */
+async function restoreUnread(): Promise<void> {
+  const session = new Session({ baseUrl: server.url, store: new MemoryTokenStore() });
+  await session.login(AIKO);
+  await session.api.inbox.markUnread({
+    rooms: rooms.map(({ roomId, lastSeq }) => ({ roomId, seq: Math.max(0, lastSeq - 3) })),
+  });
+  await session.logout();
+}
+
 /** Generates load, so that the operations page has data to show. */
 async function traffic(): Promise<void> {
   const writer = await account(server.url, "Load");
@@ -80,9 +90,11 @@ describe.each(["en", "ja"])("in %s", (language) => {
       await page.locator("input[name=displayName]").waitFor();
       await shoot(page, "register");
 
+      await restoreUnread();
       await context.signIn(AIKO);
       await page.locator("a[href^='/r/']").first().waitFor();
-      await shoot(page, "home");
+      await page.getByRole("article").first().waitFor();
+      await shoot(page, "inbox");
       for (const [screen, type] of [
         ["direct", "direct"],
         ["group", "group"],
@@ -147,9 +159,13 @@ describe.each(["en", "ja"])("in %s", (language) => {
       await phone.page.goto("/");
       await phone.page.locator("input[name=username]").waitFor();
       await shoot(phone.page, "phone-sign-in");
+      await restoreUnread();
       await phone.signIn(AIKO);
       await phone.page.locator("a[href^='/r/']").first().waitFor();
       await shoot(phone.page, "phone-list");
+      await phone.page.goto("/inbox");
+      await phone.page.getByRole("article").first().waitFor();
+      await shoot(phone.page, "phone-inbox");
       await phone.page.goto(pathOf("group"));
       await phone.page.getByRole("article").last().waitFor();
       await shoot(phone.page, "phone-conversation");

@@ -46,7 +46,8 @@ test("shows a mention with the display name in lists and search results", async 
   await visitor.openSignedIn(aiko, `/r/${roomId}`);
   await message(page, shown).waitFor();
 
-  await page.getByRole("link", { name: "For you" }).click();
+  await page.getByRole("link", { name: "Inbox" }).click();
+  await page.getByRole("radio", { name: "Mentions" }).click();
   await page.getByRole("list", { name: "Mentions" }).getByText(shown).waitFor();
   await openSearch(page);
   await searchField(page).fill("acorns");

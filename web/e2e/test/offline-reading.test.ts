@@ -4,7 +4,6 @@ import { expect, inject, test } from "vitest";
 import { type Account, account, registeredInBrowser, sendMany } from "../src/accounts.js";
 import {
   message,
-  messages,
   openSearch,
   searchField,
   sidebar,
@@ -13,6 +12,7 @@ import {
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import { BLANK_PATH, type ContextOptions } from "../src/contexts.js";
+import { cards, showContext } from "../src/inbox.js";
 import { storedText } from "../src/offline-copy.js";
 
 const url = inject("url");
@@ -91,12 +91,12 @@ test("shows rooms, lists and messages offline with an expired token, until reten
   const main = page.getByRole("main");
   await roomLink(page, "Later").click();
   await main.getByText("m2.").waitFor();
-  await roomLink(page, "For you").click();
+  await roomLink(page, "Inbox").click();
   await main.getByText(/^Mentions/).click();
   await main.getByText("fleeting question").waitFor();
   expect(await main.getByRole("alert").count()).toBe(0);
   await main.getByText(/^Threads/).click();
-  await main.getByText("fleeting note").click();
+  await showContext(page, "fleeting note");
   await page.getByRole("complementary").getByText("fleeting reply").waitFor();
 
   await page.clock.setSystemTime(Date.now() + 25 * HOUR_MS);
@@ -215,12 +215,17 @@ test("Back and closing the search restore the position in a room and in a list",
     await page.goBack();
   });
 
-  await roomLink(page, "For you").click();
-  const mention = page.getByRole("list", { name: "Mentions" }).getByRole("link", { name: "m10." });
+  await roomLink(page, "Inbox").click();
+  await page.getByRole("radio", { name: "Mentions" }).click();
+  await cards(page).first().waitFor();
+  const mention = cards(page).filter({ hasText: "m10." });
+  while ((await mention.count()) === 0) {
+    await page.keyboard.press("j");
+  }
   await mention.scrollIntoViewIfNeeded();
   await returnsTo(mention, async () => {
-    await mention.click();
-    await messages(page).first().waitFor();
+    await mention.getByRole("link", { name: "Other" }).click();
+    await page.locator("[role=log][aria-busy=false]").waitFor();
     await page.goBack();
   });
 });

@@ -11,6 +11,7 @@ import {
   Visitor,
 } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
+import { showContext } from "../src/inbox.js";
 
 const url = inject("url");
 let ann: Account;
@@ -94,13 +95,14 @@ test("shows new mentions and replies, and opens a thread as a page on a phone", 
   await send("Where?", 2);
   await send(`@${ann.username}さん、where?`);
 
-  await page.getByRole("link", { name: "For you" }).getByText("2 new").waitFor();
-  await page.getByRole("link", { name: "For you" }).tap();
+  await page.getByRole("link", { name: "Inbox" }).getByText("2 new").waitFor();
+  await page.getByRole("link", { name: "Inbox" }).tap();
+  await page.getByRole("radio", { name: "Mentions" }).tap();
   await page.getByRole("list", { name: "Mentions" }).getByText("New").waitFor();
   await page.getByRole("radio", { name: "Threads" }).tap();
-  await page.getByRole("link", { name: "At noon" }).tap();
+  await showContext(page, "At noon");
   await thread(page).getByRole("article").filter({ hasText: "Where?" }).waitFor();
-  // The conversation is underneath and inert.
+  // The inbox is underneath and inert.
   expect(await page.locator("[inert] #main").count()).toBe(1);
   await page.goBack();
   await page.getByRole("radio", { name: "Threads", exact: true }).waitFor();

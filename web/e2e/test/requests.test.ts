@@ -169,7 +169,7 @@ test("makes the requests that the workday benchmark simulates", async () => {
       await traffic.frame("state");
     },
     "list threads": async () => {
-      await sidebar(page).getByRole("link", { name: "For you" }).click();
+      await sidebar(page).getByRole("link", { name: "Inbox" }).click();
       await page.getByRole("radio", { name: "Threads" }).click();
       await page.getByRole("list", { name: "Threads" }).getByText("Garden 2.").waitFor();
     },

@@ -123,7 +123,7 @@ test("any user can find, preview, join and leave a channel", async () => {
   await openDetails(page);
   await details(page).getByRole("button", { name: "Leave" }).click();
   await dialog.getByRole("button", { name: "Leave" }).click();
-  await page.getByText("Choose a conversation").waitFor();
+  await page.getByRole("heading", { name: "Inbox" }).waitFor();
   await sidebar(page).getByRole("link", { name }).waitFor({ state: "detached" });
 });
 

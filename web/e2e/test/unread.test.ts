@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeAll, expect, inject, test, vi } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
 import { connectNow, message, sidebar, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
+import { showContext } from "../src/inbox.js";
 import { World } from "./model/world.js";
 
 const url = inject("url");
@@ -38,7 +39,7 @@ test("reading and writing in a thread on a phone leaves the room unread", async 
   const { page } = visitor;
   await visitor.openSignedIn(ann, "/foryou");
 
-  await page.getByRole("link", { name: "in the thread" }).click();
+  await showContext(page, "in the thread");
   await expectRoom({ mentions: [{ seq: 2 }] });
   const reply = page.getByRole("complementary", { name: "Thread" }).getByRole("textbox");
   await reply.fill("my reply");
@@ -49,6 +50,7 @@ test("reading and writing in a thread on a phone leaves the room unread", async 
   expect(await ann.api.room(roomId)).toMatchObject({ readSeq: 0, unread: 2 });
 
   await page.getByRole("button", { name: "Back to the conversation" }).click();
+  await showContext(page, "in the room");
   await expectRoom({ unread: 0, unreadMentions: 0 });
 });
 
@@ -75,7 +77,7 @@ test("a mention stays until it is on screen, and the sidebar leads to it", async
   await expect.poll(() => page.title()).not.toMatch(/^\(/);
 
   await send(`@${ann.username} in another thread`, { threadSeq: 2 });
-  await sidebar(page).getByRole("link", { name: "For you 1 new for you" }).click();
+  await sidebar(page).getByRole("link", { name: "Inbox 1 new for you" }).click();
   await page.getByRole("button", { name: "Mark all as read" }).click();
   await expectRoom({ lastSeq: 64, unreadMentions: 0 });
   await badge(page).waitFor({ state: "detached" });
@@ -128,11 +130,16 @@ test("nothing is read behind a modal dialog", async () => {
   await expectRoom({ unread: 0, unreadMentions: 0 });
 });
 
-/** The title, the sidebar's links and the open list. The order of rooms is frozen while the user looks. */
+/** The title, the sidebar's links and the open list. The order of rooms and threads is frozen while the user looks. */
 async function visibleState(page: Page) {
   const links = await sidebar(page).getByRole("link").allTextContents();
   const items = await page.getByRole("main").getByRole("listitem").allTextContents();
-  return { title: await page.title(), links: links.toSorted(), items };
+  const keepsOrder = /inbox(\/threads)?$/.test(page.url());
+  return {
+    title: await page.title(),
+    links: links.toSorted(),
+    items: keepsOrder ? items.toSorted() : items,
+  };
 }
 
 test.each([
@@ -142,9 +149,11 @@ test.each([
 ])("an open page looks like a fresh page: seed %i, %s", async (seed, path, tab) => {
   const ann = await account(url, "Ann");
   const world = await World.create(url, seed, ann);
+  // The inbox renders only the cards in view.
+  const viewport = { width: 1280, height: 5000 };
   const [visitor, other] = await Promise.all([
-    Visitor.open(url, WITH_SERVICE_WORKER),
-    Visitor.open(url),
+    Visitor.open(url, { ...WITH_SERVICE_WORKER, viewport }),
+    Visitor.open(url, { viewport }),
   ]);
   const choose = (page: Page) => tab && page.getByRole("main").getByText(tab).first().click();
   const { page } = visitor;

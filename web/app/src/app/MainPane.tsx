@@ -1,15 +1,12 @@
 import { Suspense } from "react";
 import type { Width } from "../browser/page";
 import type { Route } from "../browser/router";
-import { OnboardingLink } from "../features/invitations/OnboardingLink";
 import { Pins } from "../features/messages/Pins";
 import { dismissNotifications } from "../features/notifications/push";
 import { RoomItem } from "../features/rooms/RoomItem";
-import { Welcome } from "../features/rooms/Welcome";
 import { SearchPage } from "../features/search/SearchPage";
 import { RoomPage } from "../features/timeline/Conversation";
-import { useT } from "../i18n/i18n";
-import { lazyComponent, withAdminTexts } from "../ui/lazy";
+import { lazyComponent, lazyPage, withAdminTexts } from "../ui/lazy";
 import { MESSAGE_SLOTS, plainEmojiSlot, Tools } from "./messageSlots";
 
 // Components that a basic conversation does not need are loaded lazily.
@@ -20,8 +17,7 @@ const MaintenanceSummary = lazyComponent(
 );
 const AdminPage = lazyComponent(withAdminTexts(() => import("../features/admin/AdminPage")));
 const OnboardingPage = lazyComponent(() => import("../features/invitations/OnboardingPage"));
-const ForYouPage = lazyComponent(() => import("../features/inbox/ForYouPage"));
-const ThreadList = lazyComponent(() => import("../features/threads/ThreadList"));
+const InboxPane = lazyPage(() => import("./InboxPane"));
 const SavedPage = lazyComponent(() => import("../features/saved/SavedPage"));
 const ScheduledMessages = lazyComponent(() => import("../features/scheduled/ScheduledMessages"));
 const SharePage = lazyComponent(() => import("../features/rooms/SharePage"));
@@ -33,7 +29,6 @@ const NotificationSettings = lazyComponent(
 const onSeen = (roomId: string) => void dismissNotifications(roomId);
 
 export function MainPane({ route, width }: { readonly route: Route; readonly width: Width }) {
-  const t = useT();
   switch (route.page) {
     case "room":
       return (
@@ -61,8 +56,6 @@ export function MainPane({ route, width }: { readonly route: Route; readonly wid
           }
         />
       );
-    case "inbox":
-      return <ForYouPage threadsSlot={<ThreadList />} />;
     case "later":
       return <SavedPage scheduledSlot={<ScheduledMessages />} />;
     case "start":
@@ -74,11 +67,6 @@ export function MainPane({ route, width }: { readonly route: Route; readonly wid
     case "share":
       return <SharePage />;
     default:
-      return (
-        <main id="main" tabIndex={-1} className="flex flex-1 overflow-y-auto outline-none">
-          <h1 className="sr-only">{t("app.name")}</h1>
-          {width !== "narrow" && <Welcome onlyUserSlot={<OnboardingLink />} />}
-        </main>
-      );
+      return <InboxPane route={route.page === "inbox" ? route : { page: "inbox" }} width={width} />;
   }
 }

@@ -31,33 +31,41 @@ export function SidePanel({
     <aside
       data-part="panel"
       aria-label={t(isThread ? "thread.title" : "room.details")}
-      className="sheet absolute inset-0 z-30 flex flex-col [--around:var(--paper)] md:static md:z-auto md:w-88 md:shrink-0 wide:w-96"
+      className="sheet absolute inset-0 z-30 flex flex-col [--around:var(--paper)] md:static md:z-auto md:w-88 md:shrink-0 wide:w-[clamp(24rem,30vw,42rem)]"
     >
       <Suspense fallback={<Loading onClose={() => closePanel(room)} />}>
         {route.root === undefined ? (
           <RoomDetails room={room} onClose={() => closePanel(room)} />
         ) : (
-          <ThreadPane key={route.root} room={room} rootSeq={route.root} seq={route.seq} />
+          <ThreadPane
+            key={route.root}
+            room={room}
+            rootSeq={route.root}
+            seq={route.seq}
+            onClose={() => closePanel(room)}
+          />
         )}
       </Suspense>
     </aside>
   );
 }
 
-function ThreadPane({
+export function ThreadPane({
   room,
   rootSeq,
   seq,
+  onClose,
 }: {
   readonly room: Room;
   readonly rootSeq: number;
   readonly seq: number | undefined;
+  readonly onClose: () => void;
 }) {
   const { threads, reads } = useChat();
   const { roomId } = room;
   const readSeq = useServerList(threads.list, (all) => findThread(all, roomId, rootSeq)?.readSeq);
   return (
-    <ThreadPanel room={room} rootSeq={rootSeq} onClose={() => closePanel(room)}>
+    <ThreadPanel room={room} rootSeq={rootSeq} onClose={onClose}>
       <ThreadConversation
         room={room}
         rootSeq={rootSeq}

@@ -2,6 +2,7 @@ import type { ChatPlugin } from "../chat/chat";
 import { uploadsPlugin } from "../features/attachments/plugin";
 import { callsPlugin } from "../features/calls/store";
 import { draftsPlugin } from "../features/drafts/plugin";
+import { inboxPlugin } from "../features/inbox/plugin";
 import { ephemeralPlugin } from "../features/integrations/bots/commandResponses";
 import { applyLargeChannelDefault } from "../features/notifications/largeChannels";
 import { offlinePlugin } from "../features/offline/plugin";
@@ -16,6 +17,7 @@ export const PLUGINS: readonly ChatPlugin[] = [
   ephemeralPlugin,
   { start: (chat) => [applyLargeChannelDefault(chat)] },
   scheduledPlugin,
+  inboxPlugin,
   offlinePlugin,
   searchPlugin,
   sidebarPlugin,

@@ -9,7 +9,7 @@ import { onShortcuts } from "../ui/shortcuts";
  */
 const REGIONS = [
   ["[data-part=list] [aria-current=page]", "[data-part=list] button"],
-  ["#main [role=log]", "#main:not(:has([role=log]))"],
+  ["#main [role=log][tabindex]", "#main"],
   ["#main textarea"],
   ["[data-part=panel] textarea", "[data-part=panel] button"],
   ["[data-part=ringing] button"],
@@ -55,11 +55,15 @@ export function usePageShortcuts(
           return document.querySelector("[role=dialog][data-state=open]") ?? show("switcher");
         },
         close: () => {
+          if (route.page === "inbox" && route.context) {
+            return false; // The inbox closes its own panel.
+          }
           if (route.page === "room" && route.panel !== undefined) {
             navigate({ page: "room", roomId: route.roomId }, "up");
           } else {
             focusPage();
           }
+          return true;
         },
       }),
     [route, show],

@@ -4,7 +4,6 @@ import { texts as calls } from "../features/calls/texts/enLazy";
 import { texts as compliance } from "../features/compliance/texts/enLazy";
 import { texts as composer } from "../features/composer/texts/enLazy";
 import { texts as emoji } from "../features/emoji/texts/enLazy";
-import { texts as inbox } from "../features/inbox/texts/enLazy";
 import { texts as integrations } from "../features/integrations/texts/enLazy";
 import { texts as invitations } from "../features/invitations/texts/enLazy";
 import { texts as mcp } from "../features/mcp/texts/enLazy";
@@ -33,7 +32,6 @@ export const enLazy = {
   ...integrations,
   ...invitations,
   ...mcp,
-  ...inbox,
   ...messages,
   ...moderation,
   ...notifications,

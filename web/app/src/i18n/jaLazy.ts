@@ -4,7 +4,6 @@ import { texts as calls } from "../features/calls/texts/jaLazy";
 import { texts as compliance } from "../features/compliance/texts/jaLazy";
 import { texts as composer } from "../features/composer/texts/jaLazy";
 import { texts as emoji } from "../features/emoji/texts/jaLazy";
-import { texts as inbox } from "../features/inbox/texts/jaLazy";
 import { texts as integrations } from "../features/integrations/texts/jaLazy";
 import { texts as invitations } from "../features/invitations/texts/jaLazy";
 import { texts as mcp } from "../features/mcp/texts/jaLazy";
@@ -34,7 +33,6 @@ export const jaLazy: LazyTexts = {
   ...integrations,
   ...invitations,
   ...mcp,
-  ...inbox,
   ...messages,
   ...moderation,
   ...notifications,

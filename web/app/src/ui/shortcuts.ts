@@ -26,6 +26,13 @@ export const SHORTCUTS = [
   { name: "pin", keys: ["P"], when: "onMessage", label: "keys.pin" },
   { name: "edit", keys: ["E"], when: "onMessage", label: "message.edit" },
   { name: "delete", keys: ["Delete"], when: "onMessage", label: "message.delete" },
+  { name: "nextCard", keys: ["J"], when: "inInbox", label: "inbox.keys.move" },
+  { name: "previousCard", keys: ["K"], when: "inInbox", label: "inbox.keys.move" },
+  { name: "readCard", keys: ["E"], when: "inInbox", label: "inbox.keys.read" },
+  { name: "replyToCard", keys: ["R"], when: "inInbox", label: "inbox.reply" },
+  { name: "openCard", keys: ["O"], when: "inInbox", label: "inbox.open" },
+  { name: "readAll", keys: ["Shift+Escape"], when: "inInbox", label: "inbox.markRead.all" },
+  { name: "undoRead", keys: ["Z"], when: "inInbox", label: "inbox.undo" },
   { name: "send", keys: ["Enter", "Mod+Enter"], when: "enterSends", label: "keys.send" },
   { name: "break", keys: ["Shift+Enter"], when: "enterSends", label: "keys.break" },
   { name: "send", keys: ["Mod+Enter"], when: "enterBreaks", label: "keys.send" },
@@ -33,7 +40,7 @@ export const SHORTCUTS = [
 ] as const satisfies readonly {
   readonly name: string;
   readonly keys: readonly string[];
-  readonly when: "always" | "onMessage" | "whileEmpty" | "enterSends" | "enterBreaks";
+  readonly when: "always" | "onMessage" | "inInbox" | "whileEmpty" | "enterSends" | "enterBreaks";
   readonly label: string;
 }[];
 

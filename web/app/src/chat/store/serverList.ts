@@ -55,6 +55,22 @@ export class ServerList<T> {
     return this.#refresher.runNow(this.#key, this.#fetch);
   }
 
+  /** Appends the next page without fetching the loaded ones again. */
+  async loadNext(): Promise<void> {
+    const { cursor } = this.store.getState().list ?? {};
+    const missed: Update<T>[] = [];
+    this.#missed.add(missed);
+    try {
+      const page = await this.#read(cursor);
+      if (cursor !== undefined && cursor === this.store.getState().list?.cursor) {
+        this.#pages++;
+        this.#set({ items: [...this.items, ...page.items], cursor: page.nextCursor }, missed);
+      }
+    } finally {
+      this.#missed.delete(missed);
+    }
+  }
+
   /** Applies a known change. It must be idempotent: it is also applied to a response in flight. */
   change(update: Update<T>): void {
     for (const missed of this.#missed) {

@@ -2,6 +2,7 @@ import type { FollowedThread, Message, Room, SavedMessage, User } from "@kodama/
 import type { Chat } from "../../chat/chat";
 import { keyOf } from "../../chat/store/messageCache";
 import type { ServerList } from "../../chat/store/serverList";
+import { previewsOf } from "../inbox/previews";
 
 /** The part of the offline copy that is not a timeline. A list is undefined if it was never loaded. */
 export interface StoredState {
@@ -14,6 +15,8 @@ export interface StoredState {
   readonly threads: readonly FollowedThread[] | undefined;
   readonly saved: readonly SavedMessage[] | undefined;
   readonly quotes: readonly Message[];
+  /** The messages on the cards of the inbox. */
+  readonly inbox?: readonly Message[] | undefined;
   /** Applies to rooms without their own period. 0 keeps messages forever. */
   readonly retentionDays: number;
 }
@@ -28,6 +31,7 @@ export function captureState(chat: Chat): StoredState {
     mentions: itemsOf(chat.mentions.list),
     threads: itemsOf(chat.threads.list),
     saved: itemsOf(chat.saved.list),
+    inbox: previewsOf(chat).messages,
     quotes: [...chat.messageCache.entries.getState().values()].flatMap((quote) => quote ?? []),
     retentionDays: self.serverRetentionDays ?? 0,
   };
@@ -42,6 +46,7 @@ export function watchState(chat: Chat, changed: () => void): (() => void)[] {
     ),
     ...[chat.mentions, chat.threads, chat.saved].map(({ list }) => list.store.subscribe(changed)),
     chat.messageCache.entries.subscribe(changed),
+    previewsOf(chat).store.subscribe(changed),
   ];
 }
 
@@ -56,6 +61,7 @@ export function restoreState(chat: Chat, state: StoredState): void {
   restoreList(chat.mentions.list, state.mentions);
   restoreList(chat.threads.list, state.threads);
   restoreList(chat.saved.list, state.saved);
+  previewsOf(chat).restore(state.inbox ?? []);
   const quotes = state.quotes.map((quote) => [keyOf(quote.roomId, quote.seq), quote] as const);
   chat.messageCache.entries.setState((known) => new Map([...quotes, ...known]), true);
 }
@@ -76,10 +82,18 @@ export function messagesIn({
   mentions = [],
   threads = [],
   saved = [],
+  inbox = [],
   quotes,
 }: StoredState): readonly Message[] {
   const previews = rooms.flatMap(({ lastMessage }) => lastMessage ?? []);
-  return [...previews, ...mentions, ...threads.map(({ message }) => message), ...saved, ...quotes];
+  return [
+    ...previews,
+    ...mentions,
+    ...threads.map(({ message }) => message),
+    ...saved,
+    ...inbox,
+    ...quotes,
+  ];
 }
 
 export function filterMessages(
@@ -94,6 +108,7 @@ export function filterMessages(
     mentions: state.mentions?.filter(keep),
     threads: state.threads?.filter(({ message }) => keep(message)),
     saved: state.saved?.filter(keep),
+    inbox: state.inbox?.filter(keep),
     quotes: state.quotes.filter(keep),
   };
 }

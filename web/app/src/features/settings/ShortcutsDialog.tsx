@@ -28,6 +28,8 @@ export default function ShortcutsDialog({ onClose }: { readonly onClose: () => v
         <ShortcutRows of={["always", "whileEmpty", writing]} />
         <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("keys.onMessage")}</h3>
         <ShortcutRows of={["onMessage"]} />
+        <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("inbox.title")}</h3>
+        <ShortcutRows of={["inInbox"]} />
         <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("composer.format")}</h3>
         <Rows
           lines={Object.entries(FORMAT_SHORTCUTS).map(([name, press]) => [

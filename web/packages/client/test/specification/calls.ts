@@ -133,7 +133,7 @@ export const CALLS = {
   editMessage: (api, { content, rev }: { content: string; rev: number }) =>
     api.changes.edit("5", 12, content, rev),
   listVoters: (api) => api.changes.voters("5", 12, 1),
-listReactions: (api) => api.changes.reactions("5", 12, { reaction: "👍" }),
+  listReactions: (api) => api.changes.reactions("5", 12, { reaction: "👍" }),
   listPins: (api) => api.changes.pins("5"),
   listChanges: (api) => api.changes.since("5", { afterRev: 0 }),
   sendFile: (api) => api.files.send("5", new Blob(["a"]), { name: "花見.jpg" }),
@@ -147,6 +147,10 @@ listReactions: (api) => api.changes.reactions("5", 12, { reaction: "👍" }),
   deleteEmoji: (api) => api.emoji.remove("shipit"),
   markRead: (api, { seq }: { seq: number }) => api.markRead("5", seq),
   markUnread: (api, { seq }: { seq: number }) => api.markUnread("5", seq),
+  listInboxMessages: (api) => api.inbox.messages({ ranges: [{ roomId: "5", afterSeq: 11 }] }),
+  markInboxRead: (api, body: Parameters<Api["inbox"]["markRead"]>[0]) => api.inbox.markRead(body),
+  markInboxUnread: (api, body: Parameters<Api["inbox"]["markUnread"]>[0]) =>
+    api.inbox.markUnread(body),
   markMentionsRead: (api, body: Parameters<Api["markMentionsRead"]>[1]) =>
     api.markMentionsRead("5", body),
   listMentions: (api) => api.mentions(),
@@ -164,10 +168,12 @@ listReactions: (api) => api.changes.reactions("5", 12, { reaction: "👍" }),
   getNotificationSettings: (api) => api.notificationSettings(),
   putNotificationSettings: (api, body: Parameters<Api["setNotificationSettings"]>[0]) =>
     api.setNotificationSettings(body),
-  putNotificationKeywords: (api, body: { keywords: string[] }) => api.setNotificationKeywords(body.keywords),
-pauseNotifications: (api, body: { until: string }) => api.pauseNotifications(body.until),
-putLargeChannelLevel: (api, body: { level: Parameters<Api["setLargeChannelLevel"]>[0] }) => api.setLargeChannelLevel(body.level),
-getRoomNotificationSettings: (api) => api.roomNotificationSettings("5"),
+  putNotificationKeywords: (api, body: { keywords: string[] }) =>
+    api.setNotificationKeywords(body.keywords),
+  pauseNotifications: (api, body: { until: string }) => api.pauseNotifications(body.until),
+  putLargeChannelLevel: (api, body: { level: Parameters<Api["setLargeChannelLevel"]>[0] }) =>
+    api.setLargeChannelLevel(body.level),
+  getRoomNotificationSettings: (api) => api.roomNotificationSettings("5"),
   putRoomNotificationSettings: (api, body: Parameters<Api["setRoomNotificationSettings"]>[1]) =>
     api.setRoomNotificationSettings("5", body),
   getStats: (api) => api.stats(),

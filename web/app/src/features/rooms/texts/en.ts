@@ -28,8 +28,6 @@ export const texts = {
   "room.members": { one: "{count} member", other: "{count} members" },
   "room.details": "Conversation details",
   "room.search": "Search this conversation",
-  "room.select": "Choose a conversation",
-  "room.select.hint": "Or start a new one.",
   "room.empty.hint": "Write the first message.",
   "room.beginning": "The beginning of {name}",
   "room.beginning.direct": "The beginning of your conversation with {name}",

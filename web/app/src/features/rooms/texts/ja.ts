@@ -31,8 +31,6 @@ export const texts: Translated<typeof english> = {
   "room.members": { other: "メンバー{count}人" },
   "room.details": "会話の詳細",
   "room.search": "この会話を検索",
-  "room.select": "会話を選んでください",
-  "room.select.hint": "新しく始めることもできます。",
   "room.empty.hint": "最初のメッセージを書いてみましょう。",
   "room.beginning": "{name}の始まり",
   "room.beginning.direct": "{name}さんとの会話の始まり",

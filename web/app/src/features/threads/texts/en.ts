@@ -1,3 +1,4 @@
 export const texts = {
+  "thread.replies": { one: "{count} reply", other: "{count} replies" },
   "thread.title": "Thread",
 } as const;

@@ -1,7 +1,6 @@
 export const texts = {
   "thread.label": "Replies",
   "thread.back": "Back to the conversation",
-  "thread.replies": { one: "{count} reply", other: "{count} replies" },
   "thread.unread": { one: "{count} new reply", other: "{count} new replies" },
   "thread.last": "Last reply: {time}",
   "thread.earlier": "Earlier replies",

@@ -4,7 +4,6 @@ import type { texts as english } from "./enLazy";
 export const texts: Translated<typeof english> = {
   "thread.label": "返信",
   "thread.back": "会話へ戻る",
-  "thread.replies": { other: "返信{count}件" },
   "thread.unread": { other: "新しい返信{count}件" },
   "thread.last": "最新 {time}",
   "thread.earlier": "前の返信",

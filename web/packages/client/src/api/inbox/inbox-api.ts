@@ -1,7 +1,7 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { InboxMessages, InboxQuery, ReadPositionList } from "./types.js";
+import type { InboxMessages, InboxQuery, ReadPositionList, ReadPositions } from "./types.js";
 
 /** Reads the new messages of many rooms and threads, and marks them as read, in one request each. */
 export class InboxApi extends ApiBase {
@@ -25,7 +25,10 @@ export class InboxApi extends ApiBase {
    * Moves read markers forward and marks mentions as read. Later messages stay unread. Returns the
    * previous state of everything that changed: pass it to `markUnread` to undo the call.
    */
-  markRead(positions: ReadPositionList, options?: CallOptions): Promise<ReadPositionList> {
+  markRead(
+    positions: ReadPositionList<ReadPositions>,
+    options?: CallOptions,
+  ): Promise<ReadPositionList> {
     return this.http.post("/inbox/read", positions, options);
   }
 

@@ -11,7 +11,7 @@ export interface InboxRange {
 export interface InboxQuery {
   /** At most 20. */
   readonly ranges?: readonly InboxRange[];
-  /** At most 120 single messages, such as mentions and the first messages of threads. */
+  /** At most 60 single messages, such as mentions and the first messages of threads. */
   readonly messages?: readonly Pick<Message, "roomId" | "seq">[];
   /** The number of messages per range, at most 20. Default: 5. */
   readonly limit?: number;
@@ -26,7 +26,7 @@ export interface InboxMessages {
   }[];
   /** The single messages that the caller can read, as far as they fit into the response. */
   readonly messages: readonly Message[];
-  /** The authors and the mentioned users. */
+  /** The authors. */
   readonly users: readonly User[];
 }
 
@@ -45,7 +45,7 @@ export interface ReadPositions {
   readonly allMentions?: boolean;
 }
 
-export interface ReadPositionList {
+export interface ReadPositionList<Room = Omit<ReadPositions, "allThreads" | "allMentions">> {
   /** At most 5,000 distinct rooms, with at most 10,000 threads and 20,000 mentions in total. */
-  readonly rooms: readonly ReadPositions[];
+  readonly rooms: readonly Room[];
 }

@@ -12,6 +12,7 @@ import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.guests.GuestsFeature;
 import io.kodama.feature.health.HealthFeature;
 import io.kodama.feature.importexport.ImportExportFeature;
+import io.kodama.feature.inbox.InboxFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.ldap.LdapFeature;
@@ -65,6 +66,7 @@ public final class Features {
     add(new ThreadsFeature(core));
     add(new PinsFeature(core));
     add(new MentionsFeature(core));
+    add(new InboxFeature(core));
     add(new ReadReceiptsFeature(core));
     add(new GuestsFeature(core));
     add(new ModerationFeature(core));

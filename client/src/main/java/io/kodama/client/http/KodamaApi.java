@@ -114,6 +114,11 @@ public final class KodamaApi {
     return new ScheduledApi(transport);
   }
 
+  /** Returns the API for reading and marking many rooms at once. */
+  public InboxApi inbox() {
+    return new InboxApi(transport);
+  }
+
   /** Returns the API for room topics and announcement rooms. */
   public RoomSettingsApi roomSettings() {
     return new RoomSettingsApi(transport);

@@ -225,6 +225,26 @@ final class ExampleCalls {
           entry("listReports", (api, b) -> api.admin().reports().list(ReportState.OPEN, null)),
           entry(
               "updateReport", (api, b) -> api.admin().reports().setState("9", ReportState.CLOSED)),
+          entry(
+              "listInboxMessages",
+              (api, b) ->
+                  api.inbox().messages(List.of(new InboxApi.Range("5", 0, 11)), List.of(), 5)),
+          entry(
+              "markInboxRead",
+              (api, b) ->
+                  Map.of(
+                      "rooms",
+                      api.inbox()
+                          .markRead(
+                              List.of(WireJson.read(b.get("rooms"), ReadPositions[].class))))),
+          entry(
+              "markInboxUnread",
+              (api, b) ->
+                  withoutResult(
+                      () ->
+                          api.inbox()
+                              .markUnread(
+                                  List.of(WireJson.read(b.get("rooms"), ReadPositions[].class))))),
           entry("getLdapStatus", (api, b) -> api.admin().ldap().status()),
           entry("testLdapConnection", (api, b) -> api.admin().ldap().test()),
           entry(

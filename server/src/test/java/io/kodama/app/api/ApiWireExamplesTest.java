@@ -26,6 +26,7 @@ import io.kodama.feature.compliance.LegalHoldRoutes;
 import io.kodama.feature.compliance.RetentionRoutes;
 import io.kodama.feature.email.EmailRoutes;
 import io.kodama.feature.groups.AdminGroupRoutes;
+import io.kodama.feature.inbox.ReadPositionList;
 import io.kodama.feature.integrations.BotInteractionRoutes;
 import io.kodama.feature.integrations.bots.BotRoutes;
 import io.kodama.feature.integrations.incoming.IncomingWebhookRoutes;
@@ -145,6 +146,8 @@ class ApiWireExamplesTest {
           entry("markRead", ReadStateRoutes.ReadPositionRequest.class),
           entry("markThreadRead", ThreadRoutes.ReadPositionRequest.class),
           entry("markUnread", ReadStateRoutes.ReadPositionRequest.class),
+          entry("markInboxRead", ReadPositionList.class),
+          entry("markInboxUnread", ReadPositionList.class),
           entry("markMentionsRead", ReadStateRoutes.ReadMentionsRequest.class),
           entry("linkFiles", FileRoutes.CreateLinksRequest.class),
           entry("putCursors", SyncRoutes.AdvanceCursorsRequest.class),

@@ -75,6 +75,9 @@ final class AuthorizationTables {
       GET     /rooms                         | 200 200 200 403
       GET     /channels                      | 200 200 200 403
       GET     /mentions                      | 200 200 200 403
+      GET     /inbox/messages                | 200 200 200 403
+      POST    /inbox/read                    | 200 200 200 403
+      POST    /inbox/unread                  | 204 204 204 403
       GET     /threads                       | 200 200 200 403
       GET     /saved                         | 200 200 200 403
       POST    /scheduled                     | 201 404 404 403

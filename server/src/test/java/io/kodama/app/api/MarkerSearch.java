@@ -105,6 +105,7 @@ final class MarkerSearch {
         + "?after_rev=0&q="
         + MarkedRoom.MARKER
         + "text"
+        + "&ranges=%1$s.0.0&messages=%1$s.%2$d".formatted(room.id, message.seq())
         + includeAll(operation);
   }
 
