@@ -1,6 +1,5 @@
 import type { Message } from "@kodama/client";
 import type { ReactNode } from "react";
-import type { Route } from "../../browser/router";
 import { useChatState } from "../../chat/context";
 import { roomTitle, useName } from "../../chat/store/names";
 import { usePreview } from "../../content/useSummary";
@@ -19,14 +18,11 @@ import { routeOf } from "./navigation";
  */
 export function MessageListItem({
   message,
-  to,
   isNew = false,
   note,
   actionsSlot,
 }: {
   readonly message: Message;
-  /** The link target. Defaults to the message's position in its room. */
-  readonly to?: Route;
   /** Whether the message arrived since the user last viewed this list. */
   readonly isNew?: boolean;
   /** An extra line below the message. */
@@ -68,7 +64,7 @@ export function MessageListItem({
           )}
         </p>
         <Link
-          to={to ?? routeOf(message)}
+          to={routeOf(message)}
           dir="auto"
           className={cx(
             "line-clamp-3 text-body wrap-anywhere after:absolute after:inset-0 after:rounded-xl",

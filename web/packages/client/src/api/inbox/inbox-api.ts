@@ -1,4 +1,5 @@
 import { withQuery } from "../../http/http-client.js";
+import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import type { InboxMessages, InboxQuery, ReadPositionList, ReadPositions } from "./types.js";
@@ -29,11 +30,15 @@ export class InboxApi extends ApiBase {
     positions: ReadPositionList<ReadPositions>,
     options?: CallOptions,
   ): Promise<ReadPositionList> {
-    return this.http.post("/inbox/read", positions, options);
+    return this.http.post("/inbox/read", bodyOf(positions), options);
   }
 
   /** Moves read markers back and marks mentions as unread. */
   markUnread(positions: ReadPositionList, options?: CallOptions): Promise<void> {
-    return this.http.post("/inbox/unread", positions, options);
+    return this.http.post("/inbox/unread", bodyOf(positions), options);
   }
+}
+
+function bodyOf({ rooms }: ReadPositionList): object {
+  return { rooms: rooms.map((room) => toWire({ ...room, threads: room.threads?.map(toWire) })) };
 }
