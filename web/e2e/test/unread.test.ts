@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, inject, test, vi } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
+import { violations } from "../src/axe.js";
 import { connectNow, message, sidebar, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { showContext } from "../src/inbox.js";
 import { World } from "./model/world.js";
@@ -98,6 +99,7 @@ test("a jump past the unread line reads nothing until the user returns to it", a
   await expect.poll(async () => (await ann.api.room(roomId)).readSeq).toBeGreaterThan(0);
   await page.getByRole("log").getByRole("button", { name: "Jump to date" }).first().click();
   await page.getByLabel("Date", { exact: true }).fill("2999-01-01");
+expect(await violations(page, "jump to date")).toEqual([]);
   await page.keyboard.press("Enter");
   await message(page, "note 200.").waitFor();
   await page.getByRole("button", { name: /^1\d\d unread messages/ }).waitFor();

@@ -280,6 +280,15 @@ describe("threads", () => {
     expect(await server.settle()).toContain("/rooms/r1/messages/1/thread/read");
   });
 
+  it("keep the replies unread that the user skipped before replying", async () => {
+    await server.connect();
+    server.chat.reads.keepThreadMarker("r1", 1, 3);
+    server.chat.reads.replied("r1", 1, 9);
+    expect((await server.settle()).filter((path) => path.includes("/thread/"))).toEqual([
+      "/rooms/r1/messages/1/thread/read", "/rooms/r1/messages/1/thread/unread",
+    ]);
+  });
+
   it("that the user does not follow cause no request, until they are listed", async () => {
     await server.connect();
     server.send({ type: "message", ...message(2, { threadSeq: 1 }) });

@@ -51,6 +51,8 @@ export class ReadTracker {
   readonly #threadMarkers = new Map<string, number>();
   /** The markers of threads that the user did not follow when reading them. */
   readonly #unreported = new Map<string, number>();
+  /** The markers of open threads in which a jump has skipped unread replies. */
+  readonly #keptMarkers = new Map<string, number>();
 
   constructor(chat: ChatParts, userId: string) {
     this.#chat = chat;
@@ -137,10 +139,25 @@ export class ReadTracker {
     });
   }
 
+  /** Restores a thread's marker after each own reply, until the returned function is called. */
+  keepThreadMarker(roomId: string, rootSeq: number, readSeq: number): () => void {
+    const key = `${roomId} ${rootSeq}`;
+    this.#keptMarkers.set(key, readSeq);
+    return () => this.#keptMarkers.delete(key);
+  }
+
   /** The server marks a thread as read up to the user's own reply. */
   replied(roomId: string, rootSeq: number, seq: number): void {
-    this.openThread(roomId, rootSeq);
-    this.#threadMarkers.set(`${roomId} ${rootSeq}`, seq);
+    const key = `${roomId} ${rootSeq}`;
+    const kept = this.#keptMarkers.get(key);
+    this.held.delete(key);
+    this.#threadMarkers.set(key, kept ?? seq);
+    if (kept !== undefined) {
+      this.#change(roomId, (pending) => {
+        pending.unreadReplies = { ...pending.unreadReplies, [rootSeq]: rootSeq };
+        pending.threads[rootSeq] = kept;
+      });
+    }
   }
 
   /** Reports what the user read in threads before they appeared in the list. */

@@ -48,6 +48,15 @@ export function useThreadPosition({
   const [skipsUnread, setSkipsUnread] = useState(false);
   useLayoutEffect(() => chat.reads.openThread(thread.roomId, thread.rootSeq), [chat, thread]);
 
+  const keptSeq = skipsUnread ? followed?.readSeq : undefined;
+  useEffect(
+    () =>
+      keptSeq === undefined
+        ? undefined
+        : chat.reads.keepThreadMarker(thread.roomId, thread.rootSeq, keptSeq),
+    [chat, thread, keptSeq],
+  );
+
   const sent = view.pending.at(-1);
   const [sentAtMs, setSentAtMs] = useState(sent?.createdAtMs ?? 0);
   if (sent && sent.createdAtMs > sentAtMs) {
@@ -129,7 +138,9 @@ export function useThreadPosition({
         attended,
       });
     setSkipsUnread(skips);
-    if (attended && !skips && newest > reported.current) {
+    if (skips) {
+      reported.current = 0;
+    } else if (attended && newest > reported.current) {
       reported.current = newest;
       onRead(newest);
     }
@@ -166,10 +177,15 @@ export function useThreadPosition({
         chat.notify(t("history.failed"));
       } else if (first) {
         chat.reads.openThread(thread.roomId, thread.rootSeq);
-        reported.current = 0;
         setScrollTarget({ seq: first.seq });
       }
     },
-    goToEnd: () => setScrollTarget({ seq: END }),
+    goToEnd: () => {
+      // A user who is reading at the marker dismisses the rest with this button.
+      if (followed && !skipsUnread && (scroll.current?.seen.at(-1) ?? 0) >= followed.readSeq) {
+        onRead(followed.message.replies?.lastSeq ?? 0);
+      }
+      setScrollTarget({ seq: END });
+    },
   };
 }

@@ -113,6 +113,14 @@ function List(props: MessageListProps) {
     return props.onLoadUnread();
   });
   const skipsUnread = useStore(inView, (state) => state.skipsUnread) && room.unread > 0;
+  // A user who is reading at the marker dismisses the rest with this button.
+  const skipToLatest = useCallback(() => {
+    const { newest, skipsUnread } = inView.getState();
+    if (!skipsUnread && room.unread > 0 && newest >= room.readSeq) {
+      props.onRead(room.lastMessage?.seq ?? room.lastSeq);
+    }
+    toLatest();
+  }, [inView, room, props.onRead, toLatest]);
   const goToMessage = useGoToMessage();
   const dateJump = useDateJump(room, undefined, (seq) => goToMessage(room.roomId, seq));
 
@@ -185,7 +193,7 @@ function List(props: MessageListProps) {
         </div>
       </div>
       <Suspense>{dateJump.dialog}</Suspense>
-      {opened && <JumpButton room={room} inView={inView} onJump={toLatest} />}
+      {opened && <JumpButton room={room} inView={inView} onJump={skipToLatest} />}
     </div>
   );
 }

@@ -8,7 +8,7 @@ COMMENT ON COLUMN remote_authors.recent_seqs IS 'The author''s newest 100 to 150
 
 -- Counts a member's own messages in (after_seq, up_to], except those that skipped_messages counts. No index has an author's messages
 -- in order, because every send would pay for it. So this reads the smaller set: the member's messages if they are few, or else the range,
--- of which it checks the newest 1,000. Adding zero and OFFSET select the index.
+-- of which it checks the newest 1,000. ORDER BY and adding zero select the index.
 CREATE FUNCTION own_messages(room bigint, member bigint, after_seq bigint, up_to bigint) RETURNS bigint
 LANGUAGE plpgsql STABLE PARALLEL SAFE AS $$
 DECLARE

@@ -1,5 +1,5 @@
 import { UNREAD_KEY } from "../rows";
-import { isAtEnd, type PositionedRow, type ScrollPosition, TOP_INSET } from "./scroll";
+import { isAtEnd, leadOf, type PositionedRow, type ScrollPosition, TOP_INSET } from "./scroll";
 
 /** The on-screen geometry of a scrollable list. */
 export interface ScrollView extends ScrollPosition {
@@ -77,8 +77,12 @@ export class ScrollAnchor {
    */
   toRow(key: string, list: ScrollView, top?: number): boolean {
     this.jumps++;
+// On a phone, the bar for skipped unread messages would cover a row at the top.
+const lead = list.startOf(UNREAD_KEY) === null ? list.lead : leadOf(list.viewport, false);
     this.#anchor =
-      top === undefined ? leading(key, list) : { kind: "row", key, top: list.top + top, free: top };
+      top === undefined
+        ? leading(key, { top: list.top, lead })
+        : { kind: "row", key, top: list.top + top, free: top };
     return this.restore(list);
   }
 
@@ -192,7 +196,7 @@ function unreadDividerOf(list: ScrollView): Anchor {
   return leading(UNREAD_KEY, list);
 }
 
-function leading(key: string, { top, lead }: ScrollView): Anchor {
+function leading(key: string, { top, lead }: Pick<ScrollView, "top" | "lead">): Anchor {
   return { kind: "row", key, top: top + lead, free: Math.min(lead, TOP_INSET) };
 }
 
