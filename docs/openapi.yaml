@@ -2130,9 +2130,11 @@ paths:
                 value: {room_type: group, name: Hanami, member_ids: ["18236051738625", "18236051738626"]}
               channel:
                 value: {room_type: channel, name: announcements}
+              unique:
+                value: {room_type: group, member_ids: ["18236051738625", "18236051738626"], unique: true}
       responses:
         "200":
-          description: The existing direct room of the two users.
+          description: The existing direct room or, with `unique`, the existing unnamed group.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Room"}
@@ -2148,6 +2150,11 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409":
+          description: "`taken`: `unique` is set, and a channel has this name."
+          content:
+            application/problem+json:
+              schema: {$ref: "#/components/schemas/Problem"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -2265,6 +2272,8 @@ paths:
                 value: {archived: true}
               events:
                 value: {events_from: backend}
+              private:
+                value: {make_private: true}
       responses:
         "200":
           description: The updated room.
@@ -2696,6 +2705,7 @@ paths:
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+        - $ref: "#/components/parameters/Preview"
       responses:
         "200":
           description: A page of messages.
@@ -2732,6 +2742,8 @@ paths:
       x-permission: read
       tags: [messages]
       summary: Get a message
+      parameters:
+        - $ref: "#/components/parameters/Preview"
       responses:
         "200":
           description: The current state of the message.
@@ -2855,6 +2867,7 @@ paths:
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 200, default: 100}
+        - $ref: "#/components/parameters/Preview"
       responses:
         "200":
           description: The reactions, in order of first use.
@@ -3279,6 +3292,8 @@ paths:
       x-permission: read
       tags: [messages]
       summary: List pinned messages
+      parameters:
+        - $ref: "#/components/parameters/Preview"
       responses:
         "200":
           description: The pinned messages, most recently pinned first.
@@ -3321,6 +3336,7 @@ paths:
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+        - $ref: "#/components/parameters/Preview"
       responses:
         "200":
           description: The current state of each changed message, in ascending `rev` order.
@@ -3812,6 +3828,7 @@ paths:
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+        - $ref: "#/components/parameters/Preview"
       responses:
         "200":
           description: Up to `limit` files.
@@ -4032,8 +4049,10 @@ paths:
               required: [file_ids]
               properties:
                 file_ids: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/Id"}}
+                preview: {type: boolean, description: Also links the files of public channels that the caller may preview.}
             examples:
               one: {value: {file_ids: ["18236051738900"]}}
+              preview: {value: {file_ids: ["18236051738900"], preview: true}}
       responses:
         "200":
           description: The signed URLs on this server.
@@ -4101,6 +4120,10 @@ paths:
             Returns a thumbnail of this width, which must be in the file's `preview` list. The thumbnail is a JPEG, rotated according to
             the camera orientation. For a PDF, it shows the first page.
           schema: {type: integer, format: int64, minimum: 0}
+        - name: unjoined
+          in: query
+          description: Also serves a file of a public channel that the caller may preview. Signed URLs include it where it is needed.
+          schema: {type: boolean, default: false}
       responses:
         "200":
           description: The whole file.
@@ -4325,6 +4348,12 @@ paths:
           schema: {type: string, default: UTC}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
+        - name: preview
+          in: query
+          description: |
+            Also searches the public channels that the caller has not joined, up to the 10,000 most recently active. Guests and bots
+            search only their own rooms, and channels that have banned the caller are excluded.
+          schema: {type: boolean, default: false}
       responses:
         "200":
           description: A page of messages in their current state.
@@ -6231,6 +6260,64 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/default-channels:
+    get:
+      operationId: listDefaultChannels
+      x-permission: admin_read
+      tags: [administration]
+      summary: List the default channels
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: The default channels, by name.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DefaultChannels"}
+              examples:
+                one: {value: {channels: [{room_id: "18236051738701", name: announcements, archived: false}]}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    put:
+      operationId: putDefaultChannels
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Choose the default channels
+      description: |
+        Replaces the public channels that every new account joins. Existing accounts, guests, bots and imported accounts do not join them.
+        An archived channel is skipped.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [room_ids]
+              properties:
+                room_ids: {type: array, maxItems: 20, items: {$ref: "#/components/schemas/Id"}}
+            examples:
+              one: {value: {room_ids: ["18236051738701"]}}
+      responses:
+        "200":
+          description: The default channels, by name.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DefaultChannels"}
+              examples:
+                one: {value: {channels: [{room_id: "18236051738701", name: announcements, archived: false}]}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
   /admin/rooms/{room_id}/successors:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -7947,6 +8034,12 @@ components:
       required: true
       description: The room ID. A malformed ID is treated like a room that does not exist.
       schema: {type: string, example: "18236051738700"}
+    Preview:
+      name: preview
+      in: query
+      description: |
+        Reads a public channel without joining it. Guests, bots and banned users get 404. Cannot be combined with `include`.
+      schema: {type: boolean, default: false}
     AskConfirmation:
       name: ask_confirmation
       in: query
@@ -9007,6 +9100,20 @@ components:
           description: When the user was last online, or null if unknown.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
 
+    DefaultChannels:
+      type: object
+      required: [channels]
+      properties:
+        channels:
+          type: array
+          maxItems: 20
+          items:
+            type: object
+            required: [room_id, name, archived]
+            properties:
+              room_id: {$ref: "#/components/schemas/Id"}
+              name: {$ref: "#/components/schemas/RoomName"}
+              archived: {type: boolean}
     RoomRequest:
       type: object
       required: [room_type]
@@ -9017,6 +9124,14 @@ components:
         member_ids:
           type: [array, "null"]
           items: {$ref: "#/components/schemas/Id"}
+        unique:
+          type: [boolean, "null"]
+          description: |
+            Prevents a duplicate, also among concurrent requests with this field. Archived rooms do not count.
+
+            - A channel whose name is taken, ignoring case and character width, returns 409.
+            - An unnamed group returns the existing one with exactly these members. A named group is always created.
+            - A direct room whose `member_ids` has only the caller returns the caller's notes to self. Its `peer` is the caller.
     Room:
       type: object
       required: [room_id, room_type, name, members_count, last_seq, last_rev, read_seq, unread, role, created_at]
@@ -9131,6 +9246,11 @@ components:
           description: |
             `admins` makes this an announcement room: a member's message returns 403, except a thread reply without `in_room`. Members
             can still react, vote and confirm. Room admins and incoming webhooks are exempt. The default is `members`.
+        make_private:
+          type: [boolean, "null"]
+          description: |
+            `true` turns a channel into a group, which cannot be undone. Requires the owner. The room keeps its ID, members, messages and
+            settings, and stops being a default channel.
     EventsFrom:
       enum: [members, admins, backend]
       description: Who can publish live events to a room. `backend` allows only `POST /admin/events`.

@@ -25,9 +25,11 @@ const FEATURES: Dependencies = {
   admin: ["compliance", "emoji", "importexport", "integrations", "notifications", "users"],
   attachments: ["drafts"],
   calls: ["messages", "notifications"],
+  channels: [],
   compliance: [],
   composer: [
     "attachments",
+    "channels",
     "drafts",
     "emoji",
     "integrations",
@@ -51,6 +53,7 @@ const FEATURES: Dependencies = {
   rooms: [
     "attachments",
     "calls",
+    "channels",
     "compliance",
     "drafts",
     "integrations",

@@ -101,7 +101,8 @@ test("any user can find, preview, join and leave a channel", async () => {
 
   // Open the channel by URL before joining.
   await page.getByRole("main").getByRole("button", { name: "Join" }).waitFor();
-  expect(await messages(page).count()).toBe(0);
+  await message(page, "Welcome to all").waitFor();
+  expect(await composer(page).count()).toBe(0);
   await page.goto("/");
   await page.getByRole("button", { name: "New conversation" }).click();
   await page.getByRole("menuitem", { name: "Browse channels" }).click();

@@ -4,6 +4,7 @@ import { CoveredContext, useWidth } from "../browser/page";
 import { handleInternalLink, navigate, type Route } from "../browser/router";
 import { useChatState } from "../chat/context";
 import { Calls } from "../features/calls/Calls";
+import { ChannelLabel } from "../features/channels/ChannelLabel";
 import { LazyUnsentBanner, loadRecovery } from "../features/composer/editor/Recoverable";
 import { TextWithEmoji } from "../features/emoji/EmojiGlyph";
 import { OnboardingLink } from "../features/invitations/OnboardingLink";
@@ -22,6 +23,7 @@ import { SidebarFooter } from "../features/settings/SidebarFooter";
 import { SignOutFallback } from "../features/settings/SignOutFallback";
 import { UserMention } from "../features/users/UserMention";
 import { useT } from "../i18n/i18n";
+import { ChannelLabelContext } from "../markdown/inline";
 import { EmojiTextContext, MentionContext } from "../markdown/Markdown";
 import { cx } from "../ui/classes";
 import { Loading } from "../ui/Loading";
@@ -53,7 +55,9 @@ export default function ChatPage(props: { readonly route: Route }) {
   return (
     <MentionContext value={UserMention}>
       <EmojiTextContext value={TextWithEmoji}>
-        <ChatLayout {...props} />
+        <ChannelLabelContext value={ChannelLabel}>
+          <ChatLayout {...props} />
+        </ChannelLabelContext>
       </EmojiTextContext>
     </MentionContext>
   );
@@ -67,7 +71,9 @@ function ChatLayout({ route }: { readonly route: Route }) {
     roomId === undefined ? undefined : state.rooms.get(roomId),
   );
   const panelRoute =
-    room && room.role !== null && route.page === "room" && route.panel ? route : undefined;
+    room && route.page === "room" && (room.role === null ? route.panel === "thread" : route.panel)
+      ? route
+      : undefined;
   // On phones the room list is a separate page. On wider screens it is a sidebar.
   const listAlone = width === "narrow" && route.page === "home";
   const isCovered = width === "narrow" && panelRoute !== undefined;

@@ -1,5 +1,5 @@
 import { type ComponentProps, Suspense } from "react";
-import { useIsBlocked } from "../chat/context";
+import { useChatState, useIsBlocked } from "../chat/context";
 import { Editable } from "../features/composer/editor/Recoverable";
 import { pressedMessages } from "../features/integrations/bots/pressedMessages";
 import { MessageText } from "../features/messages/MessageText";
@@ -22,6 +22,14 @@ type FooterProps = ComponentProps<MessageSlots["Footer"]>;
 
 function ReplyFooter({ message, awaitsReply }: FooterProps) {
   const isBlocked = useIsBlocked(message.userId);
+  const isPreview = useChatState(({ rooms }) => rooms.get(message.roomId)?.role === null);
+  if (isPreview) {
+    return (
+      <fieldset disabled role="presentation" className="contents">
+        <Reactions message={message} />
+      </fieldset>
+    );
+  }
   return (
     <>
       <Suspense fallback={BUTTONS_PLACEHOLDER}>
@@ -99,7 +107,7 @@ export const plainEmojiSlot = (onChoose: (emoji: string) => void) => (
 export function Tools(props: RoomSlotProps) {
   return (
     <Suspense>
-      <MessageTools {...props} emojiSlot={emojiSlot} />
+      {props.room.role !== null && <MessageTools {...props} emojiSlot={emojiSlot} />}
     </Suspense>
   );
 }

@@ -1,4 +1,5 @@
 import {
+  ChannelPreview,
   type KodamaClient,
   type Message,
   type Timeline,
@@ -11,6 +12,7 @@ import type { ChatStore } from "./store/store";
 /** Opens room timelines. Preloads a room's messages in parallel with the room itself. */
 export class TimelineLoader {
   readonly cache: TimelineCache;
+  readonly previews: ChannelPreview;
   readonly #store: ChatStore;
   readonly #rooms: RoomList;
   /** The most recently created timeline. */
@@ -30,6 +32,7 @@ export class TimelineLoader {
     options?: TimelineCacheOptions,
   ) {
     this.cache = new TimelineCache(client, options);
+    this.previews = new ChannelPreview(client);
     this.#store = store;
     this.#rooms = rooms;
   }
@@ -85,6 +88,9 @@ export class TimelineLoader {
    * Opens a room's timeline at the requested message, at the first unread message, or at the end.
    */
   open(roomId: string, targetSeq?: number): Timeline {
+    if (this.#store.getState().rooms.get(roomId)?.role === null) {
+      return this.previews.open(roomId, targetSeq);
+    }
     const from = this.#startSeqOf(roomId, targetSeq);
     const preloaded = this.#preloaded;
     this.#preloaded = undefined;

@@ -16,6 +16,22 @@ export const EmojiTextContext = createContext<ComponentType<{ readonly text: str
   ({ text }) => text,
 );
 
+/** Supplies the component that renders a link label that starts with `#`. */
+export const ChannelLabelContext = createContext<
+  ComponentType<{ readonly href: string; readonly children: ReactNode }>
+>(({ children }) => children);
+
+function LinkLabel({ href, children }: Extract<Inline, { kind: "link" }>) {
+  const Shown = use(ChannelLabelContext);
+  const [first] = children;
+  const label = children.map(renderInline);
+  return first?.kind === "text" && first.text.startsWith("#") ? (
+    <Shown href={href}>{label}</Shown>
+  ) : (
+    label
+  );
+}
+
 function EmojiText(props: { readonly text: string }) {
   const Shown = use(EmojiTextContext);
   return <Shown {...props} />;
@@ -71,7 +87,7 @@ export function renderInline(node: Inline, index: number): ReactNode {
           rel="noopener noreferrer nofollow"
           className="break-words underline decoration-current/40 underline-offset-2 hover:decoration-current"
         >
-          {node.children.map(renderInline)}
+          <LinkLabel {...node} />
         </a>
       );
   }

@@ -87,6 +87,7 @@ export { StreamReader } from "./streams/stream-reader.js";
 export { StreamWriter } from "./streams/stream-writer.js";
 export { MemoryCursors } from "./sync/memory-cursors.js";
 export type * from "./sync/types.js";
+export { ChannelPreview } from "./timeline/channel-preview.js";
 export { mergeNewer } from "./timeline/message-change-tracker.js";
 export { firstPage } from "./timeline/pages.js";
 export { Thread } from "./timeline/thread.js";

@@ -43,12 +43,12 @@ export class MessageCache {
           this.#put(message.roomId, message.seq, message);
         }
       }),
-      this.#client.on("changeGap", ({ roomId }) => this.#invalidateRoom(roomId)),
-      this.#client.on("restored", ({ roomId }) => this.#invalidateRoom(roomId)),
+      this.#client.on("changeGap", ({ roomId }) => this.invalidateRoom(roomId)),
+      this.#client.on("restored", ({ roomId }) => this.invalidateRoom(roomId)),
       // Joining or leaving a room changes which linked messages the user can read.
       this.#client.on(
         "room",
-        ({ roomId, change }) => change !== "updated" && this.#invalidateRoom(roomId),
+        ({ roomId, change }) => change !== "updated" && this.invalidateRoom(roomId),
       ),
       this.#client.on("welcome", ({ rooms }) => {
         const entries = this.entries.getState();
@@ -85,7 +85,7 @@ export class MessageCache {
     }
   }
 
-  #invalidateRoom(roomId: string): void {
+  invalidateRoom(roomId: string): void {
     this.#invalidate((key) => isOfRoom(key, roomId));
   }
 
@@ -109,7 +109,7 @@ export class MessageCache {
       this.#running++;
       const [roomId, seq] = next;
       this.#client.api.changes
-        .message(roomId, seq)
+        .message(roomId, seq, { preview: true })
         .then(
           (message) => this.#put(roomId, seq, message),
           (error: { readonly status?: number }) => {

@@ -56,8 +56,16 @@ export function nameOf(
     : user?.displayName;
 }
 
+/** Whether a room is the user's notes to self: a direct room without another member. */
+export function isNotes({ peer, membersCount }: Room): boolean {
+  return !!peer && !peer.former && membersCount === 1;
+}
+
 /** Returns a room's display name: its own name, the peer's name, or the other members' names. */
 export function roomName(room: Room, t: Translate, others: readonly string[] = []): string {
+  if (isNotes(room)) {
+    return t("room.notes");
+  }
   return room.name ?? room.peer?.displayName ?? groupNameOf(others, room.membersCount - 1, t);
 }
 
@@ -87,7 +95,10 @@ export function useRoomName(room: Room): string {
       .map((userId) => nameOf(state, userId) ?? "…")
       .join("\n");
   });
-  return (room.peer && names) || roomName(room, t, names === "" ? [] : names.split("\n"));
+  return (
+    (room.peer && !isNotes(room) && names) ||
+    roomName(room, t, names === "" ? [] : names.split("\n"))
+  );
 }
 
 /** Returns a room's name for a search filter. An unnamed group uses the other members' names. */

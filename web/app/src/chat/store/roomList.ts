@@ -253,8 +253,9 @@ export class RoomList {
     };
   }
 
+  /** Reuses an unnamed group of the same users, and rejects a channel whose name is taken. */
   create(room: NewRoom): Promise<Room> {
-    return this.#put(this.#api.createRoom(room));
+    return this.#put(this.#api.createRoom({ ...room, unique: true }));
   }
 
   async direct(user: User): Promise<Room> {
@@ -286,7 +287,7 @@ export class RoomList {
 
   async update(
     roomId: string,
-    change: Pick<Room, "slowModeS" | "topic" | "postsFrom">,
+    change: Pick<Room, "slowModeS" | "topic" | "postsFrom"> & { readonly makePrivate?: true },
   ): Promise<void> {
     await this.#put(this.#api.updateRoom(roomId, change));
   }

@@ -146,7 +146,9 @@ export class FileLinks {
     const { api } = this.#chat.client;
     const requestedAt = [Date.now(), performance.now()] as const;
     try {
-      const urls = new Map((await api.files.links(fileIds)).map((link) => [link.fileId, link.url]));
+      const urls = new Map(
+        (await api.files.links(fileIds, { preview: true })).map((link) => [link.fileId, link.url]),
+      );
       this.#failures = 0;
       return (fileId) => {
         const url = urls.get(fileId);

@@ -2,6 +2,7 @@ import type { Room } from "@kodama/client";
 import { Phone } from "lucide-react";
 import { useStore } from "zustand";
 import { useChat, useChatState } from "../../chat/context";
+import { isNotes } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { canPost } from "../messages/permissions";
@@ -12,7 +13,7 @@ import { ownCallOf, requestCall } from "./store";
 export function useRoomCall(room: Room) {
   const chat = useChat();
   const { roomId, role, peer } = room;
-  const canAnswer = !(peer?.bot || peer?.former || peer?.deactivated);
+  const canAnswer = !(isNotes(room) || peer?.bot || peer?.former || peer?.deactivated);
   return {
     call: useChatState(({ calls }) => calls.get(roomId)),
     canStart: useChatState(() => role !== null && canAnswer && canPost(chat, room)),

@@ -7,6 +7,7 @@ import { scheduledOf } from "../scheduled/scheduledList";
 import { Composer } from "./Composer";
 
 const BlockedNote = lazyComponent(() => import("../moderation/BlockedNote"));
+const JoinBar = lazyComponent(() => import("../channels/JoinBar"));
 const ReadOnlyNote = lazyComponent(() => import("./ReadOnlyNote"));
 const ScheduledNote = lazyComponent(() => import("../scheduled/ScheduledNote"));
 
@@ -20,7 +21,9 @@ export function ComposerArea(props: ComponentProps<typeof Composer>) {
     <>
       <Suspense>{hasScheduled && <ScheduledNote {...props} />}</Suspense>
       <Suspense>
-        {peer && isBlocked ? (
+        {room.role === null ? (
+          <JoinBar room={room} rootSeq={rootSeq} />
+        ) : peer && isBlocked ? (
           <BlockedNote userId={peer.userId} />
         ) : archived || (rootSeq === undefined && !mayPost(room)) ? (
           <ReadOnlyNote archived={!!archived} />

@@ -117,12 +117,15 @@ const LABELS = {
   person: "composer.people",
   group: "composer.people",
   command: "commands.title",
+  channel: "composer.channels",
 } as const;
 
 function keyOf(item: Suggestion): string {
   switch (item.kind) {
     case "emoji":
       return item.emoji.glyph;
+    case "channel":
+      return item.channel.roomId;
     case "command":
       return item.command.name;
     case "group":
@@ -156,6 +159,9 @@ function Option({
   }
   if (item.kind === "command") {
     return <CommandOption command={item.command} />;
+  }
+  if (item.kind === "channel") {
+    return <bdi translate="no" className="truncate font-semibold">{`#${item.channel.name}`}</bdi>;
   }
   if (item.kind === "group") {
     return (

@@ -2,11 +2,11 @@ import { plainTextTest } from "../../markdown/parse";
 import { mayStartShortcode, shortcodesIn } from "../../markdown/shortcodes";
 
 /**
- * The autocomplete token at the caret: a user after `@`, an emoji after `:`, or a command after
- * `/`.
+ * The autocomplete token at the caret: a user after `@`, a channel after `#`, an emoji after `:`,
+ * or a command after `/`.
  */
 export interface Token {
-  readonly kind: "person" | "emoji" | "command";
+  readonly kind: "person" | "channel" | "emoji" | "command";
   readonly from: number;
   readonly to: number;
   /** The text after the trigger character. */
@@ -20,6 +20,9 @@ const MENTION = /(?<![A-Za-z0-9._+-])[@＠]([^\s@＠]*)$/;
 const EMOJI =
   /(?<!\p{L})[:：](?!(?!100$)\d+$)((?:[a-z0-9_+-]{2}|(?![a-z])\p{L})[\p{L}\p{M}\p{N}_+ー-]*)$/iu;
 
+/** Excludes C#, the issue number #12 and the label of a link. */
+const CHANNEL = /(?<![\w#＃&/[])[#＃](?!\p{N}+$)([^\s#＃]*)$/u;
+
 /** Matches only at the start of a message. */
 const COMMAND = /^[/／]([^\s/／]*)$/;
 
@@ -29,6 +32,7 @@ export function tokenAt(text: string, caret: number): Token | null {
   for (const [kind, pattern] of [
     ["command", COMMAND],
     ["person", MENTION],
+    ["channel", CHANNEL],
     ["emoji", EMOJI],
   ] as const) {
     const found = pattern.exec(before);

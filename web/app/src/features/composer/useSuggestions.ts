@@ -1,16 +1,11 @@
 import type { Room, RoomCommand, User } from "@kodama/client";
-import {
-  type KeyboardEvent,
-  type RefObject,
-  useCallback,
-  useEffect,
-  useMemo,
-  useState,
-} from "react";
+import { type KeyboardEvent, type RefObject, useCallback, useMemo, useState } from "react";
 import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { NO_MEMBERS } from "../../chat/store/members";
 import { useT } from "../../i18n/i18n";
+import { useLoad } from "../../requests/useLoad";
 import { useSearch } from "../../requests/useSearch";
+import { channelLink, type NamedChannel, useChannelCandidates } from "../channels/channelLinks";
 import { asEmoji, useCustomEmoji } from "../emoji/customEmoji";
 import type { Emoji } from "../emoji/emoji";
 import type { SlashCommands } from "../integrations/bots/slashCommands";
@@ -27,6 +22,7 @@ export type Suggestion =
   | { readonly kind: "person"; readonly who: MentionCandidate }
   /** A user group, or `@here`, which has no name. */
   | { readonly kind: "group"; readonly handle: string; readonly name?: string }
+  | { readonly kind: "channel"; readonly channel: NamedChannel }
   | { readonly kind: "emoji"; readonly emoji: Emoji }
   | { readonly kind: "command"; readonly command: RoomCommand };
 
@@ -47,8 +43,8 @@ const MAX_SUGGESTIONS = 8;
 const NO_USERS: readonly User[] = [];
 
 /**
- * Autocomplete at the caret: users after `@`, emoji after `:`, and slash commands after a leading
- * `/`.
+ * Autocomplete at the caret: users after `@`, channels after `#`, emoji after `:`, and slash
+ * commands after a leading `/`.
  */
 export function useSuggestions(
   room: Room,
@@ -58,6 +54,9 @@ export function useSuggestions(
 ): Suggestions {
   const key = `${token.from}${token.kind}${token.query}`;
   const users = useMentionCandidates(room, token.kind === "person" ? token.query : null);
+  const channels = useChannelCandidates(token.kind === "channel" ? token.query : null)
+    .slice(0, MAX_SUGGESTIONS)
+    .map((channel) => ({ kind: "channel" as const, channel }));
   const emoji = useEmoji(token.kind === "emoji" ? token.query : null);
   /**
    * The highlighted option and its token. The highlight resets to the first option on each
@@ -74,7 +73,9 @@ export function useSuggestions(
         }))
       : token.kind === "person"
         ? users
-        : emoji;
+        : token.kind === "channel"
+          ? channels
+          : emoji;
   const items = token.from === closed || isComplete(found, token) ? [] : found;
   const active = marked.key === key ? Math.min(marked.index, items.length - 1) : 0;
 
@@ -107,6 +108,8 @@ function textOf(item: Suggestion): string {
   switch (item.kind) {
     case "emoji":
       return item.emoji.glyph;
+    case "channel":
+      return `${channelLink(item.channel)} `;
     case "command":
       return `/${item.command.name} `;
     case "group":
@@ -168,14 +171,13 @@ function useMentionCandidates(room: Room, query: string | null): readonly Sugges
 }
 
 function useEmoji(query: string | null): readonly Suggestion[] {
-  const [search, setSearch] = useState<Awaited<ReturnType<typeof loadEmojiSearch>>>();
   const isEnabled = query !== null;
   const { byName } = useCustomEmoji(isEnabled);
-  useEffect(() => {
-    if (isEnabled) {
-      loadEmojiSearch().then(setSearch, () => undefined);
-    }
-  }, [isEnabled]);
+  const search = useLoad(() => loadEmojiSearch(), [], {
+    enabled: isEnabled,
+    keepPrevious: true,
+    refresh: false,
+  }).value;
   return useMemo(
     () =>
       query === null || !search

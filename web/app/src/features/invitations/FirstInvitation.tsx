@@ -7,7 +7,7 @@ import { Button } from "../../ui/Button";
 import { InvitationLink } from "./InvitationLink";
 import { createInvitation } from "./invitations";
 
-/** Creates the team's first room and an invitation to it. */
+/** Creates the team's first room, as its default channel, and an invitation to it. */
 export default function FirstInvitation({
   api,
   heading,
@@ -25,9 +25,12 @@ export default function FirstInvitation({
       // An earlier attempt may already have created the room.
       const { rooms } = await api.rooms();
       signal.throwIfAborted();
-      const { roomId } =
+      const { roomId, roomType } =
         rooms.find((room) => room.name === name) ??
         (await api.createRoom({ roomType: "channel", name }));
+      if (roomType === "channel" && (await api.admin.rooms.defaultChannels()).length === 0) {
+        await api.admin.rooms.setDefaultChannels([roomId]);
+      }
       return { invitation: await createInvitation(api, { roomIds: [roomId] }), roomId };
     },
     [api, name],

@@ -1,9 +1,9 @@
 import type { Room } from "@kodama/client";
 import type { Chat } from "../../chat/chat";
 
-/** Whether the user can add to a room: it is not archived, and not a direct room that they blocked. */
-export function isWritable({ store }: Chat, { archived, peer }: Room): boolean {
-  return !archived && !(peer && store.getState().blocked.has(peer.userId));
+/** Whether the user can add to a room: it is joined, not archived, and not a direct room that they blocked. */
+export function isWritable({ store }: Chat, { archived, peer, role }: Room): boolean {
+  return role !== null && !archived && !(peer && store.getState().blocked.has(peer.userId));
 }
 
 /** Whether the user may post in the room itself. All members may reply in threads. */

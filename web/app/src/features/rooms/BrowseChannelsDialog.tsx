@@ -5,16 +5,17 @@ import { navigate } from "../../browser/router";
 import { useChat } from "../../chat/context";
 import { InlineText } from "../../content/InlineText";
 import { useT } from "../../i18n/i18n";
-import { describeError } from "../../requests/errors";
+import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useSearch } from "../../requests/useSearch";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogBody } from "../../ui/Dialog";
+import { Link } from "../../ui/Link";
 import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
 import { Empty, ErrorNotice } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 
-/** Browses the server's channels, to open joined ones or join others. */
+/** Browses the server's channels, to open joined ones and to preview or join others. */
 export default function BrowseChannelsDialog({
   onCreate,
   onClose,
@@ -59,16 +60,18 @@ export default function BrowseChannelsDialog({
           className="h-11 w-full rounded-lg border border-line-strong bg-surface px-3 text-base placeholder:text-ink-faint"
         />
         {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
-        {found.failure != null && <ErrorNotice>{describeError(found.failure, t)}</ErrorNotice>}
+        <LoadStatus of={found} quiet />
         <div aria-busy={found.searching} className="mt-2 min-h-72 pb-4">
           {found.searching && found.items.length === 0 ? (
             <div className="flex h-72 items-center justify-center">
               <Spinner label={t("search.searching")} />
             </div>
           ) : found.items.length === 0 ? (
-            <Empty icon={<Hash size={22} aria-hidden="true" />} title={t("browse.none")}>
-              <Button onClick={onCreate}>{t("sidebar.new.channel")}</Button>
-            </Empty>
+            found.failure == null && (
+              <Empty icon={<Hash size={22} aria-hidden="true" />} title={t("browse.none")}>
+                <Button onClick={onCreate}>{t("sidebar.new.channel")}</Button>
+              </Empty>
+            )
           ) : (
             <>
               <Button kind="quiet" onClick={onCreate} className="-ml-3.25">
@@ -80,9 +83,14 @@ export default function BrowseChannelsDialog({
                   <li key={channel.roomId} className="flex min-h-14 items-center gap-3 py-2">
                     <Hash size={18} aria-hidden="true" className="shrink-0 text-ink-faint" />
                     <span className="min-w-0 flex-1">
-                      <span translate="no" className="block truncate font-medium">
+                      <Link
+                        to={{ page: "room", roomId: channel.roomId }}
+                        onClick={() => queueMicrotask(onClose)}
+                        translate="no"
+                        className="block min-h-6 truncate font-medium underline decoration-current/40 underline-offset-2"
+                      >
                         {channel.name}
-                      </span>
+                      </Link>
                       {channel.topic && (
                         <span
                           dir="auto"

@@ -1,7 +1,7 @@
 import type { NewRoom, User } from "@kodama/client";
 import { type FormEvent, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useChat } from "../../chat/context";
+import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
@@ -9,6 +9,7 @@ import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
+import { useChannelNamed } from "../channels/useChannelNamed";
 import { UserPicker } from "../users/UserPicker";
 
 export type CreateKind = "channel" | "group" | "direct";
@@ -41,7 +42,10 @@ function RoomDialog({
   const [users, setUsers] = useState<readonly User[]>([]);
   const creating = useAction();
   const named = name.trim() !== "";
-  const valid = named ? isRoomName(name) : kind === "group" && users.length > 0;
+  const { value: existing, reload } = useChannelNamed(
+    kind === "channel" && isRoomName(name) ? name.trim() : "",
+  );
+  const valid = named ? isRoomName(name) && !existing : kind === "group" && users.length > 0;
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (!valid) {
@@ -58,6 +62,8 @@ function RoomDialog({
     });
     if (done) {
       onClose();
+    } else {
+      void reload(); // The name may have been taken since the last lookup.
     }
   };
   return (
@@ -80,11 +86,22 @@ function RoomDialog({
               error={
                 named && !isRoomName(name)
                   ? t("error.roomName.form", { max: MAX_ROOM_NAME })
-                  : undefined
+                  : existing && t("create.taken")
               }
             />
+            {existing && (
+              <Button
+                className="max-w-full"
+                onClick={() => {
+                  navigate({ page: "room", roomId: existing.roomId });
+                  onClose();
+                }}
+              >
+                <span className="truncate">{t("create.taken.open", { name: existing.name })}</span>
+              </Button>
+            )}
             <UserPicker chosen={users} onChange={setUsers} />
-            {creating.error !== null && <ErrorNotice>{creating.error}</ErrorNotice>}
+            {creating.error !== null && !existing && <ErrorNotice>{creating.error}</ErrorNotice>}
           </div>
         </DialogBody>
         <DialogActions>
@@ -101,13 +118,21 @@ function RoomDialog({
 function DirectDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const chat = useChat();
+  const selfId = useChatState((state) => state.self.userId);
+  // Guests cannot create groups.
+  const isGuest = useIsGuest();
+  const [users, setUsers] = useState<readonly User[]>([]);
   const opening = useAction();
-  const open = async (user: User | undefined) => {
-    if (user === undefined) {
+  const open = async (chosen: readonly User[]) => {
+    const others = chosen.filter(({ userId }) => userId !== selfId);
+    const first = others[0] ?? chosen[0];
+    if (first === undefined) {
       return;
     }
     const done = await opening.run(async () => {
-      const { roomId } = await chat.rooms.direct(user);
+      const { roomId } = await (others.length > 1
+        ? chat.rooms.create({ roomType: "group", memberIds: others.map(({ userId }) => userId) })
+        : chat.rooms.direct(first));
       navigate({ page: "room", roomId });
     });
     if (done) {
@@ -115,13 +140,41 @@ function DirectDialog({ onClose }: { readonly onClose: () => void }) {
     }
   };
   return (
-    <Dialog open onClose={onClose} title={t("create.direct.title")}>
+    <Dialog
+      open
+      onClose={onClose}
+      title={t("create.direct.title")}
+      {...(!isGuest && { hint: t("create.direct.hint") })}
+    >
       <DialogBody>
-        <div className="space-y-4 pb-4">
-          <UserPicker single chosen={[]} onChange={([user]) => void open(user)} />
+        <div className="space-y-4">
+          <UserPicker
+            single={isGuest}
+            includesSelf
+            hidesBots
+            chosen={users}
+            onChange={isGuest ? open : setUsers}
+          />
           {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
         </div>
       </DialogBody>
+      <DialogActions>
+        {users.length === 0 && (
+          <Button disabled={opening.busy} onClick={() => void open([chat.store.getState().self])}>
+            {t("room.notes")}
+          </Button>
+        )}
+        {!isGuest && (
+          <Button
+            kind="primary"
+            busy={opening.busy}
+            disabled={users.length === 0}
+            onClick={() => void open(users)}
+          >
+            {t("create.direct.submit")}
+          </Button>
+        )}
+      </DialogActions>
     </Dialog>
   );
 }

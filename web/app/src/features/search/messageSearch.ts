@@ -140,6 +140,7 @@ export class MessageSearch {
         timeZone,
         cursor,
         limit: PAGE_SIZE,
+        preview: true,
         signal,
       });
       const before = first ? [] : this.store.getState().messages;

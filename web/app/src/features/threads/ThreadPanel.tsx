@@ -42,7 +42,7 @@ export default function ThreadPanel({
             <bdi>{title}</bdi>
           </p>
         </div>
-        {root?.replies && (
+        {root?.replies && room.role !== null && (
           <IconButton
             label={t(follows ? "thread.unfollow" : "thread.follow")}
             onClick={() => void chat.attempt(() => chat.threads.follow(root, !follows))}

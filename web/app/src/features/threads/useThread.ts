@@ -3,6 +3,7 @@ import { useEffect, useState, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { useChat, useChatState } from "../../chat/context";
 import { useLoad } from "../../requests/useLoad";
+import { usePreviewPosition } from "../../chat/usePreviewPosition";
 
 const LOADING: ThreadView = {
   status: "loading",
@@ -38,6 +39,7 @@ export function useThread(
     setHasMarkers(true);
   }
 
+  const isPreview = useChatState(({ rooms }) => rooms.get(roomId)?.role === null);
   const [thread, setThread] = useState<Thread | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only the first `aroundSeq` counts
   useEffect(() => {
@@ -45,13 +47,19 @@ export function useThread(
       return;
     }
     const from = aroundSeq === undefined ? undefined : Math.max(aroundSeq, rootSeq);
-    const opened = new Thread(timelines.cache, roomId, rootSeq, from);
+    const opened = new Thread(
+      isPreview ? timelines.previews : timelines.cache,
+      roomId,
+      rootSeq,
+      from,
+    );
     setThread(opened);
     return () => {
       setThread(null);
       opened.close();
     };
-  }, [timelines, roomId, rootSeq, hasMarkers]);
+  }, [timelines, roomId, rootSeq, isPreview, hasMarkers]);
+  usePreviewPosition(thread);
   const source = thread ?? noop;
   const view = useSyncExternalStore(source.subscribe, source.get);
   return {

@@ -1,4 +1,4 @@
-import { isInRoom, type Room } from "@kodama/client";
+import { isInRoom, ProblemError, type Room } from "@kodama/client";
 import { type ComponentType, Suspense, use, useCallback, useEffect, useState } from "react";
 import { CoveredContext, useHasNetwork } from "../../browser/page";
 import { navigate } from "../../browser/router";
@@ -28,7 +28,6 @@ const DeliveryWarnings = lazyComponent(() => import("../composer/DeliveryWarning
   lazyTexts: false,
 });
 const OngoingCall = lazyComponent(() => import("../calls/OngoingCall"));
-const JoinChannelPrompt = lazyComponent(() => import("./JoinChannelPrompt"));
 
 /** Components and callbacks supplied by other features. */
 interface Slots {
@@ -41,7 +40,7 @@ interface Slots {
   readonly embedded?: boolean;
 }
 
-/** Shows the room for a route: its conversation, a prompt to join, or a not-found message. */
+/** Shows the room for a route: its conversation, its preview, or a not-found message. */
 export function RoomPage({
   roomId,
   seq,
@@ -87,11 +86,7 @@ export function RoomPage({
       </main>
     );
   }
-  return room.role === null ? (
-    <JoinChannelPrompt room={room} />
-  ) : (
-    <Conversation key={roomId} room={room} seq={seq} {...slots} />
-  );
+  return <Conversation key={`${roomId} ${room.role === null}`} room={room} seq={seq} {...slots} />;
 }
 
 function Conversation({
@@ -108,12 +103,15 @@ function Conversation({
   const { roomId } = room;
   const [scrollTarget, setScrollTarget] = useScrollTarget(seq, roomId);
   const { timeline, view, opening } = useTimeline(room, scrollTarget?.seq);
+  const isPreview = room.role === null;
+  const isDenied =
+    isPreview && view.error instanceof ProblemError && view.error.code === "not_found";
   const hasCall = useChatState(({ calls }) => calls.has(roomId));
 
   useEffect(() => {
     chat.reads.held.delete(roomId);
-    return chat.show(roomId);
-  }, [chat, roomId]);
+    return isPreview ? undefined : chat.show(roomId);
+  }, [chat, roomId, isPreview]);
 
   // A link to a reply passes through its room, which must not be read on the way.
   const [reached, setReached] = useState<number>();
@@ -175,7 +173,12 @@ function Conversation({
       <GoToMessageContext value={go}>
         <MessageSlotsContext value={messageSlots}>
           <CoveredContext value={isCovered}>
-            <MessageList
+            {isDenied ? (
+              <div className="flex flex-1 items-center justify-center">
+                <Empty title={t("room.noPreview")} />
+              </div>
+            ) : (
+                          <MessageList
               key={opening}
               room={room}
               view={view}
@@ -191,6 +194,7 @@ function Conversation({
               onView={onView}
               onRead={onRead}
             />
+)}
           </CoveredContext>
         </MessageSlotsContext>
       </GoToMessageContext>

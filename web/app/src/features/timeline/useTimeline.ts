@@ -7,6 +7,7 @@ import {
 } from "@kodama/client";
 import { useLayoutEffect, useMemo, useState, useSyncExternalStore } from "react";
 import { useChat, useChatState } from "../../chat/context";
+import { usePreviewPosition } from "../../chat/usePreviewPosition";
 
 import type { ExpiredRoot } from "./rows";
 
@@ -137,6 +138,7 @@ export function useTimeline(
   // A list positions itself by the first messages it receives, so it must never get those of the
   // previous opening.
   const timeline = started?.opening === opening ? started.timeline : null;
+  usePreviewPosition(timeline);
   const source = timeline ?? noop;
   const live = useSyncExternalStore(source.subscribe, source.get);
 

@@ -19,12 +19,15 @@ export function UserPicker({
   onChange,
   single = false,
   includesSelf = false,
+  hidesBots = single,
   excluded,
 }: {
   readonly chosen: readonly User[];
   readonly onChange: (users: readonly User[]) => void;
   readonly single?: boolean;
   readonly includesSelf?: boolean;
+  /** For direct messages, which most bots do not support. */
+  readonly hidesBots?: boolean;
   /** Users who cannot be selected because they are already members. */
   readonly excluded?: ReadonlySet<string>;
 }) {
@@ -39,10 +42,9 @@ export function UserPicker({
     [chat],
   );
   const found = useSearch<User>(query.trim(), find);
-  // A single selection opens a direct room, which most bots do not support.
   const shown = found.items.filter(
     (user) =>
-      (includesSelf || user.userId !== selfId) && !user.deactivated && !(single && user.bot),
+      (includesSelf || user.userId !== selfId) && !user.deactivated && !(hidesBots && user.bot),
   );
   const isChosen = (user: User) => chosen.some((other) => other.userId === user.userId);
   const labelOf = ({ userId, displayName, username }: User) =>

@@ -184,6 +184,12 @@ export class Thread implements Readable<ThreadView> {
     }
   }
 
+  /** Loads the messages and changes up to a position of the room. Only a preview needs this. */
+  advance(lastSeq: number, lastRev: number): void {
+    this.#changeTracker.observe(lastRev);
+    this.#resume(lastSeq);
+  }
+
   close(): void {
     this.#abort.abort();
     for (const cleanup of this.#cleanups) {

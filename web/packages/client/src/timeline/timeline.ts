@@ -228,6 +228,13 @@ export class Timeline implements Readable<TimelineView> {
     }
   }
 
+  /** Loads the messages and changes up to a position of the room. Only a preview needs this. */
+  advance(lastSeq: number, lastRev: number): void {
+    this.#knownSeq = Math.max(this.#knownSeq, lastSeq);
+    this.#changeTracker.observe(lastRev);
+    void this.#fill();
+  }
+
   close(): void {
     if (!this.#isClosed) {
       this.#retained?.release(this.#window.readingSeq);

@@ -139,7 +139,8 @@ export const CALLS = {
   sendFile: (api) => api.files.send("5", new Blob(["a"]), { name: "花見.jpg" }),
   getUploadedFile: (api) => api.files.uploaded("/rooms/5/uploads/7"),
   listFiles: (api) => api.files.list("5"),
-  linkFiles: (api, { fileIds }: { fileIds: string[] }) => api.files.links(fileIds),
+  linkFiles: (api, { fileIds, preview }: { fileIds: string[]; preview?: boolean }) =>
+    api.files.links(fileIds, { preview }),
   countFiles: (api) => api.admin.files(),
   countOwnFiles: (api) => api.files.stored(),
   listEmoji: (api) => api.emoji.list(),
@@ -198,6 +199,9 @@ export const CALLS = {
   listAllRooms: (api) => api.admin.rooms.list({ state: "ownerless" }),
   changeKeptRoom: (api, body: Parameters<Api["admin"]["rooms"]["change"]>[1]) =>
     api.admin.rooms.change("5", body),
+  listDefaultChannels: (api) => api.admin.rooms.defaultChannels(),
+  putDefaultChannels: (api, { roomIds }: { roomIds: string[] }) =>
+    api.admin.rooms.setDefaultChannels(roomIds),
   findSuccessors: (api) => api.admin.rooms.successors("5", "a"),
   nameAdmins: (api, { usernames }: { usernames: string[] }) => api.admin.nameAdmins(usernames),
   listGroups: (api) => api.groups.list(),

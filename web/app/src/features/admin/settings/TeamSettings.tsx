@@ -18,6 +18,7 @@ import { formatRetention, RetentionField } from "../../compliance/RetentionField
 import { useBackupDays } from "../../compliance/useBackupDays";
 import { CustomEmojiSetting } from "../../emoji/CustomEmojiSetting";
 import { BlockedWords } from "./BlockedWords";
+import { DefaultChannels } from "./DefaultChannels";
 import { EmailDomains } from "./EmailDomains";
 import { isFixed, withValue } from "./settings";
 
@@ -95,6 +96,7 @@ export function TeamSettings() {
         options={circle}
         onChange={(invites) => void change({ invites })}
       />
+      <DefaultChannels />
       <ChoiceSetting
         name="emoji"
         label={t("team.emoji")}

@@ -388,6 +388,12 @@ export const texts = {
   "team.linkPreviews": "Link previews",
   "team.linkPreviews.hint":
     "The server fetches linked pages to show their title and image. Those sites see the server's IP address.",
+  "team.defaults": "Default channels",
+  "team.defaults.hint":
+    "Every new account joins these channels, except for guests and bots. Choose up to {max}.",
+  "team.defaults.find": "Find a channel",
+  "team.defaults.add": "Add #{name}",
+  "team.defaults.remove": "Remove #{name}",
   "team.offlineStorage": "Offline reading",
   "team.offlineStorage.hint":
     "Browsers store recent messages. If you turn this off, each browser deletes its copy when it next connects.",

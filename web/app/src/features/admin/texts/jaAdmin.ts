@@ -389,6 +389,12 @@ export const texts: Translated<typeof english> = {
   "team.linkPreviews": "リンクのプレビュー",
   "team.linkPreviews.hint":
     "サーバーがリンク先を取得し、タイトルと画像を表示します。リンク先にはサーバーの IP アドレスが伝わります。",
+  "team.defaults": "デフォルトのチャンネル",
+  "team.defaults.hint":
+    "ゲストとボット以外の新しいアカウントが自動で参加します。{max}件まで選べます。",
+  "team.defaults.find": "チャンネルを探す",
+  "team.defaults.add": "#{name}を追加",
+  "team.defaults.remove": "#{name}を外す",
   "team.offlineStorage": "オフラインでの閲覧",
   "team.offlineStorage.hint":
     "最近のメッセージをブラウザーに保存します。オフにすると、各ブラウザーは次回の接続時に保存した内容を削除します。",

@@ -4,6 +4,7 @@ export const texts = {
   "composer.text": { one: "Text, {count} line", other: "Text, {count} lines" },
   "composer.text.remove": "Remove the text",
   "composer.asText": "Paste as text instead",
+  "composer.channels": "Channels to link",
   "composer.people": "People to mention",
   "composer.all.hint": { one: "notifies {count} person", other: "notifies {count} people" },
   "commands.title": "Commands",

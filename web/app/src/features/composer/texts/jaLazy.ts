@@ -7,6 +7,7 @@ export const texts: Translated<typeof english> = {
   "composer.text": { other: "テキスト {count}行" },
   "composer.text.remove": "テキストを外す",
   "composer.asText": "テキストとして貼り付け",
+  "composer.channels": "リンクするチャンネル",
   "composer.people": "メンションする人",
   "composer.all.hint": { other: "{count}人に通知されます" },
   "commands.title": "コマンド",

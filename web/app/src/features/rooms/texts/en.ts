@@ -22,6 +22,8 @@ export const texts = {
   "sidebar.unread": { one: "{count} unread message", other: "{count} unread messages" },
   "room.channel": "Channel",
   "room.group": "Private group",
+  "room.notes": "Notes to self",
+  "room.noPreview": "You cannot read this channel.",
   "room.unnamed": "Group",
   "room.two": "{first}, {second}",
   "room.more": { one: "{names} and {count} other", other: "{names} and {count} others" },

@@ -25,6 +25,8 @@ export const texts: Translated<typeof english> = {
   "sidebar.unread": { other: "未読{count}件" },
   "room.channel": "チャンネル",
   "room.group": "非公開グループ",
+  "room.notes": "自分用メモ",
+  "room.noPreview": "このチャンネルは閲覧できません。",
   "room.unnamed": "グループ",
   "room.two": "{first}、{second}",
   "room.more": { other: "{names}、ほか{count}人" },

@@ -3,6 +3,7 @@ import type { CallOptions, DownloadOptions, PageRange, UploadOptions } from "../
 import { checkReadable } from "../../http/upload.js";
 import { ApiBase } from "../api-base.js";
 import { roomPath } from "../paths.js";
+import type { PreviewOptions } from "../rooms/types.js";
 import type { Attachment, FileLink, FilePage, StoredFiles } from "./types.js";
 
 /** Files of at least this size use a resumable upload. */
@@ -68,8 +69,8 @@ export class FilesApi extends ApiBase {
    * Returns URLs for `img`, `video` and downloads, for at most 200 files. The URLs are valid for at
    * least an hour. Files that the caller cannot access are omitted.
    */
-  async links(fileIds: readonly string[], options?: CallOptions): Promise<readonly FileLink[]> {
-    const body = { file_ids: fileIds };
+  async links(fileIds: readonly string[], options?: PreviewOptions): Promise<readonly FileLink[]> {
+    const body = { file_ids: fileIds, preview: options?.preview };
     return (await this.http.post<{ links: FileLink[] }>("/files/links", body, options)).links;
   }
 
@@ -79,8 +80,11 @@ export class FilesApi extends ApiBase {
   }
 
   /** Returns a page of a room's files, newest message first. */
-  list(roomId: string, range: PageRange = {}, options?: CallOptions): Promise<FilePage> {
-    return this.http.get(withQuery(filesPath(roomId), { ...range }), options);
+  list(roomId: string, range: PageRange = {}, options?: PreviewOptions): Promise<FilePage> {
+    return this.http.get(
+      withQuery(filesPath(roomId), { ...range, preview: options?.preview ? "true" : undefined }),
+      options,
+    );
   }
 }
 

@@ -3,6 +3,7 @@ import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { messagePath, roomPath } from "../paths.js";
 import type { ResponseOptions, VoterPage } from "../polls/types.js";
+import type { PreviewOptions } from "../rooms/types.js";
 import type {
   ChangePage,
   ChangeRange,
@@ -18,8 +19,11 @@ import type {
  */
 export class MessageChangesApi extends ApiBase {
   /** Returns the current state of a message. */
-  message(roomId: string, seq: number, options?: CallOptions): Promise<Message> {
-    return this.http.get(messagePath(roomId, seq), options);
+  message(roomId: string, seq: number, options?: PreviewOptions): Promise<Message> {
+    return this.http.get(
+      withQuery(messagePath(roomId, seq), { preview: options?.preview ? "true" : undefined }),
+      options,
+    );
   }
 
   /**
@@ -60,9 +64,12 @@ export class MessageChangesApi extends ApiBase {
     roomId: string,
     seq: number,
     range: PageRange & { readonly reaction?: string | undefined } = {},
-    options?: CallOptions,
+    options?: PreviewOptions,
   ): Promise<ReactorPage> {
-    const path = withQuery(`${messagePath(roomId, seq)}/reactions`, { ...range });
+    const path = withQuery(`${messagePath(roomId, seq)}/reactions`, {
+      ...range,
+      preview: options?.preview ? "true" : undefined,
+    });
     return this.http.get(path, options);
   }
 
@@ -75,8 +82,10 @@ export class MessageChangesApi extends ApiBase {
   }
 
   /** Returns the pinned messages, most recently pinned first. */
-  pins(roomId: string, options?: CallOptions): Promise<readonly Message[]> {
-    const path = `${roomPath(roomId)}/pins`;
+  pins(roomId: string, options?: PreviewOptions): Promise<readonly Message[]> {
+    const path = withQuery(`${roomPath(roomId)}/pins`, {
+      preview: options?.preview ? "true" : undefined,
+    });
     return this.http.list(path, "messages", options);
   }
 
@@ -84,10 +93,11 @@ export class MessageChangesApi extends ApiBase {
    * Returns the current state of each message that changed after a `rev`. Applying the result to
    * messages read at that `rev` gives the same state as a fresh read.
    */
-  since(roomId: string, range: ChangeRange, options?: CallOptions): Promise<ChangePage> {
+  since(roomId: string, range: ChangeRange, options?: PreviewOptions): Promise<ChangePage> {
     const path = withQuery(`${roomPath(roomId)}/changes`, {
       after_rev: range.afterRev,
       min_seq: range.minSeq,
+      preview: options?.preview ? "true" : undefined,
       limit: range.limit,
     });
     return this.http.get(path, options);

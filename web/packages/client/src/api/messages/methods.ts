@@ -3,6 +3,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { roomPath } from "../paths.js";
+import type { PreviewOptions } from "../rooms/types.js";
 import type {
   Accepted,
   DeviceCursor,
@@ -19,7 +20,11 @@ export abstract class MessageMethods extends ApiBase {
     return this.http.post(`${roomPath(roomId)}/messages`, toWire(message), options);
   }
 
-  messages(roomId: string, range: HistoryRange = {}, options?: CallOptions): Promise<MessagePage> {
+  messages(
+    roomId: string,
+    range: HistoryRange = {},
+    options?: PreviewOptions,
+  ): Promise<MessagePage> {
     const path = withQuery(`${roomPath(roomId)}/messages`, {
       from_time: range.fromTime,
       after_seq: range.afterSeq,
@@ -27,6 +32,7 @@ export abstract class MessageMethods extends ApiBase {
       around_seq: range.aroundSeq,
       thread_seq: range.threadSeq,
       in_room: range.inRoom && "true",
+      preview: options?.preview ? "true" : undefined,
       limit: range.limit,
       include: range.include?.join() || undefined,
     });

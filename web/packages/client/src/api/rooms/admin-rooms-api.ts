@@ -3,7 +3,13 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import type { User } from "../users/types.js";
-import type { AdminRoom, AdminRoomChange, AdminRoomPage, AdminRoomRange } from "./types.js";
+import type {
+  AdminRoom,
+  AdminRoomChange,
+  AdminRoomPage,
+  AdminRoomRange,
+  DefaultChannel,
+} from "./types.js";
 
 /**
  * Manages the ownership and archiving of channels and groups, for server administrators. It gives
@@ -18,6 +24,24 @@ export class AdminRoomsApi extends ApiBase {
   /** Changes the owner of a room, archives it or unarchives it. */
   change(roomId: string, change: AdminRoomChange, options?: CallOptions): Promise<AdminRoom> {
     return this.http.patch(adminRoomPath(roomId), toWire(change), options);
+  }
+
+  /** Returns the channels that every new account joins. */
+  defaultChannels(options?: CallOptions): Promise<readonly DefaultChannel[]> {
+    return this.http.list("/admin/default-channels", "channels", options);
+  }
+
+  /** Replaces the default channels with at most 20 public channels. */
+  async setDefaultChannels(
+    roomIds: readonly string[],
+    options?: CallOptions,
+  ): Promise<readonly DefaultChannel[]> {
+    const { channels } = await this.http.put<{ channels: DefaultChannel[] }>(
+      "/admin/default-channels",
+      { room_ids: roomIds },
+      options,
+    );
+    return channels;
   }
 
   /** Deletes a room and all its content. */

@@ -22,8 +22,14 @@ import type {
 export abstract class RoomMethods extends ApiBase {
   /**
    * Creates a room with the caller as a member. Returns the existing direct room, if there is one.
+   *
+   * With `unique`, a channel whose name is in use rejects with the code `taken`, an unnamed group
+   * of the same users is reused, and a direct room with the caller's own ID is their notes to self.
    */
-  createRoom(room: NewRoom, options?: CallOptions): Promise<Room> {
+  createRoom(
+    room: NewRoom & { readonly unique?: boolean | undefined },
+    options?: CallOptions,
+  ): Promise<Room> {
     return this.http.post("/rooms", toWire(room), options);
   }
 
@@ -54,6 +60,8 @@ export abstract class RoomMethods extends ApiBase {
       /** Up to 250 characters. An empty string removes the topic. */
       readonly topic?: string | undefined;
       readonly postsFrom?: PostsFrom | undefined;
+      /** Turns a channel into a private group, permanently. For the owner. */
+      readonly makePrivate?: boolean | undefined;
     },
     options?: CallOptions,
   ): Promise<Room> {

@@ -1,4 +1,4 @@
-import type { PageRange } from "../../http/types.js";
+import type { CallOptions, PageRange } from "../../http/types.js";
 import type { Message, ThreadPage } from "../messages/types.js";
 import type { RoomNotificationSettings } from "../notifications/types.js";
 import type { User } from "../users/types.js";
@@ -128,6 +128,18 @@ export interface AdminRoomChange {
   /** The new owner. Must be a member, unless the room has no members. */
   readonly ownerId?: string | undefined;
   readonly archived?: boolean | undefined;
+}
+
+/** A channel that new accounts join, unless it is archived. */
+export interface DefaultChannel {
+  readonly roomId: string;
+  readonly name: string;
+  readonly archived: boolean;
+}
+
+export interface PreviewOptions extends CallOptions {
+  /** Also reads public channels that the caller has not joined. Not for guests, bots or banned users. */
+  readonly preview?: boolean | undefined;
 }
 
 export interface NewRoom {

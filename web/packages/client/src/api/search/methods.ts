@@ -11,7 +11,14 @@ export abstract class SearchMethods extends ApiBase {
    */
   search(text: string, options: SearchOptions = {}): Promise<SearchResultPage> {
     const { sort, timeZone, limit, cursor } = options;
-    const path = withQuery("/search", { q: text, sort, time_zone: timeZone, limit, cursor });
+    const path = withQuery("/search", {
+      q: text,
+      sort,
+      time_zone: timeZone,
+      limit,
+      cursor,
+      preview: options.preview ? "true" : undefined,
+    });
     return this.http.get(path, options);
   }
 }

@@ -1,5 +1,6 @@
-import type { CallOptions, PageRange } from "../../http/types.js";
+import type { PageRange } from "../../http/types.js";
 import type { Message } from "../messages/types.js";
+import type { PreviewOptions } from "../rooms/types.js";
 
 /** A message that matches a search query. */
 export interface SearchResult extends Message {
@@ -18,7 +19,7 @@ export interface SearchResultPage {
   readonly incomplete?: boolean;
 }
 
-export interface SearchOptions extends CallOptions, PageRange {
+export interface SearchOptions extends PreviewOptions, PageRange {
   /** The sort order. Default: `newest`. */
   readonly sort?: "newest" | "best" | undefined;
   /** The time zone for date filters, such as `Asia/Tokyo`. Default: UTC. */

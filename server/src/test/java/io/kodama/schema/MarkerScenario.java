@@ -206,6 +206,11 @@ record MarkerScenario(
   private void takePart() {
     String other =
         admin.call("POST /rooms", "{'room_type':'channel','name':'Slow'}").text("room_id");
+    // Archived, so that the scenario's later accounts do not join it.
+    String welcome =
+        admin.call("POST /rooms", "{'room_type':'channel','name':'Welcome'}").text("room_id");
+    admin.call("PUT /admin/default-channels", "{'room_ids':['%s']}", welcome);
+    admin.call("PATCH /rooms/" + welcome, "{'archived':true}");
     admin.call("PATCH /rooms/" + other, "{'slow_mode_s':60}");
     user.call(
         "POST /invites/"

@@ -227,7 +227,7 @@ final class WebApp implements UserConnection.Listener {
     api.send(
         operation,
         Route.SEARCH,
-        "/search?q=" + query + "&sort=newest&time_zone=Asia%2FTokyo&limit=30",
+        "/search?q=" + query + "&sort=newest&time_zone=Asia%2FTokyo&limit=30&preview=true",
         "",
         body -> true,
         reply ->

@@ -129,7 +129,7 @@ public final class FileApi {
     return "/rooms/" + QueryBuilder.encode(roomId) + "/files";
   }
 
-  private record LinksResponse(List<FileLink> links) {}
+  record LinksResponse(List<FileLink> links) {}
 
   private record FilePageResponse(List<FileEntry> files, @Nullable String nextCursor) {}
 

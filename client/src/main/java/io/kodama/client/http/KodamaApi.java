@@ -119,6 +119,11 @@ public final class KodamaApi {
     return new InboxApi(transport);
   }
 
+  /** Returns the API for previews, default channels and rooms without duplicates. */
+  public ChannelApi openChannels() {
+    return new ChannelApi(transport);
+  }
+
   /** Returns the API for room topics and announcement rooms. */
   public RoomSettingsApi roomSettings() {
     return new RoomSettingsApi(transport);

@@ -263,6 +263,6 @@ public final class PostApi {
 
   private record PinsResponse(List<Post> messages) {}
 
-  private record PageResponse(
+  record PageResponse(
       List<Post> messages, long rev, boolean hasMore, boolean hasBefore, boolean hasAfter) {}
 }

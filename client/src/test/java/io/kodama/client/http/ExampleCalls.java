@@ -78,7 +78,16 @@ final class ExampleCalls {
           entry("findUsers", (api, b) -> api.findUsers("a", null)),
           entry("listProfileChanges", (api, b) -> api.profileChanges(null)),
           entry("getPresence", (api, b) -> api.presence("1")),
-          entry("createRoom", (api, b) -> api.createRoom(room(b))),
+          entry(
+              "createRoom",
+              (api, b) ->
+                  b.has("unique")
+                      ? api.openChannels().openConversation(texts(b.get("member_ids")))
+                      : api.createRoom(room(b))),
+          entry("listDefaultChannels", (api, b) -> api.openChannels().defaults()),
+          entry(
+              "putDefaultChannels",
+              (api, b) -> api.openChannels().setDefaults(texts(b.get("room_ids")))),
           entry("listRooms", (api, b) -> api.rooms(null, null)),
           entry("getRoom", (api, b) -> api.room("5")),
           entry(
@@ -86,6 +95,7 @@ final class ExampleCalls {
               (api, b) ->
                   switch (b.fieldNames().next()) {
                     case "name" -> api.renameRoom("5", text(b, "name"));
+                    case "make_private" -> api.openChannels().makePrivate("5");
                     case "events_from" -> api.allowEvents("5", EventsFrom.BACKEND);
                     case "topic" -> api.roomSettings().setTopic("5", text(b, "topic"));
                     case "posts_from" -> api.roomSettings().setPostsFrom("5", PostsFrom.ADMINS);
@@ -129,7 +139,12 @@ final class ExampleCalls {
               (api, b) -> WireJson.writeChanges(api.posts().changes("5", 3, 1L, null))),
           entry("sendFile", (api, b) -> api.files().send("5", "花見.jpg", "{}".getBytes(UTF_8))),
           entry("listFiles", (api, b) -> ExampleResponses.files(api.files().list("5", null, null))),
-          entry("linkFiles", (api, b) -> api.files().links(texts(b.get("file_ids")))),
+          entry(
+              "linkFiles",
+              (api, b) ->
+                  b.has("preview")
+                      ? api.openChannels().fileLinks(texts(b.get("file_ids")))
+                      : api.files().links(texts(b.get("file_ids")))),
           entry("countFiles", (api, b) -> api.admin().files()),
           entry("countOwnFiles", (api, b) -> api.files().stored()),
           entry("listEmoji", (api, b) -> api.emoji().list()),

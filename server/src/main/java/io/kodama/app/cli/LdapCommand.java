@@ -92,6 +92,7 @@ final class LdapCommand implements Runnable {
     Action.DIRECTORY_SYNCED,
     Action.DIRECTORY_SYNC_STOPPED,
     Action.USER_CREATED,
+    Action.MEMBER_ADDED,
     Action.USER_CHANGED,
     Action.USER_DEACTIVATED,
     Action.USER_REACTIVATED,

@@ -76,7 +76,7 @@ final class UserCommand implements Runnable {
             + " exists."
       },
       sortOptions = false)
-  @Audited({Action.USER_REGISTERED, Action.ADMIN_NAMED, Action.RESET_MADE})
+  @Audited({Action.USER_REGISTERED, Action.MEMBER_ADDED, Action.ADMIN_NAMED, Action.RESET_MADE})
   static final class Create extends InstallationCommand {
 
     @Parameters(paramLabel = "NAME", description = "Username: up to 64 letters, digits and . _ -")

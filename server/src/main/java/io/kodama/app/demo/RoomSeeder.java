@@ -4,6 +4,7 @@ import io.kodama.app.demo.DemoScript.Conversation;
 import io.kodama.app.demo.DemoScript.DemoUser;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.room.RoomListReader;
 import io.kodama.core.room.RoomSummary;
 import io.kodama.core.store.Actor;
@@ -86,6 +87,10 @@ record RoomSeeder(CoreServices core, BotService bots, DemoUser bot, Map<String, 
             core.clock().instant());
     CreateResult created = core.stores().rooms().create(room);
     new RoomAdminStore(core.database()).setTopic(room.roomId(), conversation.topic());
+    DefaultChannels defaults = new DefaultChannels(core.database());
+    if ("general".equals(conversation.name()) && defaults.list().isEmpty()) {
+      defaults.replace(Set.of(room.roomId()), room.now());
+    }
     return publishIfNew(created);
   }
 

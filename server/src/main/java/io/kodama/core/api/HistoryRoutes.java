@@ -59,13 +59,16 @@ public final class HistoryRoutes implements Routes {
   }
 
   private ApiResponse page(ApiRequest request) {
-    RoomId room = request.roomInPath();
     HistoryQuery query = HistoryQuery.parse(request);
     Instant fromTime = query.parseFromTime(request);
     IncludedParts parts = registry.select(Part.OF_HISTORY, request);
+    if (!parts.isEmpty() && request.queryFlag("preview")) {
+      throw ApiException.invalid("include cannot be combined with preview");
+    }
     long startNanos = System.nanoTime();
-    Membership member = access.requireMember(room, request.userId());
+    Membership member = access.requireReader(request);
     if (fromTime != null) {
+      RoomId room = member.room().roomId();
       query = query.startingAfter(TimeSearch.seqBefore(stored, room, member.version(), fromTime));
     }
     EncodedPage page =
@@ -77,7 +80,7 @@ public final class HistoryRoutes implements Routes {
   private ApiResponse getMessage(ApiRequest request) {
     RoomId room = request.roomInPath();
     long seq = request.seqInPath();
-    access.requireMember(room, request.userId());
+    access.requireReader(request);
     List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
     if (found.isEmpty()) {
       throw ApiException.notFound("message");

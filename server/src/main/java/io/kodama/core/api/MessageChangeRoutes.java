@@ -94,7 +94,7 @@ public record MessageChangeRoutes(
     Long after = RequestFields.required(request.queryNumber("after_rev"), "after_rev");
     Long minSeq = request.queryNumber("min_seq");
     int limit = request.limit(200, 50);
-    RoomId room = requireMembership(request).room().roomId();
+    RoomId room = access.requireReader(request).room().roomId();
     ChangePage page = store.listChangesAfter(room, after, minSeq == null ? 0 : minSeq, limit);
     if (after > page.lastRev()) {
       throw ApiException.of(Code.UNKNOWN_REV, "The room has no such revision. Reload the room.");

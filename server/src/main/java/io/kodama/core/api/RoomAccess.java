@@ -1,6 +1,7 @@
 package io.kodama.core.api;
 
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.rules.Rule;
 import io.kodama.core.store.RoomStore;
@@ -14,8 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * Checks access to rooms. Non-members get 404, so they cannot learn that a room exists. Any user
- * except a guest can find and join a channel, but all other operations on it also return 404 to
- * non-members.
+ * except a guest can find, preview and join a channel, but all other operations on it also return
+ * 404 to non-members.
  */
 public record RoomAccess(RoomStore rooms, UserVisibility visibility, RoomGuard guard) {
 
@@ -38,6 +39,21 @@ public record RoomAccess(RoomStore rooms, UserVisibility visibility, RoomGuard g
       }
     }
     return rooms.findMembership(room, user).orElseThrow(RoomAccess::notFound);
+  }
+
+  /**
+   * Authorizes a read of the room in the path. With {@code preview=true}, the caller need not be a
+   * member of a public channel.
+   */
+  public Membership requireReader(ApiRequest request) {
+    RoomId room = request.roomInPath();
+    UserId user = request.userId();
+    return request.queryFlag("preview")
+        ? rooms
+            .findMembership(room, user)
+            .or(() -> rooms.findPreview(room, user))
+            .orElseThrow(RoomAccess::notFound)
+        : requireMember(room, user);
   }
 
   /** Returns the membership of a user who may perform the action. */

@@ -23,6 +23,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -195,6 +196,13 @@ public final class GatewayConnection extends ProtocolConnection
             live.recheckChannels();
           }
         });
+  }
+
+  /** See {@link LiveSession#verifyChannels}. Call on the connection's loop. */
+  void verifyWatchedChannels(Predicate<RoomId> hasChanged) {
+    if (live != null) {
+      live.verifyChannels(hasChanged);
+    }
   }
 
   // --- joining and rooms

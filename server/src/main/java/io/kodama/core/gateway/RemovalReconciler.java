@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Unsubscribes connections from the rooms that their user has left or that were deleted. The hint
@@ -62,8 +63,19 @@ final class RemovalReconciler {
         changes.apply(new RoomChange.Deleted(room));
       }
     }
+    if (changed.complete() || !changed.rooms().isEmpty()) {
+      verifyWatchers(room -> changed.complete() || changed.rooms().containsKey(room));
+    }
     cursor = changed.cursor();
     lastRun = now;
+  }
+
+  /** A gateway without members of a channel gets no hint when the channel becomes private. */
+  private void verifyWatchers(Predicate<RoomId> hasChanged) {
+    for (LoopShard shard : connections.shards()) {
+      shard.execute(
+          () -> shard.forEach(connection -> connection.verifyWatchedChannels(hasChanged)));
+    }
   }
 
   private void applyDepartures() {

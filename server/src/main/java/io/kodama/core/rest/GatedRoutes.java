@@ -26,6 +26,7 @@ public final class GatedRoutes {
           Map.entry(
               "DELETE /admin/users/:user_id/credentials/:credential_id",
               GatedFeature.CREDENTIAL_REVOCATION),
+          Map.entry("PUT /admin/default-channels", GatedFeature.DEFAULT_CHANNELS),
           Map.entry("POST /admin/exports", GatedFeature.EXPORTS),
           Map.entry("PUT /rooms/:room_id/direct-members/:user_id", GatedFeature.MEMBERSHIP_SOURCES),
           Map.entry(

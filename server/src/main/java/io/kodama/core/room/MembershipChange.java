@@ -45,6 +45,7 @@ public final class MembershipChange {
   private final RoomId room;
   private final UserId user;
   private final boolean roomExists;
+  private final boolean isChannel;
 
   /** Locks the room's row. */
   public MembershipChange(Connection connection, RoomId room, UserId user) throws SQLException {
@@ -52,7 +53,10 @@ public final class MembershipChange {
     this.room = room;
     this.user = user;
     REFERENCE_USER.on(connection).set("user_id", user).run();
-    roomExists = LOCK_ROOM.on(connection).set("room_id", room).exists();
+    Optional<Boolean> channel =
+        LOCK_ROOM.on(connection).set("room_id", room).one(row -> row.getBoolean(2));
+    roomExists = channel.isPresent();
+    isChannel = channel.orElse(false);
   }
 
   private record MembershipRow(Role role, boolean viaGroup) {}
@@ -69,6 +73,10 @@ public final class MembershipChange {
     return findMembership().isPresent()
         ? PutMemberResult.UNCHANGED
         : add(new MembershipRow(Role.MEMBER, true), user, now);
+  }
+
+  Optional<PutMemberResult> joinChannel(Instant now) throws SQLException {
+    return isChannel ? Optional.of(join(user, now)) : Optional.empty();
   }
 
   PutMemberResult put(Role role, UserId by, Instant now) throws SQLException {

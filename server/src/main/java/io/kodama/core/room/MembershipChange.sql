@@ -3,7 +3,7 @@
 SELECT FROM users WHERE user_id = :user_id FOR KEY SHARE
 
 -- name: lock_room
-SELECT room_id FROM rooms WHERE room_id = :room_id FOR NO KEY UPDATE
+SELECT room_id, room_type = 'channel' FROM rooms WHERE room_id = :room_id FOR NO KEY UPDATE
 
 -- name: lock_membership
 SELECT role, via_group FROM room_members WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL FOR UPDATE

@@ -38,6 +38,7 @@ public final class PostgresRoomStore implements RoomStore {
 
   private static final Sql FIND_ROOM = Sql.of("find_room");
   private static final Sql FIND_MEMBERSHIP = Sql.of("find_membership");
+  private static final Sql FIND_PREVIEW = Sql.of("find_preview");
   private static final Sql COUNT_UNREAD = Sql.of("count_unread");
   private static final Sql LIST_CHANNELS = Sql.of("list_channels");
   private static final Sql SEARCH_CHANNELS = Sql.of("search_channels");
@@ -101,6 +102,15 @@ public final class PostgresRoomStore implements RoomStore {
   public Optional<Membership> findMembership(RoomId room, UserId user) {
     return database
         .query(FIND_MEMBERSHIP)
+        .set("room_id", room)
+        .set("user_id", user)
+        .one(row -> readMembership(row, user));
+  }
+
+  @Override
+  public Optional<Membership> findPreview(RoomId room, UserId user) {
+    return database
+        .query(FIND_PREVIEW)
         .set("room_id", room)
         .set("user_id", user)
         .one(row -> readMembership(row, user));
@@ -230,6 +240,13 @@ public final class PostgresRoomStore implements RoomStore {
     return database.transact(
         "add member to room " + room,
         connection -> new MembershipChange(connection, room, user).put(role, by, now));
+  }
+
+  @Override
+  public Optional<PutMemberResult> joinChannel(RoomId room, UserId user, Instant now) {
+    return database.transact(
+        "join channel " + room,
+        connection -> new MembershipChange(connection, room, user).joinChannel(now));
   }
 
   @Override

@@ -9,6 +9,13 @@ SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, 
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 
+-- name: find_preview
+-- The columns of find_membership.
+SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
+       'member', r.last_seq, r.slow_mode_s, r.topic, r.admins_only,
+       r.expired_seq, r.state_rev, pg_postmaster_start_time() AS primary_start
+FROM rooms r WHERE r.room_id = :room_id AND {may_preview}
+
 -- name: count_unread
 -- The columns of find_membership, followed by the number of unread messages.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,

@@ -55,6 +55,7 @@ public final class RoomCache<V> {
             isEqual.getAsBoolean()
                 || rooms
                     .findMembership(member.room().roomId(), member.userId())
+                    .or(() -> rooms.findPreview(member.room().roomId(), member.userId()))
                     .filter(current -> current.version().equals(member.version()))
                     .isEmpty());
   }

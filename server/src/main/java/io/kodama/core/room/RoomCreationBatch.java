@@ -70,7 +70,8 @@ final class RoomCreationBatch {
       if (room.type() != RoomType.DIRECT) {
         return new Plan(room, List.copyOf(members), null);
       }
-      if (members.size() != 2) {
+      boolean isNotes = members.size() == 1 && room.owner() != null && !room.members().isEmpty();
+      if (members.size() != 2 && !isNotes) {
         throw new IllegalArgumentException(
             "a direct room must have two members, not " + members.size());
       }

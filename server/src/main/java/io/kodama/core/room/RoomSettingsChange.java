@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record RoomSettingsChange(Database database, RoomId room) {
 
   private static final Sql LOCK_SETTINGS = Sql.of("lock_settings");
+  private static final Sql MAKE_PRIVATE = Sql.of("make_private");
 
   private record Settings(
       @Nullable String name,
@@ -25,7 +26,8 @@ public record RoomSettingsChange(Database database, RoomId room) {
       PostsFrom postsFrom,
       String eventsFrom,
       int slowMode,
-      Instant readAt) {}
+      Instant readAt,
+      String roomType) {}
 
   /**
    * Runs the update, which returns whether it changed anything. Returns false for an unknown room.
@@ -47,6 +49,11 @@ public record RoomSettingsChange(Database database, RoomId room) {
         });
   }
 
+  /** Turns a channel into a group. Returns false for any other room. */
+  public boolean makePrivate() {
+    return apply(connection -> MAKE_PRIVATE.on(connection).set("room_id", room).updateAny());
+  }
+
   private AuditEvent toEvent(Settings before, Settings after) {
     AuditEvent event =
         before.slowMode() == after.slowMode()
@@ -55,6 +62,7 @@ public record RoomSettingsChange(Database database, RoomId room) {
     // Like a message, a topic is only for the room's members.
     return (before.topic().equals(after.topic()) ? event : event.changed("topic"))
         .in(room)
+        .changed("room_type", before.roomType(), after.roomType())
         .changed("name", before.name(), after.name())
         .changed("posts_from", before.postsFrom(), after.postsFrom())
         .changed("events_from", before.eventsFrom(), after.eventsFrom())
@@ -73,6 +81,7 @@ public record RoomSettingsChange(Database database, RoomId room) {
                     PostsFrom.of(row.getBoolean(3)),
                     row.getString(4),
                     row.getInt(5),
-                    SqlValues.instant(row, 6)));
+                    SqlValues.instant(row, 6),
+                    row.getString(7)));
   }
 }

@@ -1,3 +1,9 @@
 -- name: lock_settings
-SELECT name, topic, admins_only, coalesce(events_from, CASE room_type WHEN 'channel' THEN 'admins' ELSE 'members' END), slow_mode_s, now()
+SELECT name, topic, admins_only, coalesce(events_from, CASE room_type WHEN 'channel' THEN 'admins' ELSE 'members' END), slow_mode_s, now(),
+  room_type
 FROM rooms WHERE room_id = :room_id FOR NO KEY UPDATE
+
+-- name: make_private
+-- The default of events_from depends on the type, so the channel's is kept.
+WITH no_longer_default AS (DELETE FROM default_channels WHERE room_id = :room_id)
+UPDATE rooms SET room_type = 'group', events_from = coalesce(events_from, 'admins') WHERE room_id = :room_id AND room_type = 'channel'

@@ -28,6 +28,13 @@ device_cursors:
   export: omitted
   expiry: job data-expiry. When no cursor of the device has moved for 365 days.
 
+default_channels:
+  erasure: none
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. At most 20 rows.
+
 deleted_rooms:
   erasure: none
   retention: none

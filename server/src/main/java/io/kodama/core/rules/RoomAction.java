@@ -203,6 +203,8 @@ public sealed interface RoomAction {
   /** Archives or unarchives the room. */
   record Archive() implements RoomAction {}
 
+  record MakePrivate() implements RoomAction {}
+
   record DeleteRoom() implements RoomAction {}
 
   private static Stream<String> textsOf(

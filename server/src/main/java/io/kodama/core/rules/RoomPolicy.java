@@ -111,6 +111,7 @@ public final class RoomPolicy {
       case RoomAction.ChangeRole(),
           RoomAction.SetRetention(),
           RoomAction.Archive(),
+          RoomAction.MakePrivate(),
           RoomAction.DeleteRoom() ->
           List.of(DIRECT_ROOM, OWNER_ONLY);
     };

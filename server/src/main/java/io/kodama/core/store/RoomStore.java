@@ -49,6 +49,14 @@ public interface RoomStore {
    */
   Optional<Membership> findMembership(RoomId room, UserId user);
 
+  /**
+   * Returns a stand-in membership if the user may preview the room. It must authorize only reads.
+   */
+  Optional<Membership> findPreview(RoomId room, UserId user);
+
+  /** Adds the user to a channel. Returns empty if the room is no longer a channel. */
+  Optional<PutMemberResult> joinChannel(RoomId room, UserId user, Instant now);
+
   /** Counts a member's unread messages. Use the returned membership, which may be newer. */
   UnreadCount countUnread(Membership membership);
 

@@ -13,6 +13,7 @@ import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,7 +49,9 @@ final class UserProvisioning {
     this.rejectExisting = rejectExisting;
   }
 
-  ProvisioningResult run(List<Request> requests, AuditLogWriter audit) throws SQLException {
+  ProvisioningResult run(
+      List<Request> requests, AuditLogWriter audit, UserStore.AccountSetup setup, Instant now)
+      throws SQLException {
     Savepoint start = connection.setSavepoint();
     loadKnown(requests);
     Map<String, User> byName = insertUnknown(requests);
@@ -72,6 +75,7 @@ final class UserProvisioning {
     ExternalIdStore.insert(connection, Kind.USER, assigned);
     AccountAccess.write(connection, created);
     audit.addAll(Action.USER_CREATED, List.copyOf(created.keySet()), null);
+    setup.run(connection, created.keySet(), audit, now);
     return new ProvisioningResult.Done(
         users,
         created.size(),

@@ -101,7 +101,11 @@ public record UserStore(ChatDatabase database) {
    * @param rejectExisting whether every existing username is a conflict
    */
   public ProvisioningResult provision(
-      List<ProvisioningResult.Request> requests, boolean rejectExisting, Actor by, Instant now) {
+      List<ProvisioningResult.Request> requests,
+      boolean rejectExisting,
+      Actor by,
+      Instant now,
+      AccountSetup setup) {
     if (requests.stream().anyMatch(request -> request.access().guest())) {
       database.versions().require(GatedFeature.GUESTS);
     }
@@ -109,7 +113,13 @@ public record UserStore(ChatDatabase database) {
         "provision " + requests.size() + " users",
         connection ->
             new UserProvisioning(connection, rejectExisting)
-                .run(requests, new AuditLogWriter(connection, by, now)));
+                .run(requests, new AuditLogWriter(connection, by, now), setup, now));
+  }
+
+  /** Completes new accounts in the transaction that creates them. */
+  public interface AccountSetup {
+    void run(Connection connection, Collection<UserId> users, AuditLogWriter audit, Instant now)
+        throws SQLException;
   }
 
   /** Creates users without passwords, with names from {@link Usernames#allocate}. */

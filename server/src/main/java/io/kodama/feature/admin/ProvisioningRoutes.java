@@ -11,6 +11,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.ExternalIdStore.Kind;
 import io.kodama.core.user.ProvisioningResult;
@@ -37,7 +38,7 @@ public record ProvisioningRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/admin/users", ADMIN_MANAGE, this::create)
-            .audited(Action.USER_CREATED, Action.USER_CHANGED));
+            .audited(Action.USER_CREATED, Action.MEMBER_ADDED, Action.USER_CHANGED));
   }
 
   public record CreateUsersRequest(
@@ -72,7 +73,8 @@ public record ProvisioningRoutes(
             .map(user -> toProvisionRequest(user, known.contains(user.externalId()), now))
             .toList();
     boolean rejectExisting = Boolean.TRUE.equals(body.rejectExisting());
-    return switch (users.provision(requests, rejectExisting, request.actor(), now)) {
+    return switch (users.provision(
+        requests, rejectExisting, request.actor(), now, DefaultChannels::join)) {
       case ProvisioningResult.Conflict conflict -> throw toProblem(conflict);
       case ProvisioningResult.Done(List<User> all, int created, var accessByUser) -> {
         SecurityLog.provisioned(created);

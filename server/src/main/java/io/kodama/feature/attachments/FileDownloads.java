@@ -14,6 +14,7 @@ import io.kodama.platform.media.FileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -44,7 +45,17 @@ public record FileDownloads(AttachmentServices files) {
 
   /** Responds with a file that the reader may see, or throws 404. */
   public ApiResponse serve(ApiRequest request, FileId file, UserId reader) {
-    DownloadableFile found = files.store().find(file, reader).orElseThrow(FileRoutes::notFound);
+    DownloadableFile found =
+        files
+            .store()
+            .find(file, reader)
+            .or(
+                () ->
+                    request.queryFlag("unjoined")
+                        ? files.store().findInOpenChannels(List.of(file), reader).stream()
+                            .findFirst()
+                        : Optional.empty())
+            .orElseThrow(FileRoutes::notFound);
     AttachmentServices.Storage storage = files.storage().orElseThrow(FileRoutes::notFound);
     Long thumbnailWidth = request.queryNumber("preview");
     try {

@@ -36,9 +36,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -165,7 +168,7 @@ public record FileRoutes(
 
   private ApiResponse list(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.requireMember(room, request.userId());
+    access.requireReader(request);
     Slice<RoomFile> slice =
         files
             .store()
@@ -198,7 +201,8 @@ public record FileRoutes(
     return ApiException.notFound("file");
   }
 
-  public record CreateLinksRequest(@Nullable List<@Nullable String> fileIds) {}
+  public record CreateLinksRequest(
+      @Nullable List<@Nullable String> fileIds, @Nullable Boolean preview) {}
 
   record CreateLinksResponse(List<FileLinkView> links) {}
 
@@ -209,27 +213,37 @@ public record FileRoutes(
       Instant expiresAt) {}
 
   private ApiResponse link(ApiRequest request) {
+    CreateLinksRequest body = request.body(CreateLinksRequest.class);
     List<FileId> requested =
-        RequestFields.files(
-            RequestFields.required(request.body(CreateLinksRequest.class).fileIds(), "file_ids"));
+        RequestFields.files(RequestFields.required(body.fileIds(), "file_ids"));
     if (requested.size() > MAX_LINKS) {
       throw ApiException.invalid("file_ids must have at most " + MAX_LINKS + " items");
     }
     Instant expiresAt = files.links().expiry();
-    return ApiResponse.ok(
-        new CreateLinksResponse(
-            files.store().findVisible(requested, request.userId()).stream()
-                .map(file -> link(file, request.caller().credential(), expiresAt))
-                .toList()));
+    Credential credential = request.caller().credential();
+    List<FileLinkView> links = new ArrayList<>();
+    Set<FileId> missing = new HashSet<>(requested);
+    for (Attachment file : files.store().findVisible(requested, request.userId())) {
+      links.add(link(file, credential, expiresAt, ""));
+      missing.remove(file.fileId());
+    }
+    if (Boolean.TRUE.equals(body.preview()) && !missing.isEmpty()) {
+      for (var found : files.store().findInOpenChannels(missing, request.userId())) {
+        links.add(link(found.file(), credential, expiresAt, "&unjoined=true"));
+      }
+    }
+    return ApiResponse.ok(new CreateLinksResponse(links));
   }
 
-  private FileLinkView link(Attachment file, Credential credential, Instant expiresAt) {
+  private FileLinkView link(
+      Attachment file, Credential credential, Instant expiresAt, String parameters) {
     String url =
         Api.BASE
             + "/files/"
             + file.fileId()
             + "?key="
-            + files.links().sign(file.fileId(), credential);
+            + files.links().sign(file.fileId(), credential)
+            + parameters;
     return new FileLinkView(
         file.fileId(),
         url,

@@ -13,6 +13,8 @@ import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
 import java.nio.ByteBuffer;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -32,6 +34,7 @@ public record FileStore(ChatDatabase database) {
   private static final Sql REGISTER_PENDING_FILE = Sql.of("register_pending_file");
   private static final Sql FIND = Sql.of("find_file");
   private static final Sql FIND_SHARED_BLOB = Sql.of("find_shared_blob");
+  private static final Sql FIND_IN_OPEN_CHANNELS = Sql.of("find_in_open_channels");
   private static final Sql FIND_VISIBLE_FILES = Sql.of("find_visible_files");
   private static final Sql DELETE_FILE = Sql.of("delete_file");
   private static final Sql LIST_ROOM_FILES = Sql.of("list_room_files");
@@ -85,12 +88,22 @@ public record FileStore(ChatDatabase database) {
         .query(FIND)
         .set("file_id", file)
         .set("user_id", reader)
-        .one(
-            row ->
-                new DownloadableFile(
-                    AttachmentColumns.read(row),
-                    ByteBuffer.wrap(row.getBytes(AttachmentColumns.COLUMN_COUNT + 1))
-                        .asReadOnlyBuffer()));
+        .one(FileStore::readDownloadable);
+  }
+
+  /** Returns the given files that were sent to channels that the reader may preview. */
+  List<DownloadableFile> findInOpenChannels(Collection<FileId> files, UserId reader) {
+    return database
+        .query(FIND_IN_OPEN_CHANNELS)
+        .setLongs("file_ids", files, FileId::value)
+        .set("user_id", reader)
+        .all(FileStore::readDownloadable);
+  }
+
+  private static DownloadableFile readDownloadable(ResultSet row) throws SQLException {
+    return new DownloadableFile(
+        AttachmentColumns.read(row),
+        ByteBuffer.wrap(row.getBytes(AttachmentColumns.COLUMN_COUNT + 1)).asReadOnlyBuffer());
   }
 
   /** Returns the id under which a forwarded file's content is stored, or empty for other files. */

@@ -18,6 +18,10 @@ WHERE f.file_id = :file_id AND (f.seq IS NOT NULL OR f.user_id = :user_id)
 UNION ALL
 SELECT {file}, f.sha256 FROM files f WHERE f.file_id = :file_id AND f.room_id = f.file_id AND f.user_id = :user_id
 
+-- name: find_in_open_channels
+SELECT {file}, f.sha256 FROM files f JOIN rooms r ON r.room_id = f.room_id
+WHERE f.file_id = ANY (:file_ids) AND f.seq IS NOT NULL AND {may_preview}
+
 -- name: find_visible_files
 SELECT {file} FROM files f
 JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL

@@ -141,6 +141,10 @@ public final class InviteRedemption {
         .all(room -> new InvitedRoom(new RoomId(room.getLong(1)), room.getString(2)));
   }
 
+  public List<RoomId> roomIds() throws SQLException {
+    return rooms().stream().map(InvitedRoom::roomId).toList();
+  }
+
   /** Adds the user to the rooms. Returns those of which the user was not a member before. */
   public List<RoomId> join(UserId user, Instant now) throws SQLException {
     if (Objects.equals(row.inviter(), user.value())) {

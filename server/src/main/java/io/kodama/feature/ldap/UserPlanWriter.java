@@ -3,6 +3,7 @@ package io.kodama.feature.ldap;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.AccountDeactivation;
@@ -156,7 +157,9 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
                     new NewUser(
                         match.id(), match.username(), match.entry().displayName(), null, now))
             .toList());
-    audit(connection, Action.USER_CREATED, insertLinks(connection, matches));
+    List<UserId> created = insertLinks(connection, matches);
+    audit(connection, Action.USER_CREATED, created);
+    DefaultChannels.join(connection, created, new AuditLogWriter(connection, by, now), now);
   }
 
   private static List<UserId> insertLinks(Connection connection, List<Match> matches)

@@ -69,8 +69,7 @@ record PinRoutes(
   private ApiResponse listPins(ApiRequest request) {
     RoomId room = request.roomInPath();
     List<Long> seqs =
-        pins.get(
-            access.requireMember(room, request.userId()), List.of(), () -> store.listPinned(room));
+        pins.get(access.requireReader(request), List.of(), () -> store.listPinned(room));
     BatchedList<Message> pinned =
         new BatchedList<>(
             store.readPinned(room, seqs, MessageFields.CLIENT),

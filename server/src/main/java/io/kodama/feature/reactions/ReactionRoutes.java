@@ -94,7 +94,7 @@ final class ReactionRoutes implements Routes {
     if (filter == null && cursor != null) {
       throw ApiException.invalid("cursor requires the reaction parameter");
     }
-    access.requireMember(room, request.userId());
+    access.requireReader(request);
     List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
     if (found.isEmpty()) {
       throw ApiException.notFound("message");

@@ -40,8 +40,13 @@ public record MembershipService(
         .guard()
         .require(
             access.requireChannel(room, user), user, ActingAs.USER, new RoomAction.Join(false));
-    if (put(room, user, Role.MEMBER, user) == PutMemberResult.BANNED) {
+    PutMemberResult result =
+        rooms.joinChannel(room, user, clock.instant()).orElseThrow(RoomAccess::notFound);
+    if (result == PutMemberResult.BANNED) {
       throw RoomAccess.banned();
+    }
+    if (result == PutMemberResult.ADDED) {
+      publisher.publishJoined(user, List.of(room));
     }
   }
 

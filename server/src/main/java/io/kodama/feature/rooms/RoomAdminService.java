@@ -41,6 +41,12 @@ public record RoomAdminService(
     }
   }
 
+  void makePrivate(RoomId room) {
+    if (store.makePrivate(room)) {
+      publishUpdate(room);
+    }
+  }
+
   void setSlowMode(RoomId room, int seconds) {
     if (store.setSlowMode(room, seconds)) {
       publishUpdate(room);

@@ -253,6 +253,11 @@ public record RoomAdminStore(ChatDatabase database) {
                 SET_TOPIC.on(connection).set("room_id", room).set("topic", topic).updateAny());
   }
 
+  /** Returns whether the room was a channel. */
+  boolean makePrivate(RoomId room) {
+    return new RoomSettingsChange(database, room).makePrivate();
+  }
+
   /** Returns whether the setting changed. */
   public boolean setPostsFrom(RoomId room, PostsFrom from) {
     return new RoomSettingsChange(database, room)

@@ -3,6 +3,7 @@ package io.kodama.feature.rooms;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.room.UniqueRooms;
 import io.kodama.core.rules.ActingAs;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.CreateResult;
@@ -11,6 +12,7 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.version.GatedFeature;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,28 @@ public record RoomCreator(
     limits.checkRoomCreation(creator);
     return publish(
         stores.rooms().create(new NewRoom(newId(), type, name, creator, members, clock.instant())));
+  }
+
+  /**
+   * Like {@link #create}, but returns an equivalent room if there is one. See {@link UniqueRooms}.
+   */
+  CreateResult getOrCreate(
+      UserId creator, RoomType type, @Nullable String name, List<UserId> members) {
+    stores.guard().require(null, creator, ActingAs.USER, new RoomAction.CreateRoom(name, members));
+    UniqueRooms unique = new UniqueRooms(stores.database());
+    NewRoom room = new NewRoom(newId(), type, name, creator, members, clock.instant());
+    Optional<Room> existing = unique.findEquivalent(room);
+    if (existing.isPresent()) {
+      return new CreateResult.Existing(existing.get());
+    }
+    limits.checkRoomCreation(creator);
+    return publish(unique.getOrCreate(room));
+  }
+
+  /** Returns the direct room whose only member is the user, and creates it if necessary. */
+  CreateResult openNotes(UserId user) {
+    stores.database().versions().require(GatedFeature.NOTES_TO_SELF);
+    return publish(stores.rooms().getOrCreateDirect(newId(), user, user, clock.instant()));
   }
 
   /** Returns the direct room of two different users, and creates it if necessary. */

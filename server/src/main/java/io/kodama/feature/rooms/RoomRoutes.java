@@ -48,7 +48,8 @@ public record RoomRoutes(
   public record CreateRoomRequest(
       @Nullable String roomType,
       @Nullable String name,
-      @Nullable List<@Nullable String> memberIds) {}
+      @Nullable List<@Nullable String> memberIds,
+      @Nullable Boolean unique) {}
 
   record Page(
       List<RoomView> rooms,
@@ -59,17 +60,30 @@ public record RoomRoutes(
     RoomType type = RequestFields.roomType(body.roomType());
     String name = RequestFields.roomName(body.name(), type);
     Set<UserId> members = RequestFields.users(body.memberIds(), "member_ids");
-    members.remove(request.userId());
-    if (type == RoomType.DIRECT && members.size() != 1) {
+    UserId caller = request.userId();
+    boolean namesCaller = members.remove(caller);
+    boolean unique = Boolean.TRUE.equals(body.unique());
+    List<UserId> others = List.copyOf(members);
+    CreateResult created;
+    if (type != RoomType.DIRECT) {
+      created =
+          unique && (type == RoomType.CHANNEL || name == null)
+              ? creator.getOrCreate(caller, type, name, others)
+              : creator.create(caller, type, name, others);
+    } else if (others.size() == 1) {
+      created = creator.openDirect(caller, others.getFirst());
+    } else if (unique && namesCaller && others.isEmpty()) {
+      created = creator.openNotes(caller);
+    } else {
       throw ApiException.invalid(
           "member_ids must contain exactly one other user for a direct room");
     }
-    CreateResult created =
-        type == RoomType.DIRECT
-            ? creator.openDirect(request.userId(), members.iterator().next())
-            : creator.create(request.userId(), type, name, List.copyOf(members));
     return switch (created) {
       case CreateResult.New(Room room, _) -> ApiResponse.created(open(request, room));
+      case CreateResult.Existing _ when type == RoomType.CHANNEL ->
+          throw ApiException.of(
+              ApiException.Code.TAKEN,
+              "A channel with this name exists. Join it or choose another name.");
       case CreateResult.Existing(Room room) -> ApiResponse.ok(open(request, room));
       case CreateResult.UnknownUsers(List<UserId> unknown) -> throw unknownUsers(unknown);
     };

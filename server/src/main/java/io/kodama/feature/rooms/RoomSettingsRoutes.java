@@ -51,7 +51,8 @@ public record RoomSettingsRoutes(
       @Nullable String eventsFrom,
       @Nullable Long slowModeS,
       @Nullable String topic,
-      @Nullable String postsFrom) {}
+      @Nullable String postsFrom,
+      @Nullable Boolean makePrivate) {}
 
   private ApiResponse update(ApiRequest request) {
     RoomId id = request.roomInPath();
@@ -73,6 +74,12 @@ public record RoomSettingsRoutes(
     }
     if (postsFrom == PostsFrom.ADMINS) {
       versions.require(GatedFeature.ANNOUNCEMENT_ROOMS);
+    }
+    // First, so that a new name or topic is never public.
+    if (Boolean.TRUE.equals(body.makePrivate())) {
+      access.guard().require(membership, new RoomAction.MakePrivate());
+      versions.require(GatedFeature.PRIVATE_CHANNELS);
+      roomAdmin.makePrivate(id);
     }
     if (slowMode != null) {
       roomAdmin.setSlowMode(id, slowMode.intValue());

@@ -4,6 +4,7 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.room.DeviceCursorStore;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.attachments.AttachmentsFeature;
@@ -69,6 +70,7 @@ public final class RoomsFeature implements Feature {
             core.stores().users(),
             api.views(),
             administration));
+    api.add(new DefaultChannelRoutes(new DefaultChannels(core.database()), core.clock()));
     api.add(new ChannelRoutes(rooms, memberships(api)));
     api.add(
         new MemberRoutes(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.auth.RevocationCache;
+import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.AccountNames;
 import io.kodama.core.user.UserStore;
@@ -159,7 +160,11 @@ record ScimUserStore(
                         new UserStore.NewUser(new UserId(id), username, displayName, null, now)));
                 audit.add(Action.USER_CREATED, Long.toString(id));
               }
-              return save(connection, lock(connection, id), resource, by);
+              Saved saved = save(connection, lock(connection, id), resource, by);
+              if (existing.size() != 1) {
+                DefaultChannels.join(connection, List.of(new UserId(id)), audit, now);
+              }
+              return saved;
             }));
   }
 
@@ -282,6 +287,7 @@ record ScimUserStore(
   public Set<Action> auditActions() {
     return Set.of(
         Action.USER_CREATED,
+        Action.MEMBER_ADDED,
         Action.MEMBER_ROLE_CHANGED,
         Action.GROUP_MEMBER_REMOVED,
         Action.USER_CHANGED,

@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The PostgreSQL implementation of {@link SearchStore}. */
-public record PostgresSearchStore(ChatDatabase database) implements SearchStore {
+public record PostgresSearchStore(ChatDatabase database, boolean previews) implements SearchStore {
 
   private static final Sql GET_INDEX_GENERATION = Sql.of("get_index_generation");
   private static final Sql INCREMENT_INDEX_GENERATION = Sql.of("increment_index_generation");
@@ -29,7 +29,16 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
   private static final Sql FIND_CONFIRMATION = Sql.of("find_rebuild_confirmation");
   private static final Sql LIST_SEARCHABLE_ROOMS = Sql.of("list_searchable_rooms");
   private static final Sql FIND_USERS_BY_NAME = Sql.of("find_users_by_name");
-  private static final Sql FILTER_MEMBER_ROOMS = Sql.of("filter_member_rooms");
+  private static final Sql FILTER_READABLE_ROOMS = Sql.of("filter_readable_rooms");
+
+  public PostgresSearchStore(ChatDatabase database) {
+    this(database, false);
+  }
+
+  @Override
+  public SearchStore withPreviews() {
+    return new PostgresSearchStore(database, true);
+  }
 
   @Override
   public ChangeSignal changes() {
@@ -89,6 +98,7 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
   public List<NamedRoom> listRooms(UserId user, boolean nameGroupsByMembers) {
     return database
         .query(LIST_SEARCHABLE_ROOMS)
+        .set("previews", previews)
         .set("user_id", user)
         .set("company", nameGroupsByMembers)
         .all(row -> new NamedRoom(new RoomId(row.getLong(1)), row.getString(2)));
@@ -124,7 +134,8 @@ public record PostgresSearchStore(ChatDatabase database) implements SearchStore 
     Set<RoomId> rooms =
         Set.copyOf(
             database
-                .query(FILTER_MEMBER_ROOMS)
+                .query(FILTER_READABLE_ROOMS)
+                .set("previews", previews)
                 .set("user_id", reader)
                 .setLongs("room_ids", positions, position -> position.roomId().value())
                 .all(row -> new RoomId(row.getLong(1))));

@@ -1,5 +1,7 @@
--- name: filter_member_rooms
+-- name: filter_readable_rooms
 SELECT room_id FROM room_members WHERE user_id = :user_id AND room_id = ANY (:room_ids) AND left_at IS NULL
+UNION ALL
+SELECT r.room_id FROM rooms r WHERE :previews AND r.room_id = ANY (:room_ids) AND {may_preview}
 
 -- name: get_index_generation
 SELECT value::bigint FROM installation WHERE key = 'search.edition'
@@ -31,6 +33,9 @@ LEFT JOIN LATERAL (
       AND c.room_id = r.room_id AND c.user_id <> m.user_id AND c.left_at IS NULL LIMIT 100) known
 ) others ON true
 WHERE m.user_id = :user_id AND m.left_at IS NULL
+UNION
+(SELECT r.room_id, coalesce(r.name, '') FROM rooms r WHERE :previews AND r.last_seq > 0 AND {may_preview}
+ ORDER BY r.last_message_at DESC LIMIT 10000)
 
 -- name: find_users_by_name
 -- Also returns whether each match is exact. The search key has each name on a separate line.

@@ -57,12 +57,13 @@ record SearchRoutes(SearchService service, MessageChangeStore changes, InstantSo
       throw ApiException.invalid("q must contain a search term or filter");
     }
     Order order = parseOrder(request.queryText("sort"));
+    SearchService scope = request.queryFlag("preview") ? service.withPreviews() : service;
 
     try {
       return ApiResponse.ok(
           toResponse(
               request,
-              service.search(
+              scope.search(
                   request.userId(),
                   query,
                   order,

@@ -46,6 +46,11 @@ public record SearchService(SearchStore store, Indexes indexes) {
   /** After this many rounds a short page is returned, and the next page continues from there. */
   private static final int MAX_ROUNDS = 10;
 
+  /** Returns a service that also searches the public channels that the user may preview. */
+  SearchService withPreviews() {
+    return new SearchService(store.withPreviews(), indexes);
+  }
+
   /** The sort order. */
   public enum Order {
     NEWEST,

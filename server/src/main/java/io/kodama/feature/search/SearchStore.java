@@ -57,6 +57,9 @@ public interface SearchStore {
    */
   Set<UserId> findUsersByName(UserId viewer, String name);
 
+  /** Returns a store in which a user's rooms include the channels that they may preview. */
+  SearchStore withPreviews();
+
   /** Returns the given messages that the reader may currently see, in order. */
   List<Message> findVisible(UserId reader, List<MessagePosition> positions);
 }

@@ -43,6 +43,7 @@ public record AuthRoutes(AccountService accounts, SignInRateLimits limits, SignI
                 Action.SIGNED_IN,
                 Action.SIGN_IN_REFUSED,
                 Action.USER_CREATED,
+                Action.MEMBER_ADDED,
                 Action.USER_CHANGED,
                 Action.USER_DEACTIVATED,
                 Action.USER_REACTIVATED,

@@ -40,7 +40,11 @@ public record RegistrationRoutes(
     return List.of(
         Endpoint.unauthenticated("GET", "/server", this::getServerInfo),
         Endpoint.unauthenticated("POST", "/server", this::setUp)
-            .audited(Action.USER_REGISTERED, Action.SIGNED_IN, Action.SETTINGS_CHANGED),
+            .audited(
+                Action.USER_REGISTERED,
+                Action.SIGNED_IN,
+                Action.SETTINGS_CHANGED,
+                Action.MEMBER_ADDED),
         Endpoint.unauthenticated("POST", "/auth/register", this::register)
             .audited(Action.USER_REGISTERED, Action.SIGNED_IN, Action.MEMBER_ADDED));
   }

@@ -2,6 +2,7 @@ package io.kodama.feature.signin;
 
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -19,6 +20,7 @@ import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,11 +101,12 @@ public record RegistrationStore(ChatDatabase database) {
     if (passkey != null && !PasskeyStore.insert(connection, user.userId(), passkey, user.now())) {
       throw new IllegalStateException("The passkey belongs to another user");
     }
-    List<RoomId> rooms = List.of();
+    List<RoomId> rooms = new ArrayList<>();
     if (invite != null) {
       AccountAccess.write(
           connection, Map.of(user.userId(), invite.guestTerms().accessFrom(user.now())));
-      rooms = invite.join(user.userId(), user.now());
+      DefaultChannels.lockWith(connection, invite.roomIds());
+      rooms.addAll(invite.join(user.userId(), user.now()));
       invite.recordUse(user.userId());
       if (invite.email() != null) {
         SET_EMAIL
@@ -113,11 +116,12 @@ public record RegistrationStore(ChatDatabase database) {
             .update();
       }
     }
-    new AuditLogWriter(connection, by, user.now())
-        .add(
-            Action.USER_REGISTERED,
-            user.userId().toString(),
-            invite == null ? null : "invitation " + invite.id());
+    AuditLogWriter audit = new AuditLogWriter(connection, by, user.now());
+    rooms.addAll(DefaultChannels.join(connection, List.of(user.userId()), audit, user.now()));
+    audit.add(
+        Action.USER_REGISTERED,
+        user.userId().toString(),
+        invite == null ? null : "invitation " + invite.id());
     return new RegistrationGrant.Outcome.Created(created.get(), rooms);
   }
 

@@ -141,6 +141,12 @@ EXISTS (SELECT FROM room_members own WHERE own.user_id = :viewer AND own.left_at
 (NOT EXISTS (SELECT FROM users WHERE user_id = :viewer AND is_guest)
   OR r.room_id IN (SELECT room_id FROM room_members WHERE user_id = :viewer AND left_at IS NULL))
 
+-- name: may_preview
+-- Whether :user_id may read the room "r" without joining it.
+(r.room_type = 'channel'
+  AND EXISTS (SELECT FROM users WHERE user_id = :user_id AND NOT is_guest AND NOT is_bot AND NOT deactivated)
+  AND NOT EXISTS (SELECT FROM room_bans b WHERE b.room_id = r.room_id AND b.user_id = :user_id AND (b.until IS NULL OR b.until > now())))
+
 -- name: vote_origin
 -- The columns of a VoteOrigin, for message_responses r. A bot has no scope, because administrators issue its tokens.
 r.credential, (SELECT v.vote_scope = r.vote_scope FROM users v WHERE v.user_id = r.user_id AND NOT v.is_bot) AS in_scope

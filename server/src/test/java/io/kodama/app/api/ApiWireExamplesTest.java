@@ -44,6 +44,7 @@ import io.kodama.feature.notifications.NotificationSettingsRoutes;
 import io.kodama.feature.notifications.email.EmailNotificationRoutes;
 import io.kodama.feature.polls.PollRoutes;
 import io.kodama.feature.readreceipts.ReadStateRoutes;
+import io.kodama.feature.rooms.DefaultChannelRoutes;
 import io.kodama.feature.rooms.MemberRoutes;
 import io.kodama.feature.rooms.RoomManagementRoutes;
 import io.kodama.feature.rooms.RoomRoutes;
@@ -137,6 +138,7 @@ class ApiWireExamplesTest {
           entry("changeSettings", SettingsUpdate.class),
           entry("putRetention", RetentionRoutes.RetentionRequest.class),
           entry("makeHold", LegalHoldRoutes.CreateHoldRequest.class),
+          entry("putDefaultChannels", DefaultChannelRoutes.ReplaceRequest.class),
           entry("createRoom", RoomRoutes.CreateRoomRequest.class),
           entry("changeRoom", RoomSettingsRoutes.UpdateRoomRequest.class),
           entry("changeKeptRoom", RoomManagementRoutes.UpdateRoomRequest.class),

@@ -347,6 +347,9 @@ class AuditedOperationsIT {
   }
 
   private void manageRooms() {
+    String channel = api.createChannel(api.newUsername(), ann).toString();
+    admin.put("/admin/default-channels", Map.of("room_ids", List.of(channel)));
+    ann.patch("/rooms/" + channel, Map.of("make_private", true));
     ann.patch(room, Map.of("name", "Renamed"));
     admin.patch("/admin" + room, Map.of("archived", true));
     admin.delete("/admin" + room);

@@ -101,6 +101,8 @@ final class AuthorizationTables {
       PATCH   /admin/rooms/{room_id}         | 403 403 200 200
       DELETE  /admin/rooms/{room_id}         | 403 403 204 404
       GET     /admin/rooms/{room_id}/successors | 403 403 200 200
+      GET     /admin/default-channels        | 403 403 200 200
+      PUT     /admin/default-channels        | 403 403 422 422
       POST    /admin/admins                  | 403 403 200 200
       GET     /admin/users                   | 403 403 200 200
       PATCH   /admin/users/{user_id}         | 403 403 200 200

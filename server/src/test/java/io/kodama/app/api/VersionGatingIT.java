@@ -106,6 +106,15 @@ class VersionGatingIT {
               () -> admin.patch("/admin/settings", Map.of("blocked_words", List.of("gatedword"))));
       case ANNOUNCEMENT_ROOMS ->
           List.of(() -> admin.patch("/rooms/" + room, Map.of("posts_from", "admins")));
+      case PRIVATE_CHANNELS ->
+          List.of(() -> admin.patch("/rooms/" + room, Map.of("make_private", true)));
+      case NOTES_TO_SELF ->
+          List.of(
+              () ->
+                  ann.post(
+                      "/rooms",
+                      Map.of(
+                          "room_type", "direct", "member_ids", List.of(ann.id()), "unique", true)));
       case OFFLINE_STORAGE ->
           List.of(() -> admin.patch("/admin/settings", Map.of("offline_storage", false)));
       default -> {

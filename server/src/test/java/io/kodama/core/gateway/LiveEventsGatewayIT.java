@@ -11,6 +11,7 @@ import io.kodama.client.raw.RawConnection;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.live.RetainMode;
 import io.kodama.core.protocol.LiveEventFrames;
+import io.kodama.core.room.RoomSettingsChange;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.NewRoom;
@@ -331,6 +332,24 @@ class LiveEventsGatewayIT {
       awaitReceived(connection, "watchers=1", "not_allowed ");
       watch(connection, room);
       awaitReceived(connection, "watchers=1", "not_allowed ", "not_allowed ");
+    }
+  }
+
+  @Test
+  void shouldEndWatchOfNonMemberWhenChannelBecomesPrivate() throws IOException {
+    UserId owner = fixture.user();
+    RoomId room = channel(owner);
+    try (GatewayFixture polling = fixture.polling(GatewayFixture.defaults());
+        RawConnection member = polling.connect(owner);
+        RawConnection visitor = polling.connect(fixture.user())) {
+      watch(member, room);
+      awaitReceived(member, "watchers=1");
+      watch(visitor, room);
+      awaitReceived(member, "watchers=1", "watchers=2");
+
+      new RoomSettingsChange(fixture.database, room).makePrivate();
+
+      awaitReceived(member, "watchers=1", "watchers=2", "watchers=1");
     }
   }
 }

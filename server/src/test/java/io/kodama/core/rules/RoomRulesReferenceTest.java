@@ -73,6 +73,7 @@ class RoomRulesReferenceTest {
               "List or remove bans and webhooks; retry deliveries", new RoomAction.Administer()),
           new Row("Set retention, if the server allows it", new RoomAction.SetRetention()),
           new Row("Archive or unarchive", new RoomAction.Archive()),
+          new Row("Make a channel private", new RoomAction.MakePrivate()),
           new Row("Delete the room", new RoomAction.DeleteRoom()));
 
   @Test

@@ -3,7 +3,10 @@ package io.kodama.feature.ldap;
 import static io.kodama.feature.ldap.TestDirectory.BASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.room.DefaultChannels;
+import io.kodama.core.room.PostgresRoomStore;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.user.UserStore;
@@ -12,6 +15,8 @@ import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.ldap.SyncReport.GroupCounts;
 import io.kodama.feature.ldap.SyncReport.State;
 import io.kodama.feature.ldap.SyncReport.UserCounts;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
@@ -24,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AutoClose;
@@ -51,6 +57,20 @@ class DirectorySyncIT {
     ldap = new Slapd(folder);
     addLocal("root", "root@example.test");
     update("root", "is_admin = true");
+  }
+
+  @Test
+  void shouldAddNewAccountsToDefaultChannels() throws Exception {
+    RoomId channel = new RoomId(ids.getAsLong());
+    PostgresRoomStore rooms = new PostgresRoomStore(database);
+    rooms.create(new RoomStore.NewRoom(channel, RoomType.CHANNEL, "all", null, List.of(), now));
+    new DefaultChannels(database).replace(Set.of(channel), now);
+    ldap.addUser("ann");
+    ldap.addUser("bob");
+
+    sync();
+
+    assertThat(rooms.find(channel).orElseThrow().membersCount()).isEqualTo(2);
   }
 
   @Test

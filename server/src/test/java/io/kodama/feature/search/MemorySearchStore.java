@@ -80,6 +80,11 @@ final class MemorySearchStore implements SearchStore {
   }
 
   @Override
+  public SearchStore withPreviews() {
+    return this;
+  }
+
+  @Override
   public long indexGeneration() {
     return 0;
   }

@@ -236,4 +236,24 @@ class SearchIT {
     assertThat(found(bob, "lunch -soba")).isEmpty();
     assertThat(search(bob, "canteen").json().findValue("matches")).isNull();
   }
+
+  @Test
+  void shouldSearchUnjoinedChannelsOnlyOnRequest() {
+    String word = api.newUsername();
+    String preview = "&preview=true";
+    RoomId channel = api.createChannel(word, ann);
+    ApiUser banned = api.createUser();
+    ann.put("/rooms/" + channel + "/bans/" + banned.id(), Map.of());
+    send(ann, channel, word);
+    awaitFound(ann, word, word);
+
+    assertThat(found(bob, word)).isEmpty();
+    assertThat(found(ann, word, preview)).containsExactly(word);
+    assertThat(found(bob, word + " in:" + word, preview)).containsExactly(word);
+    for (ApiUser excluded : List.of(banned, api.createGuest(), api.createBot("read"))) {
+      assertThat(found(excluded, word, preview)).isEmpty();
+    }
+    ann.patch("/rooms/" + channel, Map.of("make_private", true));
+    assertThat(found(bob, word, preview)).isEmpty();
+  }
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,6 +173,22 @@ public final class LiveSession {
         .filter(room -> !connection.isMember(room))
         .toList()
         .forEach(this::removedFrom);
+  }
+
+  /** Ends the subscriptions to channels that have become private, and interrupts no other. */
+  public void verifyChannels(Predicate<RoomId> hasChanged) {
+    for (RoomId room : List.copyOf(watched.keySet())) {
+      if (hasChanged.test(room) && !connection.isMember(room)) {
+        events.checkPermission(
+            permissions -> permissions.checkSubscribe(room, userId),
+            loop,
+            permission -> {
+              if (!closed && (permission == null || permission.access() != Access.YES)) {
+                removedFrom(room);
+              }
+            });
+      }
+    }
   }
 
   /** Publishes an event, preserving the order of this connection's events. */

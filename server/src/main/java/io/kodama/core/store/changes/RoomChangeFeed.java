@@ -35,8 +35,8 @@ public final class RoomChangeFeed {
   public static final String ROOMS = "rooms";
 
   /**
-   * The topic of archived, unarchived and deleted rooms. Removals and bans signal it too, without
-   * listing their room.
+   * The topic of archived, unarchived, newly private and deleted rooms. Removals and bans signal it
+   * too, without listing their room.
    */
   public static final String ACCESS = "room_access";
 

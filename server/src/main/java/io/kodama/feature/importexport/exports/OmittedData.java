@@ -30,6 +30,7 @@ enum OmittedData {
   HISTORY(
       "The audit log with its retention period, past memberships, and join, leave and rename events",
       "audit_log room_members room_events"),
+  DEFAULT_CHANNELS("The choice of default channels", "default_channels"),
   REPORTS("Reports of messages", "reports"),
   HOLDS(
       "Legal holds and the data that only they preserve",

@@ -73,6 +73,10 @@ final class ImportAccountCreator {
     for (int i = 0; i < created.size(); i++) {
       restore(sourceUsers.get(i), created.get(i), now);
     }
+    // Other sources bring their own memberships.
+    if (source instanceof UserListSource && !accounts.isEmpty()) {
+      ports.imports().joinDefaultChannels(accounts.values(), now);
+    }
     return accounts;
   }
 

@@ -1,5 +1,7 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
@@ -399,4 +401,11 @@ public record ImportStore(ChatDatabase database) {
 
   /** The users that a message mentions, and the message that it quotes. */
   public record References(long seq, List<Mention> mentions, @Nullable Long quoteSeq) {}
+
+  void joinDefaultChannels(Collection<UserId> users, Instant now) {
+    database.transact(
+        "join the default channels",
+        connection ->
+            DefaultChannels.join(connection, users, new AuditLogWriter(connection, now), now));
+  }
 }

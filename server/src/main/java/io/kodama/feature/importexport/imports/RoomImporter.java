@@ -197,12 +197,13 @@ record RoomImporter(
 
   private RoomId create(SourceRoom room, long sinceMillis) {
     List<UserId> pair = List.copyOf(members(room));
+    boolean isNotes = room.own() != null && room.members().size() == 1 && pair.size() == 1;
     // Two source users that map to one account cannot have a direct room.
     RoomType type =
         switch (room.kind()) {
           case CHANNEL -> RoomType.CHANNEL;
           case GROUP -> RoomType.GROUP;
-          case DIRECT -> pair.size() == 2 ? RoomType.DIRECT : RoomType.GROUP;
+          case DIRECT -> pair.size() == 2 || isNotes ? RoomType.DIRECT : RoomType.GROUP;
         };
     long created = room.own() == null ? 0 : room.own().createdMillis();
     return ports

@@ -1,7 +1,9 @@
 package io.kodama.feature.slack.directory;
 
+import io.kodama.core.room.UniqueRooms;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.feature.slack.api.SlackException;
+import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
@@ -20,7 +22,6 @@ record ConversationStore(Database database) {
 
   private static final Sql LIST = Sql.of("list_conversations");
   private static final Sql FIND = Sql.of("find_conversations");
-  private static final Sql FIND_UNNAMED_GROUP = Sql.of("find_unnamed_group");
   private static final Sql RECORD_CREATOR = Sql.of("record_creator");
   private static final Sql CLAIM_OWNERSHIP = Sql.of("claim_ownership");
   private static final Sql SET_PURPOSE = Sql.of("set_purpose");
@@ -80,11 +81,7 @@ record ConversationStore(Database database) {
 
   /** Returns an active private room without a name whose members are exactly these users. */
   Optional<RoomId> findUnnamedGroup(UserId user, List<UserId> others) {
-    return database
-        .query(FIND_UNNAMED_GROUP)
-        .set("user_id", user)
-        .setLongs("others", others, UserId::value)
-        .one(row -> new RoomId(row.getLong(1)));
+    return new UniqueRooms(database).findUnnamedGroup(user, others).map(Room::roomId);
   }
 
   void recordCreator(RoomId room, UserId bot) {

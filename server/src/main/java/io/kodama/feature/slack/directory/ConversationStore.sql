@@ -17,13 +17,6 @@ SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, 
 FROM rooms r LEFT JOIN slack_channels s ON s.room_id = r.room_id
 WHERE r.room_id = ANY (:room_ids) ORDER BY r.room_id DESC
 
--- name: find_unnamed_group
-SELECT r.room_id FROM room_members own JOIN rooms r ON r.room_id = own.room_id
-WHERE own.user_id = :user_id AND own.left_at IS NULL AND r.room_type = 'group' AND r.name IS NULL AND r.archived_at IS NULL
-  AND r.members_count = cardinality(:others::bigint[]) + 1
-  AND :others::bigint[] <@ ARRAY(SELECT user_id FROM room_members WHERE room_id = r.room_id AND left_at IS NULL)
-ORDER BY r.room_id LIMIT 1
-
 -- name: record_creator
 INSERT INTO slack_channels (room_id, creator_id, awaits_owner) VALUES (:room_id, :user_id, true)
 ON CONFLICT (room_id) DO UPDATE SET creator_id = excluded.creator_id, awaits_owner = true

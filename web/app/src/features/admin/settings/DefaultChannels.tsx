@@ -1,0 +1,93 @@
+import { Plus, X } from "lucide-react";
+import { useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { LoadStatus } from "../../../requests/LoadStatus";
+import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
+import { Button } from "../../../ui/Button";
+import { Field } from "../../../ui/Field";
+import { ErrorNotice } from "../../../ui/Notice";
+
+const MAX_CHANNELS = 20;
+const MAX_OFFERED = 8;
+
+/** Chooses the channels that every new account joins. Each change applies immediately. */
+export function DefaultChannels() {
+  const t = useT();
+  const { api } = useChat().client;
+  const [text, setText] = useState("");
+  const query = text.trim().replace(/^[#＃]/, "");
+  const chosen = useLoad((signal) => api.admin.rooms.defaultChannels({ signal }), [api]);
+  const found = useLoad((signal) => api.channels(query, { signal }), [api, query], {
+    enabled: query !== "",
+    delayMs: 150,
+  });
+  const saving = useAction();
+  const ids = chosen.value?.map(({ roomId }) => roomId) ?? [];
+  const offered = found.value
+    ?.filter(({ roomId, archived }) => !archived && !ids.includes(roomId))
+    .slice(0, MAX_OFFERED);
+  const toggle = (roomId: string, button: HTMLElement) => {
+    // The button is about to be removed.
+    button.closest("fieldset")?.querySelector("input")?.focus();
+    const next = ids.includes(roomId) ? ids.filter((id) => id !== roomId) : [...ids, roomId];
+    void saving.run(async () => {
+      chosen.set(await api.admin.rooms.setDefaultChannels(next));
+      setText("");
+    });
+  };
+  const buttons = (
+    channels: readonly { roomId: string; name: string }[],
+    action: "add" | "remove",
+  ) => (
+    <div className="flex flex-wrap gap-1.5 empty:hidden">
+      {channels.map(({ roomId, name }) => (
+        <Button
+          key={roomId}
+          size="small"
+          className="max-w-full"
+          disabled={saving.busy || (action === "add" && ids.length >= MAX_CHANNELS)}
+          aria-label={t(`team.defaults.${action}`, { name })}
+          onClick={(event) => toggle(roomId, event.currentTarget)}
+        >
+          <bdi translate="no" className="truncate">{`#${name}`}</bdi>
+          {action === "add" ? (
+            <Plus size={14} aria-hidden="true" />
+          ) : (
+            <X size={14} aria-hidden="true" />
+          )}
+        </Button>
+      ))}
+    </div>
+  );
+  return (
+    <fieldset className="min-w-0 space-y-2 py-3">
+      <legend className="float-left w-full">{t("team.defaults")}</legend>
+      <p className="clear-both text-fine text-ink-faint">
+        {t("team.defaults.hint", { max: MAX_CHANNELS })}
+      </p>
+      <LoadStatus of={chosen} quiet />
+      {chosen.value && (
+        <>
+          {buttons(chosen.value, "remove")}
+          <Field
+            type="search"
+            label={t("team.defaults.find")}
+            autoComplete="off"
+            value={text}
+            onChange={(event) => setText(event.target.value)}
+          />
+          <LoadStatus of={found} quiet />
+          {buttons(offered ?? [], "add")}
+          {offered?.length === 0 && (
+            <p role="status" className="text-sm text-ink-faint">
+              {t("browse.none")}
+            </p>
+          )}
+        </>
+      )}
+      {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+    </fieldset>
+  );
+}

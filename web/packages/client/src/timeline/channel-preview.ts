@@ -1,0 +1,38 @@
+import type { KodamaClient } from "../client.js";
+import type { ThreadSource } from "./thread.js";
+import { Timeline } from "./timeline.js";
+
+/**
+ * Reads public channels without joining them, and retains nothing. Pass it to `new Thread` for a
+ * thread. The server sends no live messages to non-members: to follow a channel, fetch the room
+ * periodically and pass its position to `advance`.
+ */
+export class ChannelPreview {
+  readonly #client: KodamaClient;
+
+  constructor(client: KodamaClient) {
+    this.#client = client;
+  }
+
+  /** Opens a timeline at the message `from`, or at the end. */
+  open(roomId: string, from?: number): Timeline {
+    return new Timeline(this.source(), roomId, from);
+  }
+
+  /** @internal */
+  source(): ThreadSource {
+    const { api } = this.#client;
+    const preview = true;
+    return {
+      ...this.#client.source(),
+      api: {
+        messages: (roomId, range, options) => api.messages(roomId, range, { ...options, preview }),
+        changes: {
+          since: (roomId, range, options) =>
+            api.changes.since(roomId, range, { ...options, preview }),
+          message: (roomId, seq) => api.changes.message(roomId, seq, { preview }),
+        },
+      },
+    };
+  }
+}
