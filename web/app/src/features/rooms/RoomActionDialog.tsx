@@ -1,3 +1,4 @@
+import { useChannelNamed } from "../channels/useChannelNamed";
 import type { Member, Room, User } from "@kodama/client";
 import { type FormEvent, useMemo, useState } from "react";
 import { navigate, parseRoute } from "../../browser/router";
@@ -111,7 +112,10 @@ function RenameDialog({ room, onClose }: { readonly room: Room; readonly onClose
   const chat = useChat();
   const [name, setName] = useState(room.name ?? "");
   const saving = useAction();
-  const valid = isRoomName(name);
+  const isNewName = room.roomType === "channel" && isRoomName(name) && name !== room.name;
+const namesake = useChannelNamed(isNewName ? name.trim() : "").value;
+const isTaken = namesake !== undefined && namesake.roomId !== room.roomId;
+const valid = isRoomName(name) && !isTaken;
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (valid && (await saving.run(() => chat.rooms.rename(room.roomId, name.trim())))) {
@@ -128,7 +132,7 @@ function RenameDialog({ room, onClose }: { readonly room: Room; readonly onClose
             value={name}
             autoComplete="off"
             onChange={(event) => setName(event.target.value)}
-            error={valid ? undefined : t("error.roomName.form", { max: MAX_ROOM_NAME })}
+            error={valid ? undefined : isTaken ? t("create.taken") : t("error.roomName.form", { max: MAX_ROOM_NAME })}
           />
           {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
         </DialogBody>

@@ -69,7 +69,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
         </p>
       </div>
       <CallButton room={room} />
-      {room.role !== null && <SearchInRoomButton room={room} />}
+      <SearchInRoomButton room={room} />
       {room.role !== null && (
         <button
           type="button"

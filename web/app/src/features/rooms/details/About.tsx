@@ -1,3 +1,4 @@
+import { isNotes } from "../../../chat/store/names";
 import type { Room } from "@kodama/client";
 import { InlineText } from "../../../content/InlineText";
 import { useDates } from "../../../i18n/dates";
@@ -47,7 +48,7 @@ export function About({
             </Button>
           </>
         )}
-        {peer && !peer.former && <BlockButton userId={peer.userId} />}
+        {peer && !peer.former && !isNotes(room) && <BlockButton userId={peer.userId} />}
         {room.roomType !== "direct" && (
           <Button kind="quietDanger" size="small" onClick={() => onChoose({ kind: "leave" })}>
             {t("admin.leave")}

@@ -1,3 +1,4 @@
+import { MakePrivate } from "../../channels/MakePrivate";
 import type { Room } from "@kodama/client";
 import { useChat, useIsGuest } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -35,6 +36,7 @@ export function RoomSettings({
       <RoomNotifications room={room} />
       {canEdit(room) && <AnnouncementSetting room={room} />}
       {canEdit(room) && <SlowModeSetting room={room} />}
+<MakePrivate room={room} />
       <RoomRetention room={room} />
       {managesWebhooks && <IncomingWebhooks room={room} />}
       {managesWebhooks && <OutgoingWebhooks room={room} />}

@@ -16,9 +16,10 @@ export default function Embeds({ message }: { readonly message: Message }) {
     const room = rooms.get(message.roomId);
     return !room || !isWritable(chat, room);
   });
-  useParser(); // Links are found once the parser has loaded.
+  const isPreview = useChatState(({ rooms }) => rooms.get(message.roomId)?.role === null);
+useParser(); // Links are found once the parser has loaded.
   return (
-    <div className="grid w-108 max-w-full grid-cols-1 gap-1.5 py-1 empty:hidden">
+    <fieldset role="presentation" disabled={isPreview} className="grid min-w-0 w-108 max-w-full grid-cols-1 gap-1.5 py-1 empty:hidden">
       {poll && <Poll message={message} poll={poll} isReadOnly={isReadOnly} />}
       {permalinksIn(message.content).map(({ roomId, seq }) => (
         <LinkedMessage key={`${roomId}/${seq}`} roomId={roomId} seq={seq} />
@@ -31,6 +32,6 @@ export default function Embeds({ message }: { readonly message: Message }) {
       {confirmations && (
         <Confirmation message={message} confirmations={confirmations} isReadOnly={isReadOnly} />
       )}
-    </div>
+    </fieldset>
   );
 }

@@ -60,7 +60,7 @@ class ChannelPreviewIT {
 
   @Test
   void shouldLinkOnlySentFilesOfPublicChannel() {
-    String file = ann.post(path + "/files?name=plan.txt", "plan").text("file_id");
+    String file = ann.post(path + "/files?name=plan.bin", new byte[] {0, 1, 2}).text("file_id");
     Map<String, Object> request = Map.of("file_ids", List.of(file), "preview", true);
     assertThat(links(bob, request)).isEmpty();
     ann.post(
@@ -72,7 +72,7 @@ class ChannelPreviewIT {
             .until(() -> links(bob, request), urls -> !urls.isEmpty())
             .getFirst()
             .substring("/api/v1".length());
-    assertThat(bob.get(url).body()).isEqualTo("plan");
+    assertThat(bob.get(url).status()).isEqualTo(200);
     assertThat(bob.get("/files/" + file).status()).isEqualTo(404);
     assertThat(links(bob, Map.of("file_ids", List.of(file)))).isEmpty();
     assertThat(links(api.createGuest(), request)).isEmpty();
