@@ -136,7 +136,7 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await owner.getByLabel("Duration").selectOption({ label: "7 days" });
   await checkScreen(owner, "ban-dialog");
   await closeDialog(owner, "Ban");
-await member.getByText("You cannot read this channel.").waitFor();
+  await member.getByText("You cannot read this channel.").waitFor();
   await button(member, "Join channel").click();
   await member.getByText("This account is banned").waitFor();
   await selectDetailsTab(owner, "Settings");

@@ -1,4 +1,3 @@
-import { useChannelNamed } from "../channels/useChannelNamed";
 import type { Member, Room, User } from "@kodama/client";
 import { type FormEvent, useMemo, useState } from "react";
 import { navigate, parseRoute } from "../../browser/router";
@@ -12,6 +11,7 @@ import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
+import { useChannelNamed } from "../channels/useChannelNamed";
 import { BanDialog } from "../moderation/BanDialog";
 import { BanListDialog } from "../moderation/BanListDialog";
 import { UserPicker } from "../users/UserPicker";
@@ -113,9 +113,9 @@ function RenameDialog({ room, onClose }: { readonly room: Room; readonly onClose
   const [name, setName] = useState(room.name ?? "");
   const saving = useAction();
   const isNewName = room.roomType === "channel" && isRoomName(name) && name !== room.name;
-const namesake = useChannelNamed(isNewName ? name.trim() : "").value;
-const isTaken = namesake !== undefined && namesake.roomId !== room.roomId;
-const valid = isRoomName(name) && !isTaken;
+  const namesake = useChannelNamed(isNewName ? name.trim() : "").value;
+  const isTaken = namesake !== undefined && namesake.roomId !== room.roomId;
+  const valid = isRoomName(name) && !isTaken;
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (valid && (await saving.run(() => chat.rooms.rename(room.roomId, name.trim())))) {
@@ -132,7 +132,13 @@ const valid = isRoomName(name) && !isTaken;
             value={name}
             autoComplete="off"
             onChange={(event) => setName(event.target.value)}
-            error={valid ? undefined : isTaken ? t("create.taken") : t("error.roomName.form", { max: MAX_ROOM_NAME })}
+            error={
+              valid
+                ? undefined
+                : isTaken
+                  ? t("create.taken")
+                  : t("error.roomName.form", { max: MAX_ROOM_NAME })
+            }
           />
           {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
         </DialogBody>

@@ -2,8 +2,8 @@ import { Thread, type ThreadView } from "@kodama/client";
 import { useEffect, useState, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { useChat, useChatState } from "../../chat/context";
-import { useLoad } from "../../requests/useLoad";
 import { usePreviewPosition } from "../../chat/usePreviewPosition";
+import { useLoad } from "../../requests/useLoad";
 
 const LOADING: ThreadView = {
   status: "loading",

@@ -178,23 +178,23 @@ function Conversation({
                 <Empty title={t("room.noPreview")} />
               </div>
             ) : (
-                          <MessageList
-              key={opening}
-              room={room}
-              view={view}
-              scrollTarget={scrollTarget}
-              onLoadBefore={onLoadBefore}
-              onLoadAfter={onLoadAfter}
-              onLoadNewest={onLoadNewest}
-              onLoadAround={onLoadAround}
-              onLoadUnread={async () =>
-                timeline?.loadAround(Math.max(room.readSeq, view.expiredSeq ?? 0) + 1)
-              }
-              onRetry={onRetry}
-              onView={onView}
-              onRead={onRead}
-            />
-)}
+              <MessageList
+                key={opening}
+                room={room}
+                view={view}
+                scrollTarget={scrollTarget}
+                onLoadBefore={onLoadBefore}
+                onLoadAfter={onLoadAfter}
+                onLoadNewest={onLoadNewest}
+                onLoadAround={onLoadAround}
+                onLoadUnread={async () =>
+                  timeline?.loadAround(Math.max(room.readSeq, view.expiredSeq ?? 0) + 1)
+                }
+                onRetry={onRetry}
+                onView={onView}
+                onRead={onRead}
+              />
+            )}
           </CoveredContext>
         </MessageSlotsContext>
       </GoToMessageContext>

@@ -1,5 +1,5 @@
-import { isNotes } from "../../../chat/store/names";
 import type { Room } from "@kodama/client";
+import { isNotes } from "../../../chat/store/names";
 import { InlineText } from "../../../content/InlineText";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";

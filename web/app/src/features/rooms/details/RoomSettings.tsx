@@ -1,10 +1,10 @@
-import { MakePrivate } from "../../channels/MakePrivate";
 import type { Room } from "@kodama/client";
 import { useChat, useIsGuest } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
+import { MakePrivate } from "../../channels/MakePrivate";
 import { RoomArchiveButton } from "../../compliance/RoomArchiveButton";
 import { RoomRetention } from "../../compliance/RoomRetention";
 import { IncomingWebhooks } from "../../integrations/incoming/IncomingWebhooks";
@@ -36,7 +36,7 @@ export function RoomSettings({
       <RoomNotifications room={room} />
       {canEdit(room) && <AnnouncementSetting room={room} />}
       {canEdit(room) && <SlowModeSetting room={room} />}
-<MakePrivate room={room} />
+      <MakePrivate room={room} />
       <RoomRetention room={room} />
       {managesWebhooks && <IncomingWebhooks room={room} />}
       {managesWebhooks && <OutgoingWebhooks room={room} />}

@@ -17,9 +17,13 @@ export default function Embeds({ message }: { readonly message: Message }) {
     return !room || !isWritable(chat, room);
   });
   const isPreview = useChatState(({ rooms }) => rooms.get(message.roomId)?.role === null);
-useParser(); // Links are found once the parser has loaded.
+  useParser(); // Links are found once the parser has loaded.
   return (
-    <fieldset role="presentation" disabled={isPreview} className="grid min-w-0 w-108 max-w-full grid-cols-1 gap-1.5 py-1 empty:hidden">
+    <fieldset
+      role="presentation"
+      disabled={isPreview}
+      className="grid min-w-0 w-108 max-w-full grid-cols-1 gap-1.5 py-1 empty:hidden"
+    >
       {poll && <Poll message={message} poll={poll} isReadOnly={isReadOnly} />}
       {permalinksIn(message.content).map(({ roomId, seq }) => (
         <LinkedMessage key={`${roomId}/${seq}`} roomId={roomId} seq={seq} />

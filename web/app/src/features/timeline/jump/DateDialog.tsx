@@ -44,7 +44,8 @@ export default function DateDialog({
       limit: 1,
       ...(threadSeq ? { threadSeq } : { inRoom: true as const }),
     };
-    return (await chat.client.api.messages(room.roomId, range, { preview: room.role === null })).messages[0];
+    return (await chat.client.api.messages(room.roomId, range, { preview: room.role === null }))
+      .messages[0];
   };
   const jump = (day: Date) =>
     void jumping.run(async () => {
