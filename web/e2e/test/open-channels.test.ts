@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
 import { composer, message, Visitor } from "../src/browser.js";
+import { NEW_CONTEXT } from "../src/contexts.js";
 
 const url = inject("url");
 
@@ -16,7 +17,7 @@ test("a channel link opens a preview that follows the channel until it becomes p
     memberIds: [ann.userId],
     unique: true,
   });
-  const visitor = await Visitor.open(url);
+  const visitor = await Visitor.open(url, NEW_CONTEXT);
   const { page } = visitor;
   await page.clock.install();
   await visitor.openSignedIn(ann, `/r/${notes.roomId}`);

@@ -31,6 +31,7 @@ function chat(rooms: readonly ReturnType<typeof room>[], fixed: readonly string[
     invitation: vi.fn(async () => ({ name: "Morino", invitedBy: "Self" })),
     admin: {
       settings: vi.fn(async () => ({ name: "Kodama", fixed })),
+      rooms: { defaultChannels: async () => [], setDefaultChannels: vi.fn() },
       changeSettings: vi.fn(async () => undefined),
     },
   };
@@ -179,6 +180,7 @@ describe("the initial setup", () => {
     await userEvent.click(screen.getByRole("button", { name: "Continue" }));
 
     expect(await screen.findByLabelText("Invite link")).toHaveValue(URL);
+    expect(api.admin.rooms.setDefaultChannels).toHaveBeenCalledOnce();
     expect(api.admin.changeSettings).toHaveBeenCalledWith({
       name: "Morino",
       registration: "invite",

@@ -37,9 +37,10 @@ export function MessageContent({
     (!files || (content !== "" && message?.messageType !== "file"));
   const t = useT();
   const chat = useChat();
-  const canCheck = useChatState(
-    ({ rooms }) => row.mine && !rooms.get(message?.roomId ?? "")?.archived,
-  );
+  const canCheck = useChatState(({ rooms }) => {
+    const room = rooms.get(message?.roomId ?? "");
+    return row.mine && !room?.archived && room?.role !== null;
+  });
   if (message?.call) {
     return (
       <Text row={row}>
