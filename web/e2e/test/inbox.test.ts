@@ -52,7 +52,7 @@ test("the holiday data opens with three requests, stays small, and is cleared wi
   await page.goto("/");
   await expect.poll(() => cards(page).nth(1).getByRole("article").count()).toBe(5);
   expect(requests.toSorted()).toEqual(FIRST_SCREEN.map((path) => `GET ${path}`));
-  expect(await page.getByRole("main").innerText()).not.toContain("…");
+  expect(await page.getByRole("main").textContent()).not.toContain("…");
   expect(await elements(page)).toBeLessThan(MAX_ELEMENTS);
   connect();
 

@@ -73,22 +73,23 @@ export function CardList({ filter, cards: listed, hasPanel, slots, emptySlot, fo
     },
   };
   const move = (step: number) => {
-      const card = cards[(currentIndex() ?? startIndex - step) + step];
-      return card && focus(card.key);
-    };
-    const act = (action: (card: Card) => void) => {
-      const card = cards[currentIndex() ?? startIndex];
-      return card && action(card);
-    };
-    // On a message, R reacts. On the user's own message, E edits.
-    const message = () => document.activeElement?.closest("article");
-    useInboxKeys({
-      nextCard: () => move(1),
-      previousCard: () => move(-1),
-      readCard: ({ repeat }) =>
-        !repeat && !message()?.querySelector("[data-delivery]") && act(actions.read),
-      replyToCard: () => !message() && act(actions.reply),
-      openCard: () => act(actions.open), });
+    const card = cards[(currentIndex() ?? startIndex - step) + step];
+    return card && focus(card.key);
+  };
+  const act = (action: (card: Card) => void) => {
+    const card = cards[currentIndex() ?? startIndex];
+    return card && action(card);
+  };
+  // On a message, R reacts. On the user's own message, E edits.
+  const message = () => document.activeElement?.closest("article");
+  useInboxKeys({
+    nextCard: () => move(1),
+    previousCard: () => move(-1),
+    readCard: ({ repeat }) =>
+      !repeat && !message()?.querySelector("[data-delivery]") && act(actions.read),
+    replyToCard: () => !message() && act(actions.reply),
+    openCard: () => act(actions.open),
+  });
 
   return (
     <div

@@ -9,7 +9,10 @@ const ELSEWHERE =
 
 /** Registers shortcuts of the inbox. They apply unless the user is typing. */
 export function useInboxKeys(actions: Actions): void {
-  const act = useEffectEvent((name: keyof Actions, event: KeyboardEvent) => !document.activeElement?.closest(ELSEWHERE) && actions[name]?.(event));
+  const act = useEffectEvent(
+    (name: keyof Actions, event: KeyboardEvent) =>
+      !document.activeElement?.closest(ELSEWHERE) && actions[name]?.(event),
+  );
   const [names] = useState(Object.keys(actions) as (keyof Actions)[]);
   useLayoutEffect(() => {
     const handlers = names.map((name) => [name, (event: KeyboardEvent) => act(name, event)]);
