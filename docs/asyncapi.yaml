@@ -899,6 +899,7 @@ components:
               | `threads` | `GET /rooms/{room_id}` and `GET /threads` |
               | `saved` | `GET /saved` |
               | `reminders` | `GET /saved`. A reminder is due, and its message has a new `reminded_at`. |
+              | `drafts` | `GET /drafts` |
               | `scheduled` | `GET /scheduled` |
               | `settings` | `GET /users/me/notifications` |
               | `blocks` | `GET /blocks` |

@@ -29,6 +29,7 @@ export class FakeServer {
     saved: { messages: [] },
     blocks: { users: [] },
     groups: { groups: [] },
+    drafts: { drafts: [] },
     scheduled: { scheduled: [] },
     "profile-changes": { users: [], nextCursor: "c", reset: false },
   };

@@ -1,6 +1,8 @@
 import { expect, inject, test } from "vitest";
 import { account, direct, stored } from "../src/accounts.js";
 import {
+  button,
+  chooseFromMenu,
   composer,
   delivery,
   messages,
@@ -20,7 +22,7 @@ async function conversation() {
   const visitor = await Visitor.open(url);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
   await composer(visitor.page).waitFor();
-  return { visitor, page: visitor.page, stored: () => stored(ann, roomId) };
+  return { ann, visitor, page: visitor.page, stored: () => stored(ann, roomId) };
 }
 
 test("does not send on the Enter that commits an IME composition, but on the next", async () => {
@@ -87,6 +89,31 @@ test("keeps a draft across a reload", async () => {
     .getByRole("link", { name: "Ken" })
     .getByRole("img", { name: "Draft" })
     .waitFor();
+});
+
+test("continues a draft with its option, poll and file on another device", async () => {
+  const { ann, page, stored } = await conversation();
+  await composer(page).fill("Closed on Friday");
+  await chooseFromMenu(page, "Message options", "Ask for confirmation");
+  await page
+    .locator("[data-composer] input[type=file]")
+    .setInputFiles({ name: "plan.txt", mimeType: "text/plain", buffer: Buffer.from("plan") });
+  await chooseFromMenu(page, "Message options", "Create a poll");
+  await page.getByLabel("Option 1").fill("Fine");
+  await page.keyboard.press("Escape");
+  await page.reload();
+
+  const other = await Visitor.open(url);
+  await other.openSignedIn(ann, new URL(page.url()).pathname);
+  await button(other.page, "Remove plan.txt").waitFor();
+  await button(other.page, "Discard the poll").click();
+  expect(await other.page.getByLabel("Ask for confirmation").isChecked()).toBe(true);
+  await composer(other.page).press("Enter");
+
+  await messages(page).getByText("plan").first().waitFor();
+  await button(page, "Remove plan.txt").waitFor({ state: "detached" });
+  expect(await composer(page).inputValue()).toBe("");
+  expect(await stored()).toEqual(["Closed on Friday"]);
 });
 
 test("keeps a long draft in one tab while another sends a short message", async () => {

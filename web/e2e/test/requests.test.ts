@@ -6,6 +6,7 @@ import { type Account, account, sendMany } from "../src/accounts.js";
 import {
   button,
   chooseFromMenu,
+  composer,
   delivery,
   message,
   messageToolsReady,
@@ -146,6 +147,16 @@ test("makes the requests that the workday benchmark simulates", async () => {
       await sidebar(page).getByRole("link", { name: "Garden" }).getByText("unread").waitFor();
       await open("Garden", "The roses are out");
       await traffic.frame("read");
+    },
+    "pause while typing": async () => {
+      const saved = page.waitForResponse(/v1\/drafts/);
+      await composer(page).fill("Let me think");
+      await saved;
+    },
+    "send a saved draft": async () => {
+      await composer(page).press("Enter");
+      await traffic.frame("state");
+      await traffic.frame("message");
     },
     post: async () => {
       await sendMessage(page, "Lovely");

@@ -71,6 +71,14 @@ test("Back closes the dialog, then the details, then the room", async () => {
   expect(location.pathname).toBe("/");
 });
 
+test("Back keeps a dialog that refuses to close", async () => {
+  const close = vi.fn();
+  endings.push(openLayer(close, () => false));
+  await back();
+  expect(close).not.toHaveBeenCalled();
+  expect(history.state.layers).toBe(1);
+});
+
 test("closing a dialog directly leaves no history entry", async () => {
   navigate(ROOM);
   open()();

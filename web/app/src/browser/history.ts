@@ -8,8 +8,8 @@ interface HistoryState {
 
 const listeners = new Set<() => void>();
 const beforePush = new Set<() => void>();
-/** The close callbacks of the open overlays, topmost last. */
-const layers: (() => void)[] = [];
+/** The open overlays, topmost last. */
+const layers: { close(): void; mayClose(): boolean }[] = [];
 /** Callbacks to run once a requested back navigation has completed. */
 let afterBack: (() => void)[] | null = null;
 
@@ -33,8 +33,8 @@ function onPopState(): void {
   const waiting = afterBack;
   afterBack = null;
   if (waiting === null) {
-    while (layers.length > depth()) {
-      layers.pop()?.();
+    while (layers.length > depth() && layers.at(-1)?.mayClose()) {
+      layers.pop()?.close();
     }
   }
   for (const act of waiting ?? []) {
@@ -77,13 +77,15 @@ export function onBeforePush(listener: () => void): () => void {
 
 /**
  * Registers an overlay such as a dialog as one history entry, so that Back calls `close` instead of
- * navigating. Call the returned function when the overlay has closed.
+ * navigating. Call the returned function when the overlay has closed. Back does nothing if
+ * `mayClose` returns false.
  */
-export function openLayer(close: () => void): () => void {
-  layers.push(close);
+export function openLayer(close: () => void, mayClose = () => true): () => void {
+  const layer = { close, mayClose };
+  layers.push(layer);
   syncHistory();
   return () => {
-    const at = layers.lastIndexOf(close);
+    const at = layers.indexOf(layer);
     if (at >= 0) {
       layers.splice(at, 1);
       // Deferred, so that an overlay that replaces this one reuses its entry.
@@ -100,7 +102,7 @@ function closeLayersThen(act: () => void): void {
   }
   const closing = layers.splice(0).reverse();
   goBack(depth(), () => {
-    for (const close of closing) {
+    for (const { close } of closing) {
       close();
     }
     closeLayersThen(act);

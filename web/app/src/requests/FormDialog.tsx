@@ -11,6 +11,7 @@ export function FormDialog({
   hint,
   action,
   kind = "primary",
+  keepsInput,
   isValid,
   onSubmit,
   onClose,
@@ -21,6 +22,8 @@ export function FormDialog({
   /** The label of the submit button. */
   readonly action: string;
   readonly kind?: "primary" | "danger";
+  /** Whether the owner stores the input, so that closing loses nothing. */
+  readonly keepsInput?: boolean | undefined;
   readonly isValid: boolean;
   /** Resolves to false to keep the dialog open, after showing an error beside a field. */
   readonly onSubmit: () => Promise<unknown>;
@@ -36,7 +39,7 @@ export function FormDialog({
     }
   };
   return (
-    <Dialog open onClose={onClose} title={title} hint={hint}>
+    <Dialog open onClose={onClose} title={title} hint={hint} keepsInput={keepsInput}>
       <form onSubmit={submit} className="flex min-h-0 flex-col">
         <DialogBody>
           <div className="space-y-4">{children}</div>

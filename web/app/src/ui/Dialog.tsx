@@ -3,31 +3,54 @@ import { Dialog as Radix } from "radix-ui";
 import { type ReactNode, type Ref, useEffect, useRef, useState } from "react";
 import { openLayer } from "../browser/history";
 import { useT } from "../i18n/i18n";
-import { IconButton } from "./Button";
+import { Button, IconButton } from "./Button";
 import { isComposing } from "./composing";
 import { focusPage, hasKeyboard } from "./focus";
+import { useTypedText } from "./useTypedText";
 
 /**
  * A modal dialog. Radix traps focus in it. On close, focus returns to the opener, or to the page
  * that the dialog navigated to. Radix's `Overlay` is not used, because it injects a style element,
  * which the content security policy forbids.
+ *
+ * While a field holds unsaved text, an outside click, Escape and Back ask before they close it.
  */
 export function Dialog({
   open,
   onClose,
   title,
   hint,
+  keepsInput = false,
   children,
 }: {
   readonly open: boolean;
   readonly onClose: () => void;
   readonly title: string;
   readonly hint?: string | undefined;
+  /** Whether the owner stores the input, so that closing loses nothing. */
+  readonly keepsInput?: boolean | undefined;
   readonly children: ReactNode;
 }) {
   const t = useT();
   const [openedAt] = useState(() => ({ path: location.pathname, by: opener() }));
-  useCloseOnBack(open, onClose);
+  const typed = useTypedText();
+  /** Set while the dialog asks whether to discard its text. */
+  const [question, setQuestion] = useState<{ readonly focused: HTMLElement | null }>();
+  if (question && !open) {
+    setQuestion(undefined);
+  }
+  const mayClose = () => {
+    if (keepsInput || !typed.isUnsaved()) {
+      return true;
+    }
+    setQuestion(question ?? { focused: opener() });
+    return false;
+  };
+  const keepEditing = () => {
+    question?.focused?.focus();
+    setQuestion(undefined);
+  };
+  useCloseOnBack(open, onClose, mayClose);
   return (
     <Radix.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <Radix.Portal>
@@ -35,9 +58,20 @@ export function Dialog({
         <div className="pointer-events-none fixed inset-0 z-50 flex items-end justify-center sm:items-center sm:p-6">
           <Radix.Content
             onOpenAutoFocus={focusFirst}
-            onEscapeKeyDown={(event) => {
-              if (isComposing(event)) {
+            {...typed.handlers}
+            onInput={() => setQuestion(undefined)}
+            onPointerDownOutside={(event) => {
+              if (!mayClose()) {
                 event.preventDefault();
+                event.detail.originalEvent.preventDefault(); // keeps the focus in the dialog
+              }
+            }}
+            onEscapeKeyDown={(event) => {
+              if (isComposing(event) || !mayClose()) {
+                event.preventDefault();
+                if (question) {
+                  keepEditing();
+                }
               }
             }}
             onCloseAutoFocus={(event) => {
@@ -69,6 +103,21 @@ export function Dialog({
                 </IconButton>
               </Radix.Close>
             </header>
+            {question && (
+              <div className="mx-5 mb-2 flex flex-wrap items-center gap-2 rounded-lg bg-warn-soft px-3 py-2">
+                <p role="alert" className="phrases flex-auto text-sm text-warn-ink">
+                  {t("dialog.unsaved")}
+                </p>
+                <div className="flex gap-2">
+                  <Button size="small" autoFocus onClick={keepEditing}>
+                    {t("dialog.keep")}
+                  </Button>
+                  <Button size="small" onClick={onClose}>
+                    {t("dialog.discard")}
+                  </Button>
+                </div>
+              </div>
+            )}
             {children}
           </Radix.Content>
         </div>
@@ -78,10 +127,19 @@ export function Dialog({
 }
 
 /** Makes the browser's Back button close the dialog instead of navigating. */
-function useCloseOnBack(open: boolean, onClose: () => void): void {
-  const close = useRef(onClose);
-  close.current = onClose;
-  useEffect(() => (open ? openLayer(() => close.current()) : undefined), [open]);
+function useCloseOnBack(open: boolean, onClose: () => void, mayClose: () => boolean): void {
+  const latest = useRef({ onClose, mayClose });
+  latest.current = { onClose, mayClose };
+  useEffect(
+    () =>
+      open
+        ? openLayer(
+            () => latest.current.onClose(),
+            () => latest.current.mayClose(),
+          )
+        : undefined,
+    [open],
+  );
 }
 
 /**

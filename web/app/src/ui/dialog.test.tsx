@@ -1,4 +1,5 @@
 import { createEvent, fireEvent, render, screen } from "@testing-library/react";
+import { useState } from "react";
 import { expect, it, vi } from "vitest";
 import { Dialog } from "./Dialog";
 
@@ -17,3 +18,49 @@ it.each([
   fireEvent(field, createEvent.keyDown(field, { key: "Escape", ...press }));
   expect(onClose).toHaveBeenCalledTimes(closed);
 });
+
+function Form({ type, error }: { readonly type: string; readonly error: string }) {
+  const [name, setName] = useState("stored");
+  return (
+    <form onSubmit={(event) => event.preventDefault()}>
+      <input
+        aria-label="Name"
+        type={type}
+        value={name}
+        onChange={({ target }) => setName(target.value)}
+      />
+      <p role="alert">{error}</p>
+    </form>
+  );
+}
+
+it.each([
+  { when: "new text", asks: true },
+  { when: "restored text", last: "stored", asks: false },
+  { when: "a search", type: "search", asks: false },
+  { when: "saved text", submit: true, asks: false },
+  { when: "a failed save", submit: true, error: "Failed", asks: true },
+])(
+  "asks before Escape closes it with $when: $asks",
+  ({ last = "new", type = "text", error = "", submit, asks }) => {
+    const onClose = vi.fn();
+    render(
+      <Dialog open onClose={onClose} title="Rename">
+        <Form type={type} error={error} />
+      </Dialog>,
+    );
+    const field = screen.getByLabelText("Name");
+    for (const value of ["n", last]) {
+      fireEvent.change(field, { target: { value } });
+    }
+    if (submit) {
+      fireEvent.submit(field);
+    }
+    fireEvent.keyDown(field, { key: "Escape" });
+    if (asks) {
+      expect(onClose).not.toHaveBeenCalled();
+      fireEvent.click(screen.getByRole("button", { name: "Discard" }));
+    }
+    expect(onClose).toHaveBeenCalledOnce();
+  },
+);

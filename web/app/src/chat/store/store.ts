@@ -57,9 +57,6 @@ export interface ChatState {
   /** The user's general settings; null until loaded. Each room carries its own. */
   readonly notificationSettings: NotificationSettings | null;
 
-  /** The message being quoted in each composer. */
-  readonly quoted: ReadonlyMap<string, Message>;
-
   /** Ephemeral bot responses, by room. */
   readonly commandResponses: ReadonlyMap<string, readonly CommandResponse[]>;
 
@@ -104,7 +101,6 @@ export function createChatStore(self: Self) {
     missingRooms: new Set(),
     groupMembers: new Map(),
     notificationSettings: null,
-    quoted: new Map(),
     commandResponses: new Map(),
     members: new Map(),
     pins: new Map(),

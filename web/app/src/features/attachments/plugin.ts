@@ -7,7 +7,6 @@ export const uploadsOf = perChat(
   (chat) =>
     new Uploads({
       client: chat.client,
-      store: chat.store,
       drafts: draftsOf(chat),
       notify: (text) => chat.notify(text),
     }),
@@ -17,7 +16,14 @@ export const uploadsPlugin: ChatPlugin = {
   start(chat) {
     const uploads = uploadsOf(chat);
     uploads.resume();
-    return [() => void uploads.close()];
+    return [
+      draftsOf(chat).subscribe(() => uploads.dropRemoved()),
+      // The server drops expired files from a draft that is saved after days offline.
+      chat.client.on("welcome", () =>
+        uploads.batches.getState().forEach((_, draftKey) => void uploads.renew(draftKey)),
+      ),
+      () => void uploads.close(),
+    ];
   },
   signOut: (chat) => uploadsOf(chat).clear(),
 };

@@ -1,5 +1,8 @@
 import type { Attachment, ExceededQuota, SendOptions } from "@kodama/client";
 
+/** The maximum number of files per message. */
+export const MAX_FILES = 10;
+
 /** A file that is being uploaded, or is uploaded and waiting for its message. */
 export interface Upload {
   readonly id: string;
@@ -10,6 +13,8 @@ export interface Upload {
   /** Set once the upload is complete. */
   readonly attachment?: Attachment;
   readonly arrivedAtMs?: number;
+  /** Whether the attachment was added to the draft. If it is missing there, it was sent or removed. */
+  readonly isInDraft?: boolean;
   /** Why the upload failed. */
   readonly failure?: "tooLarge" | "full" | "refused";
   /** The exceeded quota, if the failure is `full`. */
@@ -33,4 +38,20 @@ export interface UploadBatch {
   readonly roomId: string;
   readonly uploads: readonly Upload[];
   readonly message?: PendingMessage | undefined;
+}
+
+/** A draft's files from other tabs and devices, which have no content here, and then this tab's uploads. */
+export function withDraftFiles(
+  uploads: readonly Upload[] = [],
+  files: readonly Attachment[] = [],
+): readonly Upload[] {
+  const others = files
+    .filter(({ fileId }) => !uploads.some(({ attachment }) => attachment?.fileId === fileId))
+    .map((attachment) => ({
+      id: attachment.fileId,
+      file: new File([], attachment.name),
+      sentBytes: 0,
+      attachment,
+    }));
+  return [...others, ...uploads];
 }

@@ -20,7 +20,7 @@ const STATES = "states";
 const MESSAGES = "letters";
 
 /** A file's metadata. Its content is stored separately and written only once. */
-interface State extends Pick<Upload, "upload" | "attachment" | "arrivedAtMs"> {
+interface State extends Pick<Upload, "upload" | "attachment" | "arrivedAtMs" | "isInDraft"> {
   readonly userId: string;
   readonly id: string;
   /** The tab that uploads the file. */
@@ -175,13 +175,16 @@ export class UploadStorage {
       .sort((a, b) => a.order - b.order);
     const messages = left.filter(hasRoom);
     const batches = new Map<string, UploadBatch>();
-    for (const { id, place, roomId, name, upload, attachment, arrivedAtMs } of states) {
+    for (const { id, place, roomId, name, upload, attachment, arrivedAtMs, isInDraft } of states) {
       const bytes = await this.#read<Blob | undefined>(FILES, (files) =>
         files.get([this.#userId, id]),
       );
       if (bytes) {
         const file = new File([bytes], name, { type: bytes.type });
-        const known = { ...(upload && { upload }), ...(attachment && { attachment, arrivedAtMs }) };
+        const known = {
+          ...(upload && { upload }),
+          ...(attachment && { attachment, arrivedAtMs, isInDraft }),
+        };
         const item = { id, file, sentBytes: attachment ? file.size : 0, ...known } as Upload;
         const { uploads = [] } = batches.get(place) ?? {};
         batches.set(place, { roomId, uploads: [...uploads, item] });

@@ -77,7 +77,7 @@ describe("Uploads", () => {
     );
     drafts.put("r1", "look");
     const shown = vi.fn();
-    drafts.watch("r1", shown);
+    drafts.subscribe(() => shown(drafts.get("r1")));
     uploads.add("r1", "r1", [plan()]);
     uploads.post("r1", pendingMessage);
     expect(client.send).not.toHaveBeenCalled();
@@ -196,6 +196,20 @@ describe("Uploads", () => {
     expect(tab.at("r1")).toBeUndefined();
     expect(other.at("r1")).toBeUndefined();
     await here.uploads.clear();
+  });
+
+  it("drops a stored upload that another device has sent", async () => {
+    const before = page(async () => attachment("7"));
+    before.uploads.add("r1", "r1", [plan()]);
+    await until(() => expect(before.drafts.details("r1").files).toEqual([attachment("7")]));
+    await before.uploads.close();
+
+    const after = page(never);
+    after.drafts.replace("r1", "", {});
+    after.uploads.resume();
+    await after.uploads.close();
+    expect([after.at("r1"), after.drafts.keys()]).toEqual([undefined, []]);
+    await after.uploads.clear();
   });
 
   it("discards all uploads on sign-out", async () => {

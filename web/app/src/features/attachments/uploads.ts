@@ -1,30 +1,24 @@
-import {
-  type Attachment,
-  type KodamaClient,
-  NetworkError,
-  OutboxFullError,
-  ProblemError,
-  randomUuid,
-} from "@kodama/client";
+import { type Attachment, type KodamaClient, OutboxFullError, randomUuid } from "@kodama/client";
 import { createStore } from "zustand";
 import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
-import type { ChatStore } from "../../chat/store/store";
 import { currentTranslator } from "../../i18n/i18n";
+import { parseDraftKey } from "../drafts/draftKey";
 import type { Drafts } from "../drafts/drafts";
-import { setQuote } from "../drafts/quoting";
-import type { PendingMessage, Upload, UploadBatch } from "./uploadBatch";
+import {
+  MAX_FILES,
+  type PendingMessage,
+  type Upload,
+  type UploadBatch,
+  withDraftFiles,
+} from "./uploadBatch";
+import { failureOf, retryDelayOf } from "./uploadErrors";
 import type { UploadStorage } from "./uploadStorage";
 
-/** The maximum number of files per message. */
-export const MAX_FILES = 10;
-
-const RETRY_DELAY_MS = 3_000;
 const EMPTY: readonly Upload[] = [];
 
 /** The dependencies needed to send files and messages. */
 export interface UploadContext {
   readonly client: KodamaClient;
-  readonly store: ChatStore;
   readonly drafts: Drafts;
   notify(text: string): void;
 }
@@ -82,7 +76,7 @@ export class Uploads {
 
   /** Returns false if some files exceeded the per-message limit. */
   add(draftKey: string, roomId: string, files: readonly File[]): boolean {
-    const uploads = this.batches.getState().get(draftKey)?.uploads ?? EMPTY;
+    const uploads = this.#all(draftKey);
     const taken = files.slice(0, Math.max(0, MAX_FILES - uploads.length));
     this.post(draftKey, undefined);
     for (const file of taken) {
@@ -106,6 +100,7 @@ export class Uploads {
     );
     void this.#write((storage) => storage.remove([id]));
     if (attachment) {
+      this.#removeFromDraft(draftKey, [attachment]);
       // If the request fails, the server deletes the file when it expires.
       this.#context.client.api.files.remove(attachment.fileId).catch(() => undefined);
     } else if (upload) {
@@ -125,22 +120,68 @@ export class Uploads {
       this.#change(draftKey, () => ({ ...before, message: posted }));
       void this.#write((storage) => storage.saveMessage(draftKey, posted));
       this.#deliver(draftKey);
+    } else if (message) {
+      // All files were uploaded elsewhere.
+      const { files = [] } = this.#context.drafts.details(draftKey);
+      const posted = { ...message, count: 0, clientId: randomUuid() };
+      this.#sendMessage(draftKey, parseDraftKey(draftKey).roomId, posted, files);
     }
   }
 
   /** Takes files out of the composer after their message was sent or scheduled. */
-  release(draftKey: string, sent = this.batches.getState().get(draftKey)?.uploads ?? EMPTY): void {
+  release(draftKey: string, sent = this.#all(draftKey)): void {
     const ids = sent.map(({ id }) => id);
     this.#change(
       draftKey,
       (batch) =>
-        batch && { ...batch, uploads: batch.uploads.filter(({ id }) => !ids.includes(id)) },
+        batch && {
+          roomId: batch.roomId,
+          uploads: batch.uploads.filter(({ id }) => !ids.includes(id)),
+        },
+    );
+    this.#removeFromDraft(
+      draftKey,
+      sent.map(({ attachment }) => attachment),
     );
     void this.#write(async (storage) => {
       await this.#context.client.kept(); // persist the message before deleting its files
       await storage.saveMessage(draftKey, undefined);
       await storage.remove(ids);
     });
+  }
+
+  /** Drops the uploads that another tab or device has sent or removed. */
+  dropRemoved(): void {
+    for (const [draftKey, { uploads }] of this.batches.getState()) {
+      const { files } = this.#context.drafts.details(draftKey);
+      const removed = uploads.filter(
+        ({ isInDraft, attachment }) =>
+          isInDraft && !files?.some(({ fileId }) => fileId === attachment?.fileId),
+      );
+      if (removed.length > 0) {
+        this.release(draftKey, removed);
+      }
+    }
+  }
+
+  #all(draftKey: string): readonly Upload[] {
+    const { files } = this.#context.drafts.details(draftKey);
+    return withDraftFiles(this.batches.getState().get(draftKey)?.uploads, files);
+  }
+
+  #removeFromDraft(draftKey: string, removed: readonly (Attachment | undefined)[]): void {
+    const { drafts } = this.#context;
+    const { files = [] } = drafts.details(draftKey);
+    const kept = files.filter(({ fileId }) => !removed.some((file) => file?.fileId === fileId));
+    drafts.update(draftKey, { files: kept });
+  }
+
+  #addToDraft(draftKey: string, id: string): void {
+    // In the order of selection, not of completion.
+    const files = this.#all(draftKey).flatMap(({ attachment }) => attachment ?? []);
+    this.#context.drafts.update(draftKey, { files });
+    this.#update(draftKey, id, { isInDraft: true });
+    void this.#write((storage) => storage.update(id, { isInDraft: true }));
   }
 
   get #markerKey(): string {
@@ -202,9 +243,12 @@ export class Uploads {
     if (!isWhole) {
       void this.#write((storage) => storage.saveMessage(draftKey, undefined));
     }
+    this.dropRemoved();
     for (const upload of uploads) {
       if (!upload.attachment) {
         void this.#send(draftKey, upload);
+      } else if (!upload.isInDraft) {
+        this.#addToDraft(draftKey, upload.id);
       }
     }
     this.#deliver(draftKey);
@@ -242,10 +286,15 @@ export class Uploads {
   /** Uploads the files again that the server may have deleted. */
   renew(draftKey: string): void {
     const old = Date.now() - MAX_ATTACHMENT_AGE_MS;
-    for (const { id, file, arrivedAtMs = old } of this.batches.getState().get(draftKey)?.uploads ??
-      []) {
-      if (arrivedAtMs < old) {
+    for (const { id, file, attachment, arrivedAtMs = old } of this.#all(draftKey)) {
+      if (
+        attachment &&
+        arrivedAtMs < old &&
+        !this.#context.drafts.isSavedFile(draftKey, attachment.fileId)
+      ) {
         this.#sendAgain(draftKey, { id, file, sentBytes: 0 });
+        void this.#write((storage) => storage.update(id, { isInDraft: false }));
+        this.#removeFromDraft(draftKey, [attachment]);
       }
     }
   }
@@ -254,8 +303,9 @@ export class Uploads {
   #deliver(draftKey: string): void {
     this.renew(draftKey);
     const batch = this.batches.getState().get(draftKey);
-    const files = batch?.uploads.flatMap(({ attachment }) => attachment ?? []) ?? [];
-    if (batch?.message && files.length === batch.uploads.length) {
+    const all = this.#all(draftKey);
+    const files = all.flatMap(({ attachment }) => attachment ?? []);
+    if (batch?.message && files.length === all.length) {
       this.#sendMessage(draftKey, batch.roomId, batch.message, files);
     }
   }
@@ -266,7 +316,7 @@ export class Uploads {
     message: PendingMessage,
     files: readonly Attachment[],
   ): void {
-    const { client, drafts, store } = this.#context;
+    const { client, drafts } = this.#context;
     const { content, options, clientId } = message;
     try {
       client.send(roomId, content, { ...options, clientId, files });
@@ -278,9 +328,8 @@ export class Uploads {
       }
       throw error;
     }
-    setQuote(store, draftKey, null);
     this.release(draftKey);
-    drafts.discard(draftKey, content);
+    drafts.sent(draftKey, content);
   }
 
   /** Uploads a file again after it has expired on the server. */
@@ -319,6 +368,7 @@ export class Uploads {
         });
         this.#update(draftKey, id, { sentBytes: file.size });
         note({ attachment, arrivedAtMs: Date.now() });
+        this.#addToDraft(draftKey, id);
         this.#deliver(draftKey);
         break;
       } catch (error) {
@@ -342,7 +392,7 @@ export class Uploads {
     if (!batch || !upload) {
       return;
     }
-    const { roomId, message, uploads } = batch;
+    const { roomId, message } = batch;
     const notify = (reason: "unreadable" | "stuck") => {
       const name = file.name.replace(/\p{Bidi_C}/gu, "");
       this.#context.notify(currentTranslator()(`composer.file.${reason}`, { name }));
@@ -351,7 +401,7 @@ export class Uploads {
       // A folder, or a file that was deleted or changed. The message is sent without it.
       this.remove(draftKey, upload);
       notify("unreadable");
-      if (uploads.length > 1) {
+      if (this.#all(draftKey).length > 0) {
         this.post(draftKey, message);
       } else if (message?.content) {
         this.#sendMessage(draftKey, roomId, message, []);
@@ -364,21 +414,4 @@ export class Uploads {
       notify("stuck");
     }
   }
-}
-
-function failureOf(error: unknown): Partial<Upload> {
-  if (error instanceof ProblemError && error.status === 413) {
-    return error.quota ? { failure: "full", quota: error.quota } : { failure: "tooLarge" };
-  }
-  return { failure: "refused" };
-}
-
-/** Returns the retry delay, or undefined if the error is permanent. */
-function retryDelayOf(error: unknown): number | undefined {
-  if (error instanceof NetworkError) {
-    return RETRY_DELAY_MS;
-  }
-  return error instanceof ProblemError && [408, 409, 429, 503].includes(error.status)
-    ? Math.max(RETRY_DELAY_MS, error.retryAfterMs ?? 0)
-    : undefined;
 }

@@ -1,9 +1,8 @@
 import { useStore } from "zustand";
 import { useChat } from "../../chat/context";
+import { useStoredDraft } from "../drafts/hooks";
 import { uploadsOf } from "./plugin";
-import type { Upload } from "./uploadBatch";
-
-const EMPTY: readonly Upload[] = [];
+import { withDraftFiles } from "./uploadBatch";
 
 /** Returns a composer's uploads, and whether a message is waiting for them. */
 export function useUploads(draftKey: string) {
@@ -11,7 +10,7 @@ export function useUploads(draftKey: string) {
   const batch = useStore(all.batches, (batches) => batches.get(draftKey));
   return {
     all,
-    uploads: batch?.uploads ?? EMPTY,
+    uploads: withDraftFiles(batch?.uploads, useStoredDraft(draftKey).files),
     isWaiting: batch?.message !== undefined,
   };
 }

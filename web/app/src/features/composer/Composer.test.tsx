@@ -144,6 +144,17 @@ describe("Composer", () => {
     expect(setUp("r1").box).toHaveValue("");
   });
 
+  it("sends the stored options and files, and then hides the Enter hint", async () => {
+    new Drafts(SELF).update("r1", { confirm: true, files: [file("7")] });
+    const { client, box } = setUp();
+    expect(screen.getByText(/Enter to send/)).toBeInTheDocument();
+    await userEvent.type(box, "closed{Enter}");
+    const options = expect.objectContaining({ confirm: true, files: [file("7")] });
+    expect(client.send).toHaveBeenCalledExactlyOnceWith("r1", "closed", options);
+    expect(new Drafts(SELF).details("r1")).toEqual({});
+    expect(screen.queryByText(/Enter to send/)).toBeNull();
+  });
+
   it("counts code points and rejects text that is too long", () => {
     const { client, store, box } = setUp();
     act(() => store.setState({ maxContent: 5 }));

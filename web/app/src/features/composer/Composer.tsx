@@ -15,14 +15,15 @@ import { useT } from "../../i18n/i18n";
 import { hasKeyboard } from "../../ui/focus";
 import { lazyComponent } from "../../ui/lazy";
 import { DropOverlay } from "../attachments/DropOverlay";
+import { MAX_FILES } from "../attachments/uploadBatch";
 import { useDroppedFiles } from "../attachments/useDroppedFiles";
 import { useUploads } from "../attachments/useUploads";
-import { draftKeyOf, setQuote } from "../drafts/quoting";
+import { draftKeyOf } from "../drafts/draftKey";
 import { useSlashCommands } from "../integrations/bots/useSlashCommands";
 import { focusLastMessage } from "../messages/messageFocus";
 import { mayPost } from "../messages/permissions";
 import { ComposerMenu } from "./ComposerMenu";
-import { ComposerNote } from "./ComposerNote";
+import { ComposerNote, dismissEnterHint } from "./ComposerNote";
 import { codePoints, contentOf, type Draft, hasEmptyCodeBlock } from "./content";
 import { MessageInput } from "./MessageInput";
 import { Option } from "./Option";
@@ -33,6 +34,7 @@ import { useDraft } from "./useDraft";
 const ComposerFiles = lazyComponent(() => import("./ComposerFiles"));
 const ComposerDialog = lazyComponent(() => import("./options/ComposerDialog"));
 const AfterHoursNote = lazyComponent(() => import("./options/AfterHoursNote"));
+const ComposerPoll = lazyComponent(() => import("./options/ComposerPoll"));
 const ComposerQuote = lazyComponent(() => import("./ComposerQuote"));
 
 /** The input in which the user last typed. */
@@ -54,12 +56,9 @@ export function Composer({
   const maxContent = useChatState((state) => state.maxContent);
   const isReply = rootSeq !== undefined;
   const draftKey = draftKeyOf(roomId, rootSeq);
-  const { draft, write: keep, sent } = useDraft(draftKey);
-  const [inRoom, setInRoom] = useState(false);
-  const [confirm, setConfirm] = useState(false);
+  const { draft, details, write: keep, update, sent } = useDraft(draftKey);
+  const { quoteSeq, inRoom = false, confirm, poll } = details;
   const [dialog, setDialog] = useState<"poll" | "schedule">();
-  /** Whether the uploads have taken over the draft, to send it when they finish. */
-  const isPosted = useRef(false);
   const hours = useChatState(
     ({ users }) => room.peer && (users.get(room.peer.userId) ?? room.peer).workingHours,
   );
@@ -74,17 +73,19 @@ export function Composer({
   }
   const mayBeCommand = !isReply && /^[/／]/.test(draft.text);
   const commands = useSlashCommands(roomId, mayBeCommand);
-  const quoted = useChatState((state) => state.quoted.get(draftKey));
-  const endQuote = () => {
-    setQuote(chat.store, draftKey, null);
+  const removeDetail = (name: keyof typeof details) => {
+    update({ [name]: undefined });
     area.current?.focus();
   };
+  const endQuote = () => removeDetail("quoteSeq");
 
+  const shownQuote = useRef(quoteSeq);
   useEffect(() => {
-    if (quoted) {
+    if (quoteSeq && quoteSeq !== shownQuote.current) {
       area.current?.focus();
     }
-  }, [quoted]);
+    shownQuote.current = quoteSeq;
+  }, [quoteSeq]);
   const { uploads, isWaiting, all: allUploads } = useUploads(draftKey);
   const attach = (added: readonly File[]) => {
     setFailure(allUploads.add(draftKey, roomId, added) ? null : t("composer.files"));
@@ -108,7 +109,6 @@ export function Composer({
 
   const write = (next: Draft) => {
     lastTyped = area.current;
-    isPosted.current = false;
     keep(next);
     setFailure(null);
     allUploads.post(draftKey, undefined);
@@ -121,15 +121,10 @@ export function Composer({
     uploads.every(({ failure }) => failure === undefined) &&
     length <= maxContent;
   const options = {
-    quoteSeq: quoted?.seq,
+    quoteSeq,
     threadSeq: rootSeq,
     inRoom: inRoom && mayPost(room),
     ...(confirm && { confirm }),
-  };
-  const resetOptions = () => {
-    setInRoom(false);
-    setConfirm(false);
-    setQuote(chat.store, draftKey, null);
   };
   const schedule = () => {
     allUploads.post(draftKey, undefined);
@@ -157,14 +152,18 @@ export function Composer({
       setFailure(waitS ? tooSoon : t("composer.emptyCode"));
       return; // The draft is kept.
     }
-    if (uploads.length > 0) {
-      isPosted.current = true;
-      allUploads.post(draftKey, { content: trimContent(content), options });
+    if (uploads.length > MAX_FILES) {
+      setFailure(t("composer.tooManyFiles")); // Two devices have added files.
       return;
     }
     try {
-      const isPlain = !quoted && !isReply && !confirm;
-      chat.client.send(roomId, trimContent(content), ...(isPlain ? [] : [options]));
+      if (uploads.length > 0) {
+        allUploads.post(draftKey, { content: trimContent(content), options });
+      } else {
+        const isPlain = !quoteSeq && !isReply && !confirm;
+        chat.client.send(roomId, trimContent(content), ...(isPlain ? [] : [options]));
+        sent();
+      }
     } catch (error) {
       if (error instanceof OutboxFullError) {
         setFailure(t("composer.full"));
@@ -173,19 +172,10 @@ export function Composer({
       throw error;
     }
     type(false);
-    resetOptions();
-    sent();
+    dismissEnterHint();
   };
 
   const isEmpty = content === "" && uploads.length === 0;
-  useEffect(() => {
-    if (isEmpty && !isWaiting) {
-      setInRoom(false); // The message was sent automatically after its uploads.
-      if (isPosted.current) {
-        setConfirm(false);
-      }
-    }
-  }, [isEmpty, isWaiting]);
 
   /** Threads send no typing indicator, because it would appear in the room. */
   const type = (isTyping: boolean) => {
@@ -197,7 +187,7 @@ export function Composer({
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
     if (event.key === "Tab" && event.shiftKey && focusLastMessage(event.currentTarget)) {
       event.preventDefault(); // The controls in between are reached by tabbing forward from the messages.
-    } else if (quoted && event.key === "Escape") {
+    } else if (quoteSeq && event.key === "Escape") {
       event.preventDefault();
       endQuote();
     }
@@ -238,7 +228,17 @@ export function Composer({
         onBlur={() => type(false)}
         aboveSlot={
           <>
-            <Suspense>{quoted && <ComposerQuote message={quoted} onRemove={endQuote} />}</Suspense>
+            <Suspense>
+              {quoteSeq && <ComposerQuote roomId={roomId} seq={quoteSeq} onRemove={endQuote} />}
+            </Suspense>
+            <Suspense>
+              {poll && (
+                <ComposerPoll
+                  onOpen={() => setDialog("poll")}
+                  onRemove={() => removeDetail("poll")}
+                />
+              )}
+            </Suspense>
             <Suspense>
               {uploads.length > 0 && (
                 <ComposerFiles
@@ -258,7 +258,7 @@ export function Composer({
             onPoll={() => setDialog("poll")}
             onSchedule={schedule}
             onConfirm={() => {
-              setConfirm(true);
+              update({ confirm: true });
               area.current?.focus();
             }}
           />
@@ -279,18 +279,11 @@ export function Composer({
         <Option
           label={t(room.roomType === "channel" ? "thread.inChannel" : "thread.inRoom")}
           checked={inRoom}
-          onChange={setInRoom}
+          onChange={(inRoom) => update({ inRoom })}
         />
       )}
       {confirm && (
-        <Option
-          label={t("composer.confirm")}
-          checked
-          onChange={() => {
-            setConfirm(false);
-            area.current?.focus();
-          }}
-        />
+        <Option label={t("composer.confirm")} checked onChange={() => removeDetail("confirm")} />
       )}
       <ComposerNote
         id={noteId}
@@ -307,7 +300,6 @@ export function Composer({
             content={content}
             options={options}
             hours={hours}
-            onSent={resetOptions}
             onClose={() => setDialog(undefined)}
           />
         )}

@@ -44,7 +44,7 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
             : failure && failure !== "full"
               ? t(`composer.file.${failure}`)
               : attachment
-                ? size(file.size)
+                ? size(attachment.size)
                 : t("composer.file.sending", { percent: Math.floor(part * 100) })}
         </span>
         {isMemoryOnly && !attachment && !failure && (

@@ -1,4 +1,5 @@
 import { setPreferences } from "../../browser/preferences";
+import { readStorage, writeStorage } from "../../browser/storage";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { IS_APPLE } from "../../ui/shortcuts";
@@ -6,6 +7,12 @@ import { useEnterSends } from "./enterKey";
 
 /** The number of remaining characters at which the counter appears. */
 const WARN_BELOW_REMAINING = 200;
+const HAS_SENT = "kodama.hasSent";
+
+/** Hides the hint about Enter in this browser, once the user has sent a message. */
+export function dismissEnterHint(): void {
+  writeStorage(HAS_SENT, "1");
+}
 
 /** The line below the input: an error, the remaining characters, or else what Enter does. */
 export function ComposerNote({
@@ -31,7 +38,7 @@ export function ComposerNote({
       id={id}
       role={isWrong ? "alert" : progress !== undefined ? "status" : undefined}
       className={cx(
-        "px-4 text-end text-xs leading-5",
+        "min-h-5 px-4 text-end text-xs leading-5",
         isWrong ? "text-danger" : "text-ink-faint",
         !hasNote && "hidden md:block",
       )}
@@ -44,7 +51,7 @@ export function ComposerNote({
         progress
       ) : hasNote ? (
         t("composer.left", { count: remaining })
-      ) : (
+      ) : readStorage(HAS_SENT) ? null : (
         <button
           type="button"
           title={t("composer.enter")}

@@ -1,5 +1,5 @@
-import type { Message } from "@kodama/client";
 import { X } from "lucide-react";
+import { useCachedMessage } from "../../chat/store/useCachedMessage";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { userColor } from "../../ui/userColor";
@@ -7,21 +7,24 @@ import { Excerpt } from "../messages/Excerpt";
 
 /** The quoted message, shown above the input. */
 export default function ComposerQuote({
-  message,
+  roomId,
+  seq,
   onRemove,
 }: {
-  readonly message: Message;
+  readonly roomId: string;
+  readonly seq: number;
   readonly onRemove: () => void;
 }) {
   const t = useT();
+  const message = useCachedMessage(roomId, seq);
   return (
     <div className="flex items-center gap-1 pt-1.5 pr-1 pl-3">
       <p
-        {...userColor(message.userId)}
+        {...(message && userColor(message.userId))}
         className="flex min-w-0 flex-1 border-l-3 border-name/60 pl-2.5 text-fine"
       >
         <span className="sr-only">{t("message.quoted")}</span>
-        <Excerpt message={message} />
+        {message === undefined ? <span>{t("drafts.quote")}</span> : <Excerpt message={message} />}
       </p>
       <IconButton label={t("composer.quote.remove")} onClick={onRemove} className="md:size-8">
         <X size={16} aria-hidden="true" />

@@ -1,39 +1,33 @@
-import { useCallback, useEffect, useState } from "react";
+import { useEffect, useState } from "react";
 import { useChat } from "../../chat/context";
-import type { Drafts } from "../drafts/drafts";
+import { perChat } from "../../chat/perChat";
+import type { DraftDetails } from "../drafts/drafts";
+import { useStoredDraft } from "../drafts/hooks";
 import { draftsOf } from "../drafts/plugin";
 import { sanitizeText } from "../drafts/sanitize";
 import { contentOf, type Draft } from "./content";
 
-const EMPTY: Draft = { text: "", blocks: [] };
+/** Keeps pasted tiles separate from the text until the page is reloaded. By draft key. */
+const typedOf = perChat(() => new Map<string, Draft>());
 
-/** Keeps pasted tiles separate from the text until the page is reloaded. By room. */
-const draftCache = new WeakMap<Drafts, Map<string, Draft>>();
-
-/** Returns a room's draft, with functions that update it in this tab and in others. */
-export function useDraft(roomId: string) {
-  const drafts = draftsOf(useChat());
-  const [draft, setDraft] = useState(() => loadDraft(drafts, roomId));
-  useEffect(() => drafts.watch(roomId, (text) => setDraft({ ...EMPTY, text })), [drafts, roomId]);
-  const write = useCallback(
-    (next: Draft) => {
-      setDraft(next);
-      drafts.put(roomId, contentOf(next));
-      const rooms = draftCache.get(drafts) ?? new Map<string, Draft>();
-      draftCache.set(drafts, rooms.set(roomId, next));
+/** Returns the draft of a composer, with the functions that change it. */
+export function useDraft(draftKey: string) {
+  const chat = useChat();
+  const drafts = draftsOf(chat);
+  const { text: stored, ...details } = useStoredDraft(draftKey);
+  const [typed, setTyped] = useState(typedOf(chat).get(draftKey));
+  useEffect(() => () => drafts.leave(draftKey), [drafts, draftKey]);
+  const text = sanitizeText(stored);
+  const draft: Draft = typed && contentOf(typed) === text ? typed : { text, blocks: [] };
+  return {
+    draft,
+    details,
+    write: (next: Draft) => {
+      setTyped(next);
+      typedOf(chat).set(draftKey, next);
+      drafts.type(draftKey, contentOf(next));
     },
-    [drafts, roomId],
-  );
-  /** Clears the draft in all tabs after sending. */
-  const sent = () => {
-    drafts.sent(roomId, contentOf(draft));
-    setDraft(EMPTY);
+    update: (change: DraftDetails) => drafts.update(draftKey, change),
+    sent: () => drafts.sent(draftKey, text),
   };
-  return { draft, write, sent };
-}
-
-function loadDraft(drafts: Drafts, roomId: string): Draft {
-  const text = sanitizeText(drafts.get(roomId));
-  const known = draftCache.get(drafts)?.get(roomId);
-  return known && contentOf(known) === text ? known : { ...EMPTY, text };
 }

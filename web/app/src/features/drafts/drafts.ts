@@ -1,46 +1,67 @@
+import { type Attachment, type DraftPoll, randomUuid } from "@kodama/client";
 import { clearStorage, readStorage, storageKeys, writeStorage } from "../../browser/storage";
+import { parseDraftKey } from "./draftKey";
+import { DraftStorage } from "./draftStorage";
 import { sanitizeText } from "./sanitize";
 
+/** What a draft holds besides its text. */
+export interface DraftDetails {
+  readonly quoteSeq?: number | undefined;
+  readonly inRoom?: boolean | undefined;
+  readonly confirm?: boolean | undefined;
+  readonly poll?: DraftPoll | undefined;
+  /** The finished uploads. */
+  readonly files?: readonly Attachment[] | undefined;
+}
+
+/** The change that resets the options of a sent message. */
+export const NO_OPTIONS: DraftDetails = { quoteSeq: undefined, inRoom: false, confirm: false };
+
 /**
- * Unsent message drafts, stored per user on this device and kept across reloads. Each tab has
- * separate drafts, and a tab without one shows the most recent draft of any tab. Sending a draft
- * clears it in the other tabs too, unless they hold different text. Tabs communicate through
- * `localStorage` events, which arrive in order.
+ * The drafts of rooms, threads and edited messages, which all tabs of this browser share.
+ * `DraftSync` exchanges them with the server.
+ *
+ * A user who wipes the text that another tab is writing starts a side text in this tab instead of
+ * deleting it. An unsent side text joins the draft when its composer closes.
  */
 export class Drafts {
-  readonly #userId: string;
-  readonly #watchers = new Map<string, (text: string) => void>();
+  readonly storage: DraftStorage;
+  /** Called after a change in this tab. `isFinal` means that the user has stopped writing. */
+  onEdit: ((isFinal: boolean) => void) | undefined;
+  /** Whether the user has signed out, in any tab. */
+  isCleared = false;
+  readonly #tab = randomUuid();
+  readonly #signOutSignal: string;
   readonly #listeners = new Set<() => void>();
-  /** Drafts written in this tab, by room. */
-  readonly #own = new Map<string, string>();
-  /** Drafts written in another tab and shown in this one, by room. */
-  readonly #offered = new Map<string, string>();
+  readonly #sideTexts = new Map<string, string>();
 
   constructor(userId: string) {
-    this.#userId = userId;
+    this.storage = new DraftStorage(userId);
+    this.#signOutSignal = `kodama.sent.${userId}.`;
   }
 
-  get(roomId: string): string {
-    const own = this.#ownIn(roomId);
-    if (own !== "") {
-      return own;
-    }
-    const offered = readStorage(this.#key(roomId)) ?? "";
-    this.#offered.set(roomId, offered);
-    return offered;
+  get(key: string): string {
+    return this.#sideTexts.get(key) ?? this.storage.read("draft", key);
   }
 
-  /** Like `get`, for callers that do not show the draft in a composer. Has no side effects. */
-  peek(draftKey: string): string {
-    return this.#ownIn(draftKey) || (readStorage(this.#key(draftKey)) ?? "");
+  details(key: string): DraftDetails {
+    return this.storage.readJson("draftDetails", key);
+  }
+
+  /** Whether the draft has more than options. */
+  has(key: string): boolean {
+    const { poll, files, quoteSeq } = this.details(key);
+    return Boolean(this.get(key).trim() || poll || files || quoteSeq);
   }
 
   /** The rooms, threads and edited messages that have a draft. */
   keys(): readonly string[] {
-    const prefix = this.#key("");
-    const stored = [...storageKeys(prefix), ...storageKeys(prefix, "sessionStorage")];
-    const all = new Set([...stored.map((key) => key.slice(prefix.length)), ...this.#own.keys()]);
-    return [...all].filter((draftKey) => this.peek(draftKey) !== "").sort();
+    return this.storage.keys().filter((key) => this.has(key));
+  }
+
+  /** Whether a file was saved with the draft on the server, where it then does not expire. */
+  isSavedFile(key: string, fileId: string): boolean {
+    return this.storage.read("draftSync", key).includes(`"fileId":"${fileId}"`);
   }
 
   /** Calls the listener after any draft changes, in any tab. Returns a function that unsubscribes. */
@@ -49,136 +70,129 @@ export class Drafts {
     return () => this.#listeners.delete(listener);
   };
 
-  /** Adds text on a new line after the draft, and updates the composer that shows it. */
-  append(draftKey: string, added: string): void {
-    const text = [this.peek(draftKey), added].filter(Boolean).join("\n");
-    this.put(draftKey, text);
-    this.#watchers.get(draftKey)?.(text);
-  }
-
-  /** Saves text that the user typed in this tab. */
-  put(roomId: string, text: string): void {
-    const before = this.#ownIn(roomId) || this.#offered.get(roomId);
-    this.#persist(roomId, text);
-    if (text !== "") {
-      writeStorage(this.#key(roomId), text);
-      this.#changed();
-      return;
+  put(key: string, text: string): void {
+    if (this.#sideTexts.has(key)) {
+      this.#sideTexts.set(key, text);
+      writeStorage(this.storage.name("draft", key), text || null, "sessionStorage");
+    } else {
+      this.storage.write("draft", key, text);
     }
-    if (readStorage(this.#key(roomId)) === before) {
-      writeStorage(this.#key(roomId), null);
+    this.#edited(false);
+  }
+
+  /** Like `put`, for text from a composer. Call `leave` when the composer closes. */
+  type(key: string, text: string): void {
+    const before = this.get(key);
+    const isWiped = before && before[0] !== text[0] && before.at(-1) !== text.at(-1);
+    if (isWiped && (this.storage.read("draftTab", key) || this.#tab) !== this.#tab) {
+      this.#sideTexts.set(key, text);
+    } else if (!this.#sideTexts.has(key)) {
+      this.storage.write("draftTab", key, text && this.#tab);
     }
-    this.#broadcast(roomId, "");
+    this.put(key, text);
   }
 
-  /** Clears a draft in all tabs after it was sent from this one. */
-  sent(roomId: string, text: string): void {
-    this.#persist(roomId, "");
-    if (sanitizeText(readStorage(this.#key(roomId)) ?? "").trim() === sanitizeText(text).trim()) {
-      writeStorage(this.#key(roomId), null);
+  /** Adds text on a new line after the draft. */
+  append(key: string, added: string): void {
+    this.put(key, [this.get(key), added].filter(Boolean).join("\n"));
+  }
+
+  update(key: string, change: DraftDetails): void {
+    this.#writeDetails(key, { ...this.details(key), ...change });
+    this.#edited(false);
+  }
+
+  /** Removes sent text and its options, unless the user has written something else meanwhile. */
+  sent(key: string, text: string): void {
+    if (text.includes(sanitizeText(this.get(key)).trim())) {
+      this.put(key, "");
+      this.update(key, NO_OPTIONS);
     }
-    this.#broadcast(roomId, text.trim());
+    this.#edited(true);
   }
 
-  /** Clears a draft that was sent automatically, and empties the composer that shows it. */
-  discard(roomId: string, text: string): void {
-    this.sent(roomId, text);
-    this.#watchers.get(roomId)?.("");
+  discard(key: string): void {
+    this.replace(key, "", {});
+    this.#edited(true);
   }
 
-  /**
-   * Calls back when another tab changes the text to show for a room. Returns a function that
-   * unsubscribes.
-   */
-  watch(roomId: string, changed: (text: string) => void): () => void {
-    this.#watchers.set(roomId, changed);
-    return () => {
-      if (this.#watchers.get(roomId) === changed) {
-        this.#watchers.delete(roomId);
-      }
-    };
-  }
-
-  /** Starts listening to other tabs. Returns a function that stops listening. */
-  listen(): () => void {
-    const received = ({ key, newValue }: StorageEvent) => {
-      const written = this.#roomOf(key, this.#key(""));
-      const done = this.#roomOf(key, this.#note(""));
-      if (written !== undefined && this.#offered.get(written)) {
-        this.#offered.set(written, newValue ?? "");
-        this.#watchers.get(written)?.(newValue ?? "");
-      } else if (done === "" && newValue !== null) {
-        this.#removeOwn();
-      } else if (done !== undefined && newValue !== null) {
-        this.#clearedElsewhere(done, newValue);
-      }
-      this.#changed();
-    };
-    addEventListener("storage", received);
-    return () => removeEventListener("storage", received);
-  }
-
-  /** Deletes the user's drafts in all tabs, on sign-out. */
-  clear(): void {
-    this.#removeOwn();
-    clearStorage(this.#key(""));
-    this.#broadcast("", "");
-  }
-
-  /** Handles another tab sending this text, or discarding its draft if the text is empty. */
-  #clearedElsewhere(roomId: string, sent: string): void {
-    const own = this.#ownIn(roomId);
-    if (own === "") {
-      return;
-    }
-    // The sent text may be this draft with more text appended.
-    if (sent.startsWith(own.trim())) {
-      this.#persist(roomId, "");
-      this.#watchers.get(roomId)?.("");
-    } else if (readStorage(this.#key(roomId)) === null) {
-      // The shared slot is free again, so store this draft for tabs that open the room later.
-      writeStorage(this.#key(roomId), own);
-    }
-  }
-
-  #ownIn(roomId: string): string {
-    return this.#own.get(roomId) ?? readStorage(this.#key(roomId), "sessionStorage") ?? "";
-  }
-
-  #persist(roomId: string, text: string): void {
-    this.#offered.delete(roomId);
-    this.#own.set(roomId, text);
-    writeStorage(this.#key(roomId), text === "" ? null : text, "sessionStorage");
-  }
-
-  #removeOwn(): void {
-    this.#own.clear();
-    this.#offered.clear();
-    clearStorage(this.#key(""), "sessionStorage");
-  }
-
-  #key(roomId: string): string {
-    return `kodama.draft.${this.#userId}.${roomId}`;
-  }
-
-  /** The key used to signal other tabs. It is removed right after it is written. */
-  #note(roomId: string): string {
-    return `kodama.sent.${this.#userId}.${roomId}`;
-  }
-
-  #broadcast(roomId: string, text: string): void {
-    writeStorage(this.#note(roomId), text);
-    writeStorage(this.#note(roomId), null);
+  /** Replaces a draft without calling `onEdit`. */
+  replace(key: string, text: string, details: DraftDetails): void {
+    this.storage.write("draft", key, text);
+    this.storage.write("draftTab", key, "");
+    this.#writeDetails(key, details);
     this.#changed();
+  }
+
+  /** Ends the writing of a draft in this tab. */
+  leave(key: string): void {
+    const name = this.storage.name("draft", key);
+    const side = this.#sideTexts.get(key) ?? readStorage(name, "sessionStorage") ?? "";
+    this.#sideTexts.delete(key);
+    if (!this.get(key).includes(side)) {
+      if (side.includes(this.get(key)) || parseDraftKey(key).isEdit) {
+        this.put(key, side);
+      } else {
+        this.append(key, side);
+      }
+    }
+    writeStorage(name, null, "sessionStorage");
+    if (this.storage.read("draftTab", key) === this.#tab) {
+      this.storage.write("draftTab", key, "");
+    }
+    this.#edited(true);
+  }
+
+  /** Recovers this tab's texts and listens to other tabs. Returns a function that stops listening. */
+  listen(): () => void {
+    const prefix = this.storage.name("draft");
+    const leaveAll = () => {
+      const sides = storageKeys(prefix, "sessionStorage").map((name) => name.slice(prefix.length));
+      const written = this.storage.keys().filter((key) => this.storage.read("draftTab", key));
+      for (const key of [...sides, ...written]) {
+        this.leave(key);
+      }
+    };
+    const received = ({ key }: StorageEvent) =>
+      key === this.#signOutSignal ? this.#forget() : this.#changed();
+    leaveAll();
+    addEventListener("storage", received);
+    addEventListener("pagehide", leaveAll);
+    return () => {
+      removeEventListener("storage", received);
+      removeEventListener("pagehide", leaveAll);
+    };
+  }
+
+  /** Deletes the user's drafts in all tabs, on sign-out. The server keeps its copies. */
+  clear(): void {
+    writeStorage(this.#signOutSignal, "");
+    writeStorage(this.#signOutSignal, null);
+    this.#forget();
+  }
+
+  #forget(): void {
+    this.isCleared = true;
+    this.#sideTexts.clear();
+    this.storage.clear();
+    clearStorage(this.storage.name("draft"), "sessionStorage");
+    this.#changed();
+  }
+
+  #writeDetails(key: string, details: DraftDetails): void {
+    const used = Object.entries(details).filter(([, value]) => value && value.length !== 0);
+    const json = used.length > 0 ? JSON.stringify(Object.fromEntries(used)) : "";
+    this.storage.write("draftDetails", key, json);
+  }
+
+  #edited(isFinal: boolean): void {
+    this.#changed();
+    this.onEdit?.(isFinal);
   }
 
   #changed(): void {
     for (const listener of this.#listeners) {
       listener();
     }
-  }
-
-  #roomOf(key: string | null, prefix: string): string | undefined {
-    return key?.startsWith(prefix) ? key.slice(prefix.length) : undefined;
   }
 }

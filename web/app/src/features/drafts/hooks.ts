@@ -1,15 +1,30 @@
 import { useSyncExternalStore } from "react";
 import { useChat } from "../../chat/context";
+import { parseDraftKey } from "./draftKey";
 import { draftsOf } from "./plugin";
 
 /** Whether a room, or the thread that `draftKeyOf` names, has a draft. */
 export function useHasDraft(draftKey: string): boolean {
   const drafts = draftsOf(useChat());
-  return useSyncExternalStore(drafts.subscribe, () => drafts.peek(draftKey) !== "");
+  return useSyncExternalStore(drafts.subscribe, () => drafts.has(draftKey));
 }
 
-/** The number of rooms and threads that have a draft. */
-export function useDraftCount(): number {
+/** The text and details of a draft. */
+export function useStoredDraft(draftKey: string) {
   const drafts = draftsOf(useChat());
-  return useSyncExternalStore(drafts.subscribe, () => drafts.keys().length);
+  const text = useSyncExternalStore(drafts.subscribe, () => drafts.get(draftKey));
+  useSyncExternalStore(drafts.subscribe, () => drafts.storage.read("draftDetails", draftKey));
+  return { text, ...drafts.details(draftKey) };
+}
+
+/** The keys of the rooms and threads that have a draft. */
+export function useDraftKeys(): readonly string[] {
+  const drafts = draftsOf(useChat());
+  return useSyncExternalStore(drafts.subscribe, () => drafts.keys().join())
+    .split(",")
+    .filter((key) => key && !parseDraftKey(key).isEdit);
+}
+
+export function useDraftCount(): number {
+  return useDraftKeys().length;
 }

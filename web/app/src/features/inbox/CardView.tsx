@@ -1,7 +1,7 @@
 import { AtSign, Check, PanelRight, Reply } from "lucide-react";
-import { type KeyboardEvent, Suspense, useEffect, useRef } from "react";
+import { type KeyboardEvent, Suspense, useEffect, useRef, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
@@ -15,7 +15,8 @@ import { Link } from "../../ui/Link";
 import { lazyComponent } from "../../ui/lazy";
 import { keyComboOf } from "../../ui/shortcuts";
 import { ComposerArea } from "../composer/ComposerArea";
-import { draftKeyOf } from "../drafts/quoting";
+import { draftKeyOf } from "../drafts/draftKey";
+import { draftsOf } from "../drafts/plugin";
 import { GoToMessageContext } from "../messages/navigation";
 import { CardMessages, type CardSlots } from "./CardMessages";
 import { belongsTo, type Card, isUnread } from "./cards";
@@ -63,7 +64,11 @@ export function CardView(props: Props) {
   const swipe = useSwipe(props.isDismissible ? () => actions.read(card) : undefined);
 
   // "Quote and reply" on one of the card's messages needs the composer.
-  const quoteSeq = useChatState(({ quoted }) => quoted.get(draftKeyOf(room.roomId, rootSeq))?.seq);
+  const drafts = draftsOf(useChat());
+  const quoteSeq = useSyncExternalStore(
+    drafts.subscribe,
+    () => drafts.details(draftKeyOf(room.roomId, rootSeq)).quoteSeq,
+  );
   const lastQuote = useRef(quoteSeq);
   useEffect(() => {
     if (

@@ -27,8 +27,9 @@ import type { Chat } from "../../chat/chat";
 import { fullText } from "../../content/parts";
 import { currentTranslator } from "../../i18n/i18n";
 import { copyToClipboard } from "../../ui/clipboard";
+import { draftKeyOf } from "../drafts/draftKey";
 import { startEdit } from "../drafts/editing";
-import { draftKeyOf, setQuote } from "../drafts/quoting";
+import { draftsOf } from "../drafts/plugin";
 import { showReportDialog, toggleBlock } from "../moderation/actions";
 import { type MessageDialog, showMessageDialog } from "./dialogs/openDialog";
 import { deleteMessage, markUnread, pin } from "./messageChanges";
@@ -114,7 +115,7 @@ export function messageActions(
       label: "message.quote",
       icon: <Reply size={17} aria-hidden="true" />,
       isInToolbar: true,
-      run: () => setQuote(chat.store, draftKeyOf(room.roomId, rootSeq), message),
+      run: () => draftsOf(chat).update(draftKeyOf(room.roomId, rootSeq), { quoteSeq: message.seq }),
     },
     rootSeq === undefined && {
       name: "thread",

@@ -2,9 +2,10 @@ import type { WorkingHours } from "@kodama/client";
 import { useId } from "react";
 import { useT } from "../../i18n/i18n";
 import { Switch } from "../../ui/Setting";
+import { TimeZoneNote } from "../../ui/TimeZoneNote";
 import { WeekdayPicker } from "../../ui/WeekdayPicker";
 
-/** Edits the user's working hours, in the browser's current time zone. */
+/** Edits the user's working hours. New ones use the browser's time zone. */
 export function WorkingHoursField({
   hours,
   onChange,
@@ -41,16 +42,22 @@ export function WorkingHoursField({
             <Time
               label={t("profile.hours.from")}
               value={hours.from}
-              onChange={(from) => from !== hours.to && onChange({ ...hours, from, timeZone })}
+              onChange={(from) => from !== hours.to && onChange({ ...hours, from })}
             />
             <span aria-hidden="true">–</span>
             <Time
               label={t("profile.hours.to")}
               value={hours.to}
-              onChange={(to) => to !== hours.from && onChange({ ...hours, to, timeZone })}
+              onChange={(to) => to !== hours.from && onChange({ ...hours, to })}
             />
           </div>
         </div>
+      )}
+      {hours && (
+        <TimeZoneNote
+          zone={hours.timeZone}
+          onChange={(timeZone) => onChange({ ...hours, timeZone })}
+        />
       )}
     </fieldset>
   );

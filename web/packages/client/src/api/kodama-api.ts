@@ -7,6 +7,7 @@ import { ApiBase, applyMixins } from "./api-base.js";
 import { FilesApi } from "./attachments/files-api.js";
 import { CallsApi } from "./calls/calls-api.js";
 import { ComplianceMethods } from "./compliance/methods.js";
+import { DraftsApi } from "./drafts/drafts-api.js";
 import { EmojiApi } from "./emoji/emoji-api.js";
 import { GroupsApi } from "./groups/groups-api.js";
 import { ImportExportMethods } from "./importexport/methods.js";
@@ -86,6 +87,8 @@ export class KodamaApi extends ApiBase {
   readonly groups: GroupsApi;
   /** Blocks, reports and bans. */
   readonly moderation: ModerationApi;
+  /** Drafts that the user's devices share. */
+  readonly drafts: DraftsApi;
   /** Scheduled messages. */
   readonly scheduled: ScheduledApi;
   /** Voice and video calls. */
@@ -112,6 +115,7 @@ export class KodamaApi extends ApiBase {
     this.bots = new BotsApi(http);
     this.groups = new GroupsApi(http);
     this.moderation = new ModerationApi(http);
+    this.drafts = new DraftsApi(http);
     this.scheduled = new ScheduledApi(http);
     this.calls = new CallsApi(http);
   }

@@ -172,8 +172,11 @@ export class HttpClient {
         // Authentication uses only the header. Never send cookies.
         credentials: "omit",
         cache: "no-store",
-        // Deleting and leaving must complete even if the page closes.
-        keepalive: method === "DELETE" || path.endsWith("/leave"),
+        // These must complete even if the page closes. Browsers allow that only for small bodies.
+        keepalive:
+          method === "DELETE" ||
+          path.endsWith("/leave") ||
+          (path === "/drafts" && body !== undefined && JSON.stringify(body).length < 20_000),
         signal: signal ? anySignal([signal, timeout]) : timeout,
       });
     } catch (cause) {

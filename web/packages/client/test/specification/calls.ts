@@ -230,6 +230,8 @@ export const CALLS = {
   listReaders: (api) => api.changes.readers("5", 12),
   getSidebar: (api) => api.sidebar(),
   replaceSidebar: (api, body: Parameters<Api["setSidebar"]>[0]) => api.setSidebar(body),
+  listDrafts: (api) => api.drafts.list(),
+  saveDraft: (api, body: Parameters<Api["drafts"]["save"]>[0]) => api.drafts.save(body),
   scheduleMessage: (api, body: Parameters<Api["scheduled"]["create"]>[0]) =>
     api.scheduled.create(body),
   listScheduledMessages: (api) => api.scheduled.list(),

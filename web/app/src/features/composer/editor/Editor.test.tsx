@@ -251,6 +251,6 @@ describe("rejected text", () => {
     expect((await openBanner()).getByText("a draft")).toBeVisible();
     act(() => store.setState({ rooms: new Map([["r1", room()]]) }));
     await waitFor(() => expect(screen.queryByRole("region")).toBeNull());
-    expect(drafts.peek("r1")).toBe("a draft");
+    expect(drafts.get("r1")).toBe("a draft");
   });
 });

@@ -34,7 +34,7 @@ export function Editable({
   const editing = useEditing(message.messageId);
   const hasDraft = useSyncExternalStore(
     drafts.subscribe,
-    () => isOwn && drafts.peek(editDraftKey(message)) !== "",
+    () => isOwn && drafts.get(editDraftKey(message)) !== "",
   );
   const refused = useSyncExternalStore(pending.subscribe, () =>
     pending

@@ -24,7 +24,7 @@ export function parseEditDraft(stored: string): EditDraft | undefined {
 export function useEditDraft(message: Message) {
   const drafts = draftsOf(useChat());
   const draftKey = editDraftKey(message);
-  const stored = useSyncExternalStore(drafts.subscribe, () => drafts.peek(draftKey));
+  const stored = useSyncExternalStore(drafts.subscribe, () => drafts.get(draftKey));
   const draft = stored === "" ? undefined : parseEditDraft(stored);
   const { content, rev, editedAt } = message;
   return {
@@ -34,7 +34,7 @@ export function useEditDraft(message: Message) {
         draftKey,
         JSON.stringify({ text, base: draft?.base ?? { content, rev, editedAt } }),
       ),
-    discard: () => drafts.sent(draftKey, stored),
+    discard: () => drafts.discard(draftKey),
   };
 }
 

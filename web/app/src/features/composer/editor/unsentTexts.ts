@@ -6,8 +6,8 @@ import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { describeRejection, rejectionKey } from "../../../requests/errors";
 import { uploadsOf } from "../../attachments/plugin";
+import { draftKeyOf } from "../../drafts/draftKey";
 import { draftsOf } from "../../drafts/plugin";
-import { draftKeyOf } from "../../drafts/quoting";
 import { parseEditDraft } from "./editDraft";
 import { useOrphanedDrafts } from "./useOrphanedDrafts";
 
@@ -49,7 +49,7 @@ export function useUnsentTexts(): readonly Unsent[] {
     roomId,
     text: isEdit ? (parseEditDraft(stored)?.text ?? stored) : stored,
     reason: t(reason),
-    discard: () => draftsOf(chat).discard(draftKey, stored),
+    discard: () => draftsOf(chat).discard(draftKey),
   }));
   return [...messages, ...edits, ...drafts];
 }

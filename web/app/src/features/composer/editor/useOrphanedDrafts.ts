@@ -1,69 +1,71 @@
-import { ProblemError } from "@kodama/client";
-import { useEffect, useState, useSyncExternalStore } from "react";
+import { type Message, ProblemError } from "@kodama/client";
+import { useEffect, useSyncExternalStore } from "react";
 import type { Chat } from "../../../chat/chat";
 import { useChat, useChatState } from "../../../chat/context";
+import { perChat } from "../../../chat/perChat";
+import { useLoad } from "../../../requests/useLoad";
+import { parseDraftKey } from "../../drafts/draftKey";
+import { typedTextOf } from "../../drafts/draftText";
 import { draftsOf } from "../../drafts/plugin";
 
 type Reason = "room.archived.hint" | "room.gone" | "error.deleted";
+
+/** The messages that drafts belong to, so that starting a draft does not fetch those of all others. */
+const fetchedOf = perChat((chat) => {
+  const messages = new Map<string, Message | undefined>();
+  chat.client.on("changeGap", () => messages.clear());
+  return messages;
+});
 
 /** The drafts whose room is archived or gone, or whose thread or edited message is deleted. */
 export function useOrphanedDrafts() {
   const chat = useChat();
   const drafts = draftsOf(chat);
   const snapshot = useSyncExternalStore(drafts.subscribe, () =>
-    JSON.stringify(drafts.keys().map((draftKey) => [draftKey, drafts.peek(draftKey)])),
+    JSON.stringify(drafts.keys().map((draftKey) => [draftKey, typedTextOf(drafts, draftKey)])),
   );
   const all = (JSON.parse(snapshot) as [string, string][]).map(([draftKey, stored]) => ({
     ...parseDraftKey(draftKey),
     place: draftKey,
     stored,
   }));
-  const [reasons, setReasons] = useState<Readonly<Record<string, Reason | undefined>>>({});
   const draftKeys = all.map(({ place: draftKey }) => draftKey).join();
-  const roomStates = useChatState(({ rooms, connection }) =>
-    [
-      connection.status === "online",
-      ...all.map(({ roomId }) => [rooms.get(roomId)?.role, rooms.get(roomId)?.archived]),
-    ].join(),
+  const roomStates = useChatState(({ rooms }) =>
+    all.map(({ roomId }) => [rooms.get(roomId)?.role, rooms.get(roomId)?.archived]).join(),
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: checks again when a room or the connection changes
-  useEffect(() => {
-    let isCurrent = true;
-    const check = (draftKey: string) =>
-      reasonOf(chat, draftKey).then(
-        (reason) => isCurrent && setReasons((before) => ({ ...before, [draftKey]: reason })),
-        () => undefined, // Checked again after the next connect.
-      );
-    const checked = draftKeys.split(",").filter(Boolean);
-    checked.forEach(check);
-    const stop = chat.client.on("changed", ({ roomId, seq }) => {
-      checked.filter((draftKey) => `${draftKey}/`.startsWith(`${roomId}/${seq}/`)).forEach(check);
-    });
-    return () => {
-      isCurrent = false;
-      stop();
-    };
-  }, [chat, draftKeys, roomStates]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: checks again when a room changes
+  const { value: reasons, reload } = useLoad(
+    async () => {
+      // A failed check is repeated after the next connect.
+      const check = async (key: string) =>
+        [key, await reasonOf(chat, key).catch(() => undefined)] as const;
+      return new Map(await Promise.all(draftKeys.split(",").filter(Boolean).map(check)));
+    },
+    [chat, draftKeys, roomStates],
+    { keepPrevious: true },
+  );
+  useEffect(
+    () =>
+      chat.client.on("changed", ({ roomId, seq }) => {
+        fetchedOf(chat).delete(`${roomId}/${seq}`);
+        if (draftKeys.split(",").some((key) => `${key}/`.startsWith(`${roomId}/${seq}/`))) {
+          void reload();
+        }
+      }),
+    [chat, draftKeys, reload],
+  );
   return all.flatMap((draft) => {
-    const reason = reasons[draft.place];
+    const reason = reasons?.get(draft.place);
     return reason ? { ...draft, reason } : [];
   });
-}
-
-/** Parses the draft key of a room, thread or edit. */
-function parseDraftKey(draftKey: string) {
-  const [roomId = "", seq, kind] = draftKey.split("/");
-  return { roomId, seq: seq === undefined ? undefined : Number(seq), isEdit: kind === "edit" };
 }
 
 /**
  * Returns why a draft cannot be sent, or undefined if it can. Rejects if the server does not
  * respond.
  */
-async function reasonOf(
-  { client, store, timelines }: Chat,
-  draftKey: string,
-): Promise<Reason | undefined> {
+async function reasonOf(chat: Chat, draftKey: string): Promise<Reason | undefined> {
+  const { client, store, timelines } = chat;
   const { roomId, seq, isEdit } = parseDraftKey(draftKey);
   const room = store.getState().rooms.get(roomId) ?? (await found(client.api.room(roomId)));
   if (!room || room.role === null) {
@@ -75,8 +77,13 @@ async function reasonOf(
   if (seq === undefined) {
     return undefined;
   }
+  const fetched = fetchedOf(chat);
+  const place = `${roomId}/${seq}`;
   const message =
-    timelines.findMessage(roomId, seq) ?? (await found(client.api.changes.message(roomId, seq)));
+    timelines.findMessage(roomId, seq) ??
+    fetched.get(place) ??
+    (await found(client.api.changes.message(roomId, seq)));
+  fetched.set(place, message);
   // A thread with replies can still be opened after its first message is deleted.
   const isReachable =
     message && (message.messageType !== "deleted" || (!isEdit && message.replies));

@@ -1,7 +1,7 @@
+import type { DraftPoll } from "@kodama/client";
 import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useChat, useChatState } from "../../../chat/context";
-import { perChat } from "../../../chat/perChat";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { FormDialog } from "../../../requests/FormDialog";
@@ -10,8 +10,10 @@ import { Button } from "../../../ui/Button";
 import { isComposing } from "../../../ui/composing";
 import { Field } from "../../../ui/Field";
 import { TextAreaField } from "../../../ui/TextAreaField";
+import { draftKeyOf } from "../../drafts/draftKey";
+import { NO_OPTIONS } from "../../drafts/drafts";
+import { useStoredDraft } from "../../drafts/hooks";
 import { draftsOf } from "../../drafts/plugin";
-import { draftKeyOf } from "../../drafts/quoting";
 import { sanitizeText } from "../../drafts/sanitize";
 import { scheduleMessage } from "../../scheduled/scheduleMessage";
 import { codePoints } from "../content";
@@ -22,21 +24,10 @@ import type { DraftDialogProps } from "./types";
 const MAX_OPTIONS = 20;
 const MAX_OPTION_LENGTH = 100;
 
-interface PollDraft {
-  /** Until the user edits it, the question is the composer's text. */
-  readonly question?: string;
-  readonly options: readonly string[];
-  readonly multiple: boolean;
-  readonly anonymous: boolean;
-}
-
-const EMPTY: PollDraft = { options: ["", ""], multiple: false, anonymous: false };
-
-/** Keeps unsent polls while their dialog is closed, by draft key. */
-const pollDraftsOf = perChat(() => new Map<string, PollDraft>());
+const EMPTY: DraftPoll = { options: ["", ""], multiple: false, anonymous: false };
 
 /** Sends a poll through the outbox, or schedules it. Blank options are left out. */
-export function PollDialog({ room, content, options, onSent, onClose }: DraftDialogProps) {
+export function PollDialog({ room, content, options, onClose }: DraftDialogProps) {
   const t = useT();
   const dates = useDates();
   const chat = useChat();
@@ -44,12 +35,12 @@ export function PollDialog({ room, content, options, onSent, onClose }: DraftDia
   const waitS = useSlowMode(room);
   const list = useRef<HTMLDivElement>(null);
   const draftKey = draftKeyOf(room.roomId, options.threadSeq);
-  const [poll, setPoll] = useState(pollDraftsOf(chat).get(draftKey) ?? EMPTY);
+  const drafts = draftsOf(chat);
+  const { poll = EMPTY } = useStoredDraft(draftKey);
   const [isScheduling, setScheduling] = useState(false);
-  const change = (part: Partial<PollDraft>) => {
-    setPoll({ ...poll, ...part });
-    pollDraftsOf(chat).set(draftKey, { ...poll, ...part });
-  };
+  const change = (part: Partial<DraftPoll>) =>
+    drafts.update(draftKey, { poll: { ...poll, ...part } });
+  // Until the user edits it, the question is the composer's text.
   const { question = content, multiple, anonymous } = poll;
   const texts = poll.options.map((text) =>
     sanitizeText(text)
@@ -62,7 +53,8 @@ export function PollDialog({ room, content, options, onSent, onClose }: DraftDia
   const errors = texts.map((text, index) =>
     text && texts.indexOf(text) < index ? t("newPoll.duplicate") : tooLong(text, MAX_OPTION_LENGTH),
   );
-  const questionError = tooLong(question, maxContent);
+  const questionError =
+    filled.length > MAX_OPTIONS ? t("newPoll.tooMany") : tooLong(question, maxContent);
   const isComplete =
     !!question.trim() && filled.length > 1 && ![questionError, ...errors].some(Boolean);
 
@@ -75,12 +67,8 @@ export function PollDialog({ room, content, options, onSent, onClose }: DraftDia
   const text = sanitizeText(question).trim();
   const fields = { ...options, poll: { options: filled, multiple, anonymous } };
   const clearDraft = () => {
-    pollDraftsOf(chat).delete(draftKey);
-    // The user can close the dialog during the request and go on writing.
-    if (question.includes(sanitizeText(draftsOf(chat).peek(draftKey)).trim())) {
-      draftsOf(chat).discard(draftKey, content);
-    }
-    onSent();
+    drafts.update(draftKey, { ...NO_OPTIONS, poll: undefined });
+    drafts.sent(draftKey, question);
   };
   const send = async () => {
     chat.client.send(room.roomId, text, fields);
@@ -111,6 +99,7 @@ export function PollDialog({ room, content, options, onSent, onClose }: DraftDia
   }
   return (
     <FormDialog
+      keepsInput
       title={t("composer.poll")}
       action={t("composer.send")}
       isValid={isComplete && !waitS}

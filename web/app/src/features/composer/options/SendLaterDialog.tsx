@@ -4,9 +4,8 @@ import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import TimeDialog from "../../../requests/TimeDialog";
 import { useUploads } from "../../attachments/useUploads";
+import { draftKeyOf } from "../../drafts/draftKey";
 import { draftsOf } from "../../drafts/plugin";
-import { draftKeyOf } from "../../drafts/quoting";
-import { sanitizeText } from "../../drafts/sanitize";
 import { scheduleMessage } from "../../scheduled/scheduleMessage";
 import { nextWorkStart } from "../../users/nextWorkStart";
 import { codePoints, hasEmptyCodeBlock } from "../content";
@@ -19,7 +18,6 @@ export function SendLaterDialog({
   content,
   options,
   hours,
-  onSent,
   onClose,
 }: DraftDialogProps) {
   const t = useT();
@@ -50,14 +48,7 @@ export function SendLaterDialog({
     if (uploads.length > 0) {
       all.release(draftKey, uploads);
     }
-    // The user can close the dialog during the request and go on writing.
-    const drafts = draftsOf(chat);
-    if (content === "" || sanitizeText(drafts.peek(draftKey)) === content) {
-      if (content !== "") {
-        drafts.discard(draftKey, content);
-      }
-      onSent();
-    }
+    draftsOf(chat).sent(draftKey, content);
     chat.notify(
       state === "sent" ? t("scheduled.sent") : t("scheduled.done", { when: dates.dateTime(at) }),
     );

@@ -8,6 +8,5 @@ export interface DraftDialogProps {
   readonly options: PendingMessage["options"];
   /** The working hours of the other user in a direct room. */
   readonly hours: WorkingHours | null | undefined;
-  readonly onSent: () => void;
   readonly onClose: () => void;
 }

@@ -14,6 +14,7 @@ export const texts = {
   "composer.hint.breaks": "{key}+Enter to send, Enter for a new line",
   "composer.enter": "Change what Enter does",
   "composer.files": "You can attach up to 10 files. The others were skipped.",
+  "composer.tooManyFiles": "A message can have up to 10 files.",
   "composer.waiting": "Sends when the upload finishes",
   "composer.attach": "Attach files",
   "composer.file.unreadable": "“{name}” was skipped: it is a folder or cannot be read.",

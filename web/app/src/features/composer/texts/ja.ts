@@ -17,6 +17,7 @@ export const texts: Translated<typeof english> = {
   "composer.hint.breaks": "{key}+Enterで送信、Enterで改行",
   "composer.enter": "Enterキーの動作を切り替え",
   "composer.files": "1つのメッセージに添付できるファイルは10個までです。残りは添付されていません。",
+  "composer.tooManyFiles": "添付できるファイルは10個までです。",
   "composer.waiting": "アップロードが完了すると送信されます",
   "composer.attach": "ファイルを添付",
   "composer.file.unreadable":

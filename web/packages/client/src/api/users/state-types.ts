@@ -1,3 +1,4 @@
+import type { DraftList } from "../drafts/types.js";
 import type { Group } from "../groups/types.js";
 import type { MessageList, ThreadPage } from "../messages/types.js";
 import type { NotificationSettings } from "../notifications/types.js";
@@ -11,6 +12,7 @@ export interface UserState {
   readonly self?: Self;
   readonly notifications?: NotificationSettings;
   readonly sidebar?: SidebarLayout;
+  readonly drafts?: DraftList;
   /** The first 50. */
   readonly threads?: ThreadPage;
   /** The first 50. */

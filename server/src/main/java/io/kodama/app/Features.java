@@ -6,6 +6,7 @@ import io.kodama.feature.admin.AdminFeature;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.calls.CallsFeature;
 import io.kodama.feature.compliance.ComplianceFeature;
+import io.kodama.feature.drafts.DraftsFeature;
 import io.kodama.feature.email.EmailFeature;
 import io.kodama.feature.emoji.EmojiFeature;
 import io.kodama.feature.groups.GroupsFeature;
@@ -77,6 +78,7 @@ public final class Features {
     add(new SavedMessagesFeature(core));
     add(new CallsFeature(core));
     add(new SidebarFeature(core));
+    add(new DraftsFeature(core));
     add(new LinkPreviewsFeature(core));
     add(new ScheduledMessagesFeature(core));
     add(new EmojiFeature(core));

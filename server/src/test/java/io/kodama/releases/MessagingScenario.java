@@ -33,6 +33,7 @@ record MessagingScenario(
     mentions(room);
     calls(room);
     scheduledMessages(room);
+    draft(room);
     Map<String, ?> section = Map.of("name", "仕事", "room_ids", List.of(room), "collapsed", true);
     scene.call(
         "hana",
@@ -181,6 +182,33 @@ record MessagingScenario(
   }
 
   /** Leaves one message that was cancelled, one that was sent and one that failed. */
+  private void draft(String room) {
+    String file =
+        scene
+            .upload("hana", "POST", "/rooms/" + room + "/files?name=a.bin", new byte[] {1})
+            .text("file_id");
+    scene.call(
+        "hana",
+        "PUT",
+        "/drafts",
+        Map.of(
+            "room_id",
+            room,
+            "thread_seq",
+            1,
+            "rev",
+            0,
+            "content",
+            "書きかけ",
+            "file_ids",
+            List.of(file),
+            "device_id",
+            "laptop",
+            "write_seq",
+            1));
+    scene.view("hana", "/drafts");
+  }
+
   private void scheduledMessages(String room) throws SQLException {
     scene.call(
         "ken", "DELETE", schedule(scene, "ken", room, Map.of("content", "Never mind")), null);

@@ -107,6 +107,11 @@ record MarkerScenario(
         "{'rev':0,'favorites':[],'sections':[{'name':'%s','room_ids':['%s'],'collapsed':false}]}",
         marker,
         room);
+    user.call(
+        "PUT /drafts",
+        "{'room_id':'%1$s','rev':0,'content':'%2$s','device_id':'%2$s','write_seq':1}",
+        room,
+        marker);
     user.call("PUT /sync", "{'device_id':'%s','cursors':{'%s':1}}", marker, room);
     user.call("PUT /devices/" + marker + "/push", "{'kind':'log'}");
     user.call("PUT /users/me/notifications", "{'level':'all'}");

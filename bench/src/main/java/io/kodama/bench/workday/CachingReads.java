@@ -51,7 +51,9 @@ final class CachingReads implements ReadStrategy {
     api.send(
         operation,
         Route.STATE,
-        STATE + "blocks,groups,mentions,notifications,saved,scheduled,self,sidebar,threads");
+        STATE
+            + "blocks,groups,mentions,notifications,saved,scheduled,self,sidebar,threads"
+            + (api.simulation().hasDrafts ? ",drafts" : ""));
     profiles.fetchChanges(operation);
     verify(operation, shown);
     for (RoomState state : rooms) {

@@ -26,6 +26,7 @@ public enum Route {
   USERS_BY_ID("GET", "/users?ids", "users"),
   CHANNELS("GET", "/channels", "channels"),
   SEARCH("GET", "/search", "messages"),
+  SAVE_DRAFT("PUT", "/drafts", "rev"),
   REACTION("PUT", "/rooms/{id}/messages/{seq}/reactions/{emoji}", ""),
   THREAD_READ("POST", "/rooms/{id}/messages/{seq}/thread/read", "");
 

@@ -1,5 +1,6 @@
 package io.kodama.bench.workday;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.bench.target.ServerUnderTest;
 import io.kodama.bench.wire.ClientIdCodec;
 import io.kodama.bench.wire.HttpConnectionPool;
@@ -28,6 +29,9 @@ final class Simulation {
 
   /** Whether the clients behave like the web app, or cache nothing. */
   final boolean clientsCache;
+
+  /** Whether the clients save drafts, which needs a server that stores them. */
+  final boolean hasDrafts;
 
   /** The cursor of profile changes at the start. Empty if the server predates caching clients. */
   final String firstProfileCursor;
@@ -66,19 +70,21 @@ final class Simulation {
     List<URI> servers = hasProxy ? List.of(target.apiUri()) : target.apis();
     this.apis = servers.stream().map(api -> new HttpConnectionPool(sockets, loop, api)).toList();
     this.ledger = new PostLedger(ids);
-    this.firstProfileCursor = fetchProfileCursor();
+    this.firstProfileCursor = probe("/profile-changes").path("next_cursor").asText();
     this.clientsCache = mayCache && !firstProfileCursor.isEmpty();
+    this.hasDrafts = clientsCache && probe("/drafts").has("drafts");
   }
 
-  private String fetchProfileCursor() {
+  /** Calls a route that the server may lack. */
+  private JsonNode probe(String path) {
     CompletableFuture<HttpReply> pending = new CompletableFuture<>();
     String token = team.users().getFirst().accessToken();
-    loop.execute(() -> http().send("GET", "/api/v1/profile-changes", token, "", pending::complete));
+    loop.execute(() -> http().send("GET", "/api/v1" + path, token, "", pending::complete));
     HttpReply reply = pending.join();
     if (reply.status() != 200 && reply.status() != 404) {
-      throw new IllegalStateException("GET /profile-changes returned " + reply.status());
+      throw new IllegalStateException("GET " + path + " returned " + reply.status());
     }
-    return reply.json().path("next_cursor").asText();
+    return reply.json();
   }
 
   /** Returns the connections to the next API server, round-robin. */

@@ -29,6 +29,7 @@ final class WebApp implements UserConnection.Listener {
   private final RoomRequests requests;
   private final ReadStrategy reads;
   private final ProfileCache profiles;
+  private final DraftWrites drafts;
   private final List<Operation> reconnects = new ArrayList<>();
 
   private RoomState shown;
@@ -45,6 +46,7 @@ final class WebApp implements UserConnection.Listener {
     this.api = new UserApi(simulation, simulation.team.users().get(user).accessToken());
     this.connection = new UserConnection(simulation, user, this.rooms, this);
     this.requests = new RoomRequests(api, simulation.team, user);
+    this.drafts = new DraftWrites(api);
     this.profiles = new ProfileCache(simulation, api, this.rooms);
     RefreshQueue soon = new RefreshQueue(simulation, api, random);
     this.reads =
@@ -59,6 +61,10 @@ final class WebApp implements UserConnection.Listener {
   /** Returns the rooms by slot. */
   List<RoomState> rooms() {
     return rooms;
+  }
+
+  DraftWrites drafts() {
+    return drafts;
   }
 
   RoomState everyone() {
@@ -186,6 +192,7 @@ final class WebApp implements UserConnection.Listener {
     // A thread has two replies on average, as in the stored history.
     boolean startsThread = random.nextBoolean();
     connection.typing(state, true);
+    boolean hasDraft = drafts.type(state, random);
     operation.beginStep();
     simulation.runAt(
         operation.dueNanos(),
@@ -197,6 +204,9 @@ final class WebApp implements UserConnection.Listener {
           }
           post(operation, state, isReply ? room.newestThread : 0);
           connection.typing(state, false);
+          if (hasDraft) {
+            drafts.save(state, "");
+          }
           operation.endStep();
         });
   }

@@ -78,6 +78,8 @@ class WebAppRequestsIT {
     check("scroll back", Action.SCROLL_BACK, app);
     check("post", operation -> app.post(operation, second, 0));
     check("reply in a followed thread", operation -> app.post(operation, second, second.newestSeq));
+    check("pause while typing", _ -> app.drafts().save(second, "text"));
+    check("send a saved draft", _ -> app.drafts().save(second, ""));
     check("list threads", Action.LIST_THREADS, app);
     check("open a loaded thread", Action.OPEN_THREAD, app);
     check(

@@ -130,10 +130,25 @@ public final class AccountApi {
 
   /** Reads the caller's private state in one request. Requires server 0.4.0. Not for bots. */
   public UserState state() {
-    String parts = "self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled";
+    String parts =
+        "self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled,drafts";
     return transport
         .call("GET", "/users/me/state?include=" + parts, null, StateResponse.class)
         .included();
+  }
+
+  /** Lists the caller's drafts. Requires server 0.4.0. */
+  public DraftList drafts() {
+    return transport.call("GET", "/drafts", null, DraftList.class);
+  }
+
+  /**
+   * Replaces a draft, or deletes it if the update is empty. Returns the current draft.
+   *
+   * @throws ProblemException with {@code changed} unless the given revision is the current one
+   */
+  public MessageDraft saveDraft(DraftUpdate update) {
+    return transport.call("PUT", "/drafts", update, MessageDraft.class);
   }
 
   public Sidebar sidebar() {

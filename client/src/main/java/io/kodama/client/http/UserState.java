@@ -5,6 +5,7 @@ public record UserState(
     User self,
     NotificationSettings notifications,
     Sidebar sidebar,
+    DraftList drafts,
     ThreadPage threads,
     MessageList mentions,
     SavedPage saved,

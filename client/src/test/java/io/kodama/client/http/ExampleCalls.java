@@ -275,6 +275,10 @@ final class ExampleCalls {
               "confirmMessage",
               (api, b) -> withoutResult(() -> api.posts().confirm("5", 12, "Read this"))),
           entry("listReaders", (api, b) -> api.posts().readers("5", 12, ReaderState.READ, null)),
+          entry("listDrafts", (api, b) -> api.account().drafts()),
+          entry(
+              "saveDraft",
+              (api, b) -> api.account().saveDraft(WireJson.read(b, DraftUpdate.class))),
           entry("getSidebar", (api, b) -> api.account().sidebar()),
           entry(
               "replaceSidebar",

@@ -28,6 +28,7 @@ public record StateChange(UserId userId, Topic topic, @Nullable RoomId roomId, l
     THREADS,
     SAVED,
     SCHEDULED,
+    DRAFTS,
     REMINDERS,
     BLOCKS,
     ROOM_SETTINGS,

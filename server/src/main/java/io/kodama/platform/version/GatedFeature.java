@@ -42,6 +42,7 @@ public enum GatedFeature {
   DEFAULT_CHANNELS(V0_4_0, "Choosing default channels", "Does not add new accounts to them."),
   PRIVATE_CHANNELS(V0_4_0, "Making a channel private", "Keeps sending live events to non-members."),
   NOTES_TO_SELF(V0_4_0, "Opening notes to self", "Expects two members in a direct room."),
+  DRAFTS(V0_4_0, "Saving a draft on the server", "Keeps the drafts of a deleted user."),
   OFFLINE_STORAGE(V0_4_0, "Turning off offline storage", "Lets browsers store messages."),
   IMPORTS(
       V0_4_0, "Importing data", "Mishandles the features of this table that an import contains.");

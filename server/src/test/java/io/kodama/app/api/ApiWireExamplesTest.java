@@ -24,6 +24,7 @@ import io.kodama.feature.attachments.FileRoutes;
 import io.kodama.feature.calls.CallRoutes;
 import io.kodama.feature.compliance.LegalHoldRoutes;
 import io.kodama.feature.compliance.RetentionRoutes;
+import io.kodama.feature.drafts.SaveDraftRequest;
 import io.kodama.feature.email.EmailRoutes;
 import io.kodama.feature.groups.AdminGroupRoutes;
 import io.kodama.feature.inbox.ReadPositionList;
@@ -182,6 +183,7 @@ class ApiWireExamplesTest {
           entry("scheduleMessage", ScheduledMessageRoutes.ScheduleRequest.class),
           entry("updateScheduledMessage", ScheduledMessageRoutes.EditRequest.class),
           entry("saveMessage", SavedMessageRoutes.SaveRequest.class),
+          entry("saveDraft", SaveDraftRequest.class),
           entry("replaceSidebar", Sidebar.class),
           entry("joinCall", CallRoutes.JoinRequest.class),
           entry("leaveCall", CallRoutes.LeaveRequest.class),

@@ -46,6 +46,8 @@ final class AuthorizationTables {
       GET     /users/me/state?include=blocks | 200 200 200 403
       GET     /profile-changes               | 200 200 200 403
       GET     /users/me/files                | 200 200 200 403
+      GET     /drafts                        | 200 200 200 403
+      PUT     /drafts                        | 200 200 200 403
       GET     /users/me/sidebar              | 200 200 200 403
       PUT     /users/me/sidebar              | 200 200 200 403
       PUT     /users/me/notifications/keywords | 204 204 204 403

@@ -104,7 +104,7 @@ class StatementBudgetIT {
     "/mentions, 1",
     "/saved, 1",
     "/users/me, 2",
-    "'/users/me/state?include=self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled', 10",
+    "'/users/me/state?include=self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled,drafts', 11",
     "'/rooms/ROOM/messages?limit=7&include=members,pins,events,authors,pins', 5",
     "/profile-changes, 1",
     "/users?ids=USERS, 1",

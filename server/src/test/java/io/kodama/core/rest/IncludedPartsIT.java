@@ -93,7 +93,7 @@ class IncludedPartsIT {
 
   @Test
   void shouldReturnAndAuthorizeEachPartOfTheUserStateLikeItsEndpoint() {
-    Map<String, String> paths = new HashMap<>(Map.of("self", "/users/me"));
+    Map<String, String> paths = new HashMap<>(Map.of("self", "/users/me", "drafts", "/drafts"));
     Stream.of("notifications", "sidebar", "groups")
         .forEach(name -> paths.put(name, "/users/me/" + name));
     Stream.of("threads", "mentions", "saved", "blocks", "scheduled")

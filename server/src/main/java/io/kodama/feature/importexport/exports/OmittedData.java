@@ -37,6 +37,7 @@ enum OmittedData {
       "legal_holds held_messages held_responses held_files held_members held_people"),
   VOTERS("The voters of anonymous polls", "message_responses"),
   LINK_IMAGES("The images of link previews", "link_images"),
+  DRAFTS("Drafts", "drafts"),
   UNSENT(
       "Unsent files, and the forwards and buttons of scheduled messages",
       "files scheduled_messages");

@@ -1,0 +1,12 @@
+package io.kodama.client.http;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The poll of a draft, which may be incomplete.
+ *
+ * @param question null if the draft's content is the question
+ */
+public record DraftPoll(
+    @Nullable String question, List<String> options, boolean multiple, boolean anonymous) {}

@@ -1,0 +1,21 @@
+import { NetworkError, ProblemError } from "@kodama/client";
+import type { Upload } from "./uploadBatch";
+
+const RETRY_DELAY_MS = 3_000;
+
+export function failureOf(error: unknown): Partial<Upload> {
+  if (error instanceof ProblemError && error.status === 413) {
+    return error.quota ? { failure: "full", quota: error.quota } : { failure: "tooLarge" };
+  }
+  return { failure: "refused" };
+}
+
+/** Returns the retry delay, or undefined if the error is permanent. */
+export function retryDelayOf(error: unknown): number | undefined {
+  if (error instanceof NetworkError) {
+    return RETRY_DELAY_MS;
+  }
+  return error instanceof ProblemError && [408, 409, 429, 503].includes(error.status)
+    ? Math.max(RETRY_DELAY_MS, error.retryAfterMs ?? 0)
+    : undefined;
+}

@@ -1,0 +1,43 @@
+import type { Chat } from "../../chat/chat";
+import { DraftSync } from "./draftSync";
+import type { Drafts } from "./drafts";
+
+/** The pause in typing after which a draft is saved. */
+const PAUSE_MS = 3_000;
+const SIGN_OUT_WAIT_MS = 3_000;
+
+/** Decides when drafts are saved on the server. */
+export class Autosave {
+  readonly sync: DraftSync;
+  readonly #chat: Chat;
+  readonly #refetch: () => void;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(chat: Chat, drafts: Drafts, refetch: () => void) {
+    this.#chat = chat;
+    this.#refetch = refetch;
+    this.sync = new DraftSync(drafts, chat.client.api.drafts, refetch);
+  }
+
+  /** Saves at once if the user has stopped writing, and otherwise after a pause. */
+  onEdit(isFinal: boolean): void {
+    clearTimeout(this.#timer);
+    this.#timer = isFinal ? undefined : setTimeout(() => this.onEdit(true), PAUSE_MS);
+    this.saveIfIdle().catch(this.#refetch); // Each fetch is followed by a save.
+  }
+
+  async saveIfIdle(): Promise<void> {
+    if (this.#timer === undefined && this.#chat.client.connection.get().status === "online") {
+      await this.sync.save();
+    }
+  }
+
+  /** Saves before sign-out, which a slow server must not block. */
+  async finish(): Promise<void> {
+    this.onEdit(true);
+    await Promise.race([
+      this.saveIfIdle().catch(() => undefined),
+      new Promise((resolve) => setTimeout(resolve, SIGN_OUT_WAIT_MS)),
+    ]);
+  }
+}

@@ -1,0 +1,68 @@
+import { clearStorage, readStorage, storageKeys, writeStorage } from "../../browser/storage";
+
+/**
+ * Each part of a draft has its own key, so that a tab that synchronizes does not overwrite the text
+ * of a tab in which the user types. `draft` is the text, and `draftTab` the tab that is writing it.
+ * `draftSync` is cleared first, because without its text it stands for a deletion.
+ */
+const PARTS = ["draftSync", "draft", "draftDetails", "draftTab"] as const;
+type Part = (typeof PARTS)[number];
+
+/** A user's drafts in `localStorage`, or in memory if that is full or disabled. */
+export class DraftStorage {
+  readonly #userId: string;
+  readonly #unstored = new Map<string, string>();
+
+  constructor(userId: string) {
+    this.#userId = userId;
+  }
+
+  name(part: Part, key = ""): string {
+    return `kodama.${part}.${this.#userId}.${key}`;
+  }
+
+  read(part: Part, key: string): string {
+    const name = this.name(part, key);
+    return this.#unstored.get(name) ?? readStorage(name) ?? "";
+  }
+
+  readJson<T>(part: Part, key: string): Partial<T> {
+    try {
+      return { ...JSON.parse(this.read(part, key) || "{}") };
+    } catch {
+      return {};
+    }
+  }
+
+  /** An empty value removes the part. */
+  write(part: Part, key: string, value: string): void {
+    const name = this.name(part, key);
+    // After a reload, a new revision beside an old text would overwrite the server's draft.
+    const isAhead =
+      part === "draftSync" &&
+      PARTS.some((other) => other !== part && this.#unstored.has(this.name(other, key)));
+    if (!isAhead) {
+      writeStorage(name, value || null);
+    }
+    this.#unstored.delete(name);
+    if (this.read(part, key) !== value) {
+      this.#unstored.set(name, value);
+    }
+  }
+
+  /** The draft keys that have any part. */
+  keys(): readonly string[] {
+    const names = [...storageKeys("kodama.draft"), ...this.#unstored.keys()];
+    const keys = PARTS.map((part) => this.name(part)).flatMap((prefix) =>
+      names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length)),
+    );
+    return [...new Set(keys)].filter(Boolean).sort();
+  }
+
+  clear(): void {
+    this.#unstored.clear();
+    for (const part of PARTS) {
+      clearStorage(this.name(part));
+    }
+  }
+}
