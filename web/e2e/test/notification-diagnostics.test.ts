@@ -179,3 +179,27 @@ test.each(["room", "thread"])(
     await preview.waitFor({ state: "detached" });
   },
 );
+
+test("a keyword reaches the inbox while notifications are paused", async () => {
+  const [ann, ken] = await Promise.all([account(baseURL, "Ann"), account(baseURL, "Ken")]);
+  const { roomId } = await ken.api.createRoom({
+    roomType: "group",
+    name: "Ops",
+    memberIds: [ann.userId],
+  });
+  await ann.api.setNotificationKeywords(["サーバー"]);
+  const page = await open(ann, "/inbox/mentions", { baseURL });
+  await page.getByRole("button", { name: "Status and notifications" }).click();
+  await button(page, "Set a status").click();
+  await button(page, "Lunch").click();
+  await button(page, "Save").click();
+  await button(page, "Save").waitFor({ state: "detached" });
+  await button(page, "1 hour").click();
+  await button(page, "Resume notifications").waitFor();
+  await checkScreen(page, "availability");
+  await closeDialog(page, "Close");
+
+  await sendMany(baseURL, ken, roomId, ["本番ｻｰﾊﾞｰが停止"]);
+  await page.getByRole("main").getByText("本番").waitFor();
+  expect(await ann.api.messageDelivery(roomId, 1)).toHaveProperty("pausedUntil");
+});

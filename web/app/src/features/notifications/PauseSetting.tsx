@@ -10,8 +10,8 @@ import { useSettingsChange } from "./useSettingsChange";
 const MORNING_HOUR = 8;
 
 const DURATIONS = [
-  ["status.until.30m", (now: Date) => new Date(now.getTime() + 30 * 60_000)],
-  ["status.until.1h", (now: Date) => new Date(now.getTime() + 60 * 60_000)],
+  ["notify.pause.30m", (now: Date) => new Date(now.getTime() + 30 * 60_000)],
+  ["notify.pause.1h", (now: Date) => new Date(now.getTime() + 60 * 60_000)],
   [
     "notify.pause.tomorrow",
     (now: Date) => new Date(now.getFullYear(), now.getMonth(), now.getDate() + 1, MORNING_HOUR),

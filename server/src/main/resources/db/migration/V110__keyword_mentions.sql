@@ -21,8 +21,8 @@ BEGIN
   END IF;
   UPDATE mentions SET is_on = NOT is_on, position = edit_position
   WHERE room_id = NEW.room_id AND seq = NEW.seq AND is_on <> (via_keyword OR user_id = ANY (named) OR (via_groups && named_groups) IS TRUE);
-  INSERT INTO mentions (room_id, seq, user_id, message_id, rev, position, author_id)
-  SELECT m.room_id, m.seq, n.user_id, m.message_id, NEW.rev, edit_position, m.user_id
+  INSERT INTO mentions (room_id, seq, user_id, message_id, rev, position, author_id, sent_at)
+  SELECT m.room_id, m.seq, n.user_id, m.message_id, NEW.rev, edit_position, m.user_id, m.accepted_at
   FROM messages m CROSS JOIN unnest(named) AS n (user_id) WHERE m.room_id = NEW.room_id AND m.seq = NEW.seq
   ON CONFLICT DO NOTHING;
   RETURN NULL;

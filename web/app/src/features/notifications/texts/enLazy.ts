@@ -25,6 +25,8 @@ export const texts = {
   "notify.keywords.limit": "You can have {max} keywords of up to {length} characters each.",
   "notify.pause": "Pause notifications",
   "notify.pause.hint": "Silences all your devices, including calls and email.",
+  "notify.pause.30m": "30 minutes",
+  "notify.pause.1h": "1 hour",
   "notify.pause.tomorrow": "Until tomorrow",
   "notify.pause.until": "Paused until {time}",
   "notify.resume": "Resume notifications",

@@ -31,6 +31,8 @@ export const texts: Translated<typeof english> = {
   "notify.keywords.limit": "キーワードは{max}個まで、それぞれ{length}文字以内です。",
   "notify.pause": "通知を一時停止",
   "notify.pause.hint": "着信やメールを含め、すべての端末で通知を止めます。",
+  "notify.pause.30m": "30分間",
+  "notify.pause.1h": "1時間",
   "notify.pause.tomorrow": "明日まで",
   "notify.pause.until": "{time}まで停止中",
   "notify.resume": "通知を再開",

@@ -1,6 +1,6 @@
 import type { Message, PollOption, Poll as PollState } from "@kodama/client";
 import { Circle, CircleCheck, Square, SquareCheck } from "lucide-react";
-import { useChat } from "../../../chat/context";
+import { useChat, useChatState } from "../../../chat/context";
 import { useUsers } from "../../../chat/store/useUsers";
 import { usePlainText } from "../../../content/useSummary";
 import { useT } from "../../../i18n/i18n";
@@ -27,6 +27,7 @@ export function Poll({
 }) {
   const t = useT();
   const { changes } = useChat().client.api;
+  const isMember = useChatState(({ rooms }) => rooms.has(message.roomId));
   const indexes = [...poll.options.keys()];
   const [chosen, choose] = useOptimisticChoice(
     indexes.filter((i) => poll.options[i]?.mine),
@@ -64,7 +65,7 @@ export function Poll({
       ))}
       <div className="flex min-h-7 flex-wrap items-center justify-between gap-x-3">
         <p className="text-fine text-ink-faint">{notes.filter(Boolean).join(" · ")}</p>
-        {!poll.anonymous && total > 0 && (
+        {isMember && !poll.anonymous && total > 0 && (
           <button
             type="button"
             onClick={() => showMessageDialog("voters", message)}

@@ -67,7 +67,7 @@ SELECT DISTINCT ON (p.room_id, p.user_id, v.device_id) p.room_id, p.user_id, v.d
 FROM unnest(:room_ids::bigint[], :decided_seqs::bigint[], :after_revs::bigint[], :to_revs::bigint[])
   AS d (room_id, decided_seq, after_rev, to_rev)
 JOIN mentions e ON e.room_id = d.room_id AND e.rev > d.after_rev AND e.rev <= d.to_rev AND e.seq <= d.decided_seq AND e.is_on
-JOIN messages w ON w.room_id = e.room_id AND w.seq = e.seq
+CROSS JOIN LATERAL (SELECT coalesce(e.author_id, (SELECT user_id FROM messages WHERE room_id = e.room_id AND seq = e.seq))) w (user_id)
 JOIN room_members p ON p.room_id = e.room_id AND p.user_id <> w.user_id AND p.left_at IS NULL AND e.user_id IN (0, p.user_id)
 JOIN push_devices v ON v.user_id = p.user_id
 WHERE NOT EXISTS (
