@@ -11,6 +11,7 @@ export const SHORTCUTS = [
   { name: "nextRoom", keys: ["Alt+ArrowDown"], when: "always", label: "keys.rooms" },
   { name: "previousUnread", keys: ["Alt+Shift+ArrowUp"], when: "always", label: "keys.unread" },
   { name: "nextUnread", keys: ["Alt+Shift+ArrowDown"], when: "always", label: "keys.unread" },
+  { name: "roomMenu", keys: ["Shift+F10"], when: "always", label: "keys.roomMenu" },
   { name: "nextPart", keys: ["F6"], when: "always", label: "keys.part" },
   { name: "previousPart", keys: ["Shift+F6"], when: "always", label: "keys.part" },
   { name: "close", keys: ["Escape"], when: "always", label: "keys.close" },

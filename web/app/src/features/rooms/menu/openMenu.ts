@@ -1,6 +1,6 @@
-import type { KeyboardEvent, SyntheticEvent } from "react";
+import { useEffect } from "react";
 import { create } from "zustand";
-import { keyComboOf } from "../../../ui/shortcuts";
+import { onShortcuts } from "../../../ui/shortcuts";
 import { useLongPress } from "../../../ui/useLongPress";
 
 export interface MenuTarget {
@@ -23,21 +23,19 @@ function rowAt(target: EventTarget | null): HTMLElement | null {
   return target instanceof Element ? target.closest("[data-part=list] [data-room]") : null;
 }
 
-function openForRow(event: SyntheticEvent): void {
+function openForRow(event: Pick<Event, "target" | "preventDefault">): boolean {
   const row = rowAt(event.target);
   if (row) {
     event.preventDefault();
     openRoomMenu(row);
   }
+  return row !== null;
 }
 
 /** Opens a row's menu on a right click, a long press or a key. Returns props for the rows' container. */
 export function useRowMenu() {
   useLongPress(rowAt, openRoomMenu);
-  return {
-    onContextMenu: openForRow,
-    // macOS does not turn this key into a `contextmenu` event.
-    onKeyDown: (event: KeyboardEvent) =>
-      keyComboOf(event.nativeEvent) === "Shift+F10" && openForRow(event),
-  };
+  // macOS does not turn the key into a `contextmenu` event.
+  useEffect(() => onShortcuts({ roomMenu: openForRow }), []);
+  return { onContextMenu: openForRow };
 }

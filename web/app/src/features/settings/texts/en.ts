@@ -9,6 +9,7 @@ export const texts = {
     one: "{count} message has not been sent yet and would be lost. Sign out anyway?",
     other: "{count} messages have not been sent yet and would be lost. Sign out anyway?",
   },
+  "keys.roomMenu": "Menu of a conversation in the sidebar",
   "keys.search": "Search people, conversations and messages",
   "keys.rooms": "Previous or next conversation",
   "keys.unread": "Next unread conversation",

@@ -11,6 +11,7 @@ export const texts: Translated<typeof english> = {
   "profile.signOut.unsent": {
     other: "未送信のメッセージが{count}件あり、失われます。ログアウトしますか？",
   },
+  "keys.roomMenu": "サイドバーの会話のメニュー",
   "keys.search": "メンバー・会話・メッセージを検索",
   "keys.rooms": "上下の会話へ移動",
   "keys.unread": "次の未読の会話へ移動",
