@@ -12,9 +12,7 @@ function showUnreadRoom(membersCount: number, userId: string) {
   const request = vi.fn();
   const lastMessage = message(1, { userId, content: "Hello" });
   render(
-    <ChatProvider
-      value={{ client: { userId: SELF }, store, users: { request } } as unknown as Chat}
-    >
+    <ChatProvider value={{ store, users: { request } } as unknown as Chat}>
       <RoomItem room={room({ membersCount, unread: 1, lastMessage })} open={false} />
     </ChatProvider>,
   );

@@ -9,7 +9,7 @@ import { lazyComponent } from "../../../ui/lazy";
 import { LIST_ITEM } from "../../../ui/listNavigation";
 import { hasUnread } from "../../notifications/badge";
 import { ROW_CLASSES, RoomItem } from "../RoomItem";
-import { collapsedOf } from "../sidebarLayout";
+import { collapsedOf, visitedOf } from "../sidebarLayout";
 import type { Section } from "./sections";
 
 const SectionControls = lazyComponent(() => import("./SectionControls"));
@@ -35,8 +35,11 @@ export function RoomSection({
   const [showsAll, setShowsAll] = useState(false);
   const isCustom = kind === "custom";
   const title = isCustom ? name : t(`sidebar.${kind}`);
+  // A channel that the user has just visited stays listed. Each visit renders the section.
+  const visited = kind === "channels" ? visitedOf(chat).getState() : [];
   const isShown = (room: Room) =>
-    room.roomId === openRoomId || (!collapsed && (showsAll || preferred.has(room)));
+    room.roomId === openRoomId ||
+    (!collapsed && (showsAll || preferred.has(room) || visited.includes(room.roomId)));
   const shown = rooms.filter(isShown);
   const hidden = rooms.filter((room) => !isShown(room));
   if (rail ? shown.length === 0 : rooms.length === 0 && !emptySlot && !isCustom) {
