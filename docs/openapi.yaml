@@ -4338,6 +4338,8 @@ paths:
         Matching ignores case, character width, accents, the difference between hiragana and katakana, and old and new kanji forms.
         Inside quotes, accents and kana must match.
 
+        `sort=newest` orders by `timestamp`, then `message_id`, so imported messages appear at their original time.
+
         A message is searchable within two seconds of being acknowledged. Deleted messages are never returned.
       parameters:
         - {name: q, in: query, required: true, description: "The search query, at most 1,000 Unicode code points. Every word and filter applies.", schema: {type: string, maxLength: 1000}}
@@ -9504,7 +9506,7 @@ components:
         duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
         preview:
           type: array
-          description: The maximum widths of the available thumbnails, in pixels.
+          description: The maximum widths of the available thumbnails, in pixels. An animated PNG, WebP or AVIF image gets none.
           items: {type: integer, minimum: 1}
     SentFile:
       type: object
@@ -9519,7 +9521,7 @@ components:
         duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
         preview:
           type: array
-          description: The maximum widths of the available thumbnails, in pixels.
+          description: The maximum widths of the available thumbnails, in pixels. An animated PNG, WebP or AVIF image gets none.
           items: {type: integer, minimum: 1}
         seq: {type: integer, format: int64, minimum: 1, description: The `seq` of the message that the file is attached to.}
         user_id: {$ref: "#/components/schemas/Id"}

@@ -5,12 +5,13 @@ import io.kodama.model.Message;
 /**
  * A message in a per-user list that spans rooms.
  *
- * @param position the sort key; the list is in descending order
+ * @param position the entry's numeric key
+ * @param cursor continues the list after this entry
  */
-public record ListedMessage(Message message, long position) {
+public record ListedMessage(Message message, long position, String cursor) {
 
-  /** Returns the cursor for the page after this entry. */
-  public String cursor() {
-    return Long.toString(position);
+  /** Creates an entry of a list that is ordered by the key alone. */
+  public ListedMessage(Message message, long position) {
+    this(message, position, Long.toString(position));
   }
 }

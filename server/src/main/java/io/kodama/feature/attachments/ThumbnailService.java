@@ -4,6 +4,7 @@ import io.kodama.model.Attachment.Dimensions;
 import io.kodama.model.FileId;
 import io.kodama.platform.blob.Blob;
 import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.image.AnimationHeader;
 import io.kodama.platform.image.ImageSize;
 import io.kodama.platform.image.ThumbnailGenerator;
 import io.kodama.platform.media.ContentType;
@@ -68,7 +69,17 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
    *
    * @param type from {@link ContentType}
    */
-  MediaInfo inspect(FileId id, Path draft, String type) throws IOException {
+  MediaInfo inspectUpload(FileId id, Path draft, String type) throws IOException {
+    if (ContentType.isImage(type) && AnimationHeader.isPresentIn(draft)) {
+      // Clients would show a still thumbnail, because these types do not reveal an animation.
+      Optional<Dimensions> shape = ImageSize.of(draft).map(ThumbnailService::toShape);
+      return new MediaInfo(
+          shape.isPresent() ? shape.get() : heifShape(draft).orElse(null), null, List.of(), false);
+    }
+    return inspect(id, draft, type);
+  }
+
+  private MediaInfo inspect(FileId id, Path draft, String type) throws IOException {
     if (ContentType.isVideo(type) || ContentType.isAudio(type)) {
       VideoMetadata video = VideoMetadata.of(draft);
       return new MediaInfo(
@@ -86,9 +97,7 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
   private MediaInfo inspectImage(FileId id, Path draft) throws IOException {
     Optional<Dimensions> dimensions = ImageSize.of(draft).map(ThumbnailService::toShape);
     Optional<Dimensions> heifDimensions =
-        dimensions.isPresent()
-            ? Optional.empty()
-            : HeifImage.size(draft).map(size -> new Dimensions(size.width(), size.height()));
+        dimensions.isPresent() ? Optional.empty() : heifShape(draft);
     Dimensions shape = dimensions.or(() -> heifDimensions).orElse(null);
     if (shape == null) {
       return MediaInfo.NONE;
@@ -155,6 +164,10 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
     } finally {
       Files.deleteIfExists(copy);
     }
+  }
+
+  private static Optional<Dimensions> heifShape(Path file) throws IOException {
+    return HeifImage.size(file).map(size -> new Dimensions(size.width(), size.height()));
   }
 
   private static Dimensions toShape(ImageSize size) {

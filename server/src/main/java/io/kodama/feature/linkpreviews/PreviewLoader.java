@@ -40,6 +40,8 @@ final class PreviewLoader implements AutoCloseable {
       synchronized (parseLock) {
         page = PageMetadata.parse(html.body(), html.contentType(), html.url());
       }
+    } catch (WebFetcher.ImageResponseException _) {
+      page = new PageMetadata(null, null, null, Optional.of(url));
     } catch (IOException | RuntimeException e) {
       LOG.debug("No link preview for a page on {}: {}", url.getHost(), e.toString());
       return Optional.empty();

@@ -32,7 +32,7 @@ final class WebFetcher implements AutoCloseable {
 
   /** The expected type of a download, with the number of decompressed bytes that are read. */
   enum Kind {
-    PAGE("text/html, application/xhtml+xml", 1024 * 1024),
+    PAGE("text/html, application/xhtml+xml, image/*;q=0.8", 1024 * 1024),
     IMAGE("image/png, image/jpeg, image/webp, image/gif", 5 * 1024 * 1024);
 
     private final String accept;
@@ -47,6 +47,11 @@ final class WebFetcher implements AutoCloseable {
   /** A response body, with the URL after redirects. */
   @SuppressWarnings("ArrayRecordComponent") // never compared or shared
   record Download(URI url, String contentType, byte[] body) {}
+
+  /** The URL of a page has returned an image, whose body was not read. */
+  static final class ImageResponseException extends IOException {
+    private static final long serialVersionUID = 1;
+  }
 
   private final EgressPolicy egress;
   private final Duration timeout;
@@ -83,7 +88,9 @@ final class WebFetcher implements AutoCloseable {
     } catch (TimeoutException e) {
       throw new IOException("no complete response within " + timeout.toMillis() + " ms", e);
     } catch (ExecutionException e) {
-      throw new IOException(e.getCause());
+      throw e.getCause() instanceof ImageResponseException image
+          ? image
+          : new IOException(e.getCause());
     } finally {
       download.cancel(true);
     }
@@ -130,6 +137,9 @@ final class WebFetcher implements AutoCloseable {
     String type = contentType(response);
     if (response.statusCode() != 200) {
       throw new IOException("status " + response.statusCode());
+    }
+    if (kind == Kind.PAGE && type.startsWith("image/")) {
+      throw new ImageResponseException();
     }
     if (kind == Kind.PAGE && !type.isEmpty() && !type.contains("html")) {
       throw new IOException("the response is not HTML");

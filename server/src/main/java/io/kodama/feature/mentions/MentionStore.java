@@ -4,13 +4,16 @@ import io.kodama.core.store.ListedMessage;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.MessageReference;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.TimeCursor;
 import io.kodama.platform.db.UnknownCursorException;
+import io.kodama.platform.version.Release;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,22 +39,27 @@ public record MentionStore(ChatDatabase database) {
   }
 
   private Slice<ListedMessage> readPage(UserId user, @Nullable String cursor, int limit) {
-    long before = KeysetPagination.upperBound(cursor);
+    TimeCursor before = TimeCursor.parse(cursor);
+    // A server of 0.3.0 may receive the next request, and rejects a cursor with a time.
+    boolean withTime = database.versions().isAtLeast(Release.V0_4_0);
     List<MessageReference.Entry<ListedMessage>> rows =
         database
             .read(LIST_USER_MENTIONS)
             .set("user_id", user)
-            .set("before", before)
+            .set("before", before.id())
+            .set("before_time", Instant.ofEpochMilli(before.maxMillis()))
+            .set("id_limit", before.millis() == null ? before.id() : Long.MAX_VALUE)
             .set("limit", limit + 1)
-            .all(MentionStore::readEntry);
+            .all(row -> readEntry(row, withTime));
     return MessageReference.slice(database, rows, limit);
   }
 
-  private static MessageReference.Entry<ListedMessage> readEntry(ResultSet row)
+  private static MessageReference.Entry<ListedMessage> readEntry(ResultSet row, boolean withTime)
       throws SQLException {
-    long position = row.getLong(2);
+    long id = row.getLong(2);
+    long millis = row.getObject("sent_at", OffsetDateTime.class).toInstant().toEpochMilli();
+    String cursor = new TimeCursor(id, withTime ? millis : null).encode();
     return new MessageReference.Entry<>(
-        MessageReference.read(row, 1, message -> new ListedMessage(message, position)),
-        Long.toString(position));
+        MessageReference.read(row, 1, message -> new ListedMessage(message, id, cursor)), cursor);
   }
 }

@@ -17,6 +17,7 @@ import io.kodama.feature.search.SearchService.SearchResult;
 import io.kodama.feature.search.index.SearchQuery;
 import io.kodama.feature.search.index.SearchQueryParser;
 import io.kodama.model.Message;
+import io.kodama.platform.db.TimeCursor;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -25,10 +26,15 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Full-text search of messages. */
-record SearchRoutes(SearchService service, MessageChangeStore changes, InstantSource clock)
+record SearchRoutes(
+    SearchService service,
+    MessageChangeStore changes,
+    InstantSource clock,
+    BooleanSupplier allServersOrderByTime)
     implements Routes {
 
   private static final int MAX_QUERY_LENGTH = 1_000;
@@ -64,15 +70,19 @@ record SearchRoutes(SearchService service, MessageChangeStore changes, InstantSo
           toResponse(
               request,
               scope.search(
-                  request.userId(),
-                  query,
-                  order,
-                  request.queryText("cursor"),
-                  request.limit(200, 50))));
+                  request.userId(), query, order, cursor(request, order), request.limit(200, 50))));
     } catch (IOException e) {
       // SearchIndexManager or ClusterIndexes logs the cause.
       throw unavailable();
     }
+  }
+
+  /** Keeps the order by ID while a server of 0.3.0 may receive the request for the next page. */
+  private @Nullable String cursor(ApiRequest request, Order order) {
+    String cursor = request.queryText("cursor");
+    return cursor == null && order == Order.NEWEST && !allServersOrderByTime.getAsBoolean()
+        ? new TimeCursor(Long.MAX_VALUE, null).encode()
+        : cursor;
   }
 
   private SearchResponse toResponse(ApiRequest request, Page page) {

@@ -17,6 +17,7 @@ import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.ReadBudget;
+import io.kodama.platform.db.TimeCursor;
 import io.kodama.platform.db.UnknownCursorException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -208,26 +209,30 @@ public record SearchService(SearchStore store, Indexes indexes) {
   private static final class NewestFirstPager implements HitPager {
     private final HitSource index;
     private final List<Criteria> selections;
-    private MessageId before;
+    private TimeCursor before;
 
     NewestFirstPager(HitSource index, List<Criteria> selections, @Nullable String cursor) {
       this.index = index;
       this.selections = selections;
-      this.before = cursor == null ? new MessageId(Long.MAX_VALUE) : parseMessageId(cursor);
+      this.before = TimeCursor.parse(cursor);
     }
 
     @Override
     public List<Hit> next(int count) throws IOException {
       List<Hit> hits = index.find(HitQuery.newest(selections, before, count));
       if (!hits.isEmpty()) {
-        before = hits.getLast().messageId();
+        before = positionOf(hits.getLast());
       }
       return hits;
     }
 
     @Override
     public String cursorAfter(Hit hit) {
-      return hit.messageId().toString();
+      return positionOf(hit).encode();
+    }
+
+    private static TimeCursor positionOf(Hit hit) {
+      return new TimeCursor(hit.messageId().value(), hit.millis());
     }
   }
 
@@ -262,7 +267,7 @@ public record SearchService(SearchStore store, Indexes indexes) {
       MessageId end = upTo;
       if (end == null) {
         List<Hit> newest =
-            index.find(HitQuery.newest(selections, new MessageId(Long.MAX_VALUE), 1));
+            index.find(HitQuery.highestIds(selections, new MessageId(Long.MAX_VALUE), 1));
         if (newest.isEmpty()) {
           return List.of();
         }

@@ -34,6 +34,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.zip.CRC32;
@@ -156,6 +157,21 @@ public class FilesIT {
   }
 
   /** A decompression bomb: one kilobyte that declares 100,000 by 100,000 pixels. */
+  @Test
+  void shouldCreateNoStillThumbnailOfAnimation() throws Exception {
+    for (String name : List.of("animated.png", "animated.webp")) {
+      try (InputStream in =
+          Objects.requireNonNull(getClass().getResourceAsStream("/animations/" + name))) {
+        byte[] bytes = in.readAllBytes();
+        JsonNode file = upload(name, bytes);
+
+        assertThat(file.path("width").intValue()).as(name).isEqualTo(480);
+        assertThat(file.has("preview")).as(name).isFalse();
+        assertThat(download(link(ann, file.get("file_id").textValue())).body()).isEqualTo(bytes);
+      }
+    }
+  }
+
   @Test
   void shouldSurviveDecompressionBomb() throws Exception {
     byte[] bomb = createImage(400, 300);

@@ -206,6 +206,17 @@ class LinkPreviewsIT {
   }
 
   @Test
+  void shouldPreviewUrlOfImage() throws Exception {
+    Map<String, String> type = Map.of("Content-Type", "image/png");
+    URI photo = site.serve("/photo", 200, type, png());
+    String message = send(photo, site.serve("/corrupt.png", 200, type, new byte[9]));
+    runJobs();
+
+    assertThat(links(message, "url")).containsExactly(photo.toString());
+    assertThat(links(message, "image_url")).map(this::imageStatus).containsExactly(200);
+  }
+
+  @Test
   void shouldServeImageUntilItsPreviewOrMessageIsGone() throws Exception {
     URI page = pageWithImage("a", site.serve("/image", 200, Map.of(), png()));
     List<String> messages = List.of(send(page), send(page), send(page), send(page), send(page));

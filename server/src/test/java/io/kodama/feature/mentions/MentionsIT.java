@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
+import io.kodama.model.Draft;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests the list of messages that mention a user. */
@@ -51,6 +57,39 @@ class MentionsIT {
     assertThat(last.fieldValues("messages", "seq")).containsExactly("1");
     assertThat(last.json().has("next_cursor")).isFalse();
     assertThat(ann.get("/mentions?cursor=x").status()).isEqualTo(422);
+  }
+
+  @Test
+  void shouldPageImportedMentionsByTimeThenId() {
+    RoomId room = api.createGroup(bob, ann);
+    Instant now = Instant.now();
+    for (int days : List.of(2, 9, 1, 9)) {
+      api.messages.append(
+          List.of(
+              new Draft(
+                  room,
+                  bob.userId(),
+                  UUID.randomUUID(),
+                  "text",
+                  "@" + ann.username(),
+                  now.minus(Duration.ofDays(days)),
+                  null,
+                  Placement.PLAIN,
+                  List.of(),
+                  List.of(),
+                  MessageExtras.NONE,
+                  true,
+                  false)));
+    }
+
+    TestResponse page = ann.get("/mentions?limit=3");
+    TestResponse last = ann.get("/mentions?cursor=" + page.text("next_cursor"));
+    assertThat(page.fieldValues("messages", "seq")).containsExactly("3", "1", "4");
+    assertThat(last.fieldValues("messages", "seq")).containsExactly("2");
+    String id = page.fieldValues("messages", "message_id").getFirst();
+    assertThat(ann.get("/mentions?cursor=" + id).fieldValues("messages", "seq"))
+        .as("a cursor of 0.3.0")
+        .containsExactly("1", "2");
   }
 
   @Test

@@ -37,7 +37,11 @@ final class MemorySearchStore implements SearchStore {
   /** The number of new messages that indexers have read. */
   int indexed;
 
-  synchronized void append(RoomId room, String text) {
+  void append(RoomId room, String text) {
+    append(room, text, Instant.EPOCH);
+  }
+
+  synchronized void append(RoomId room, String text, Instant time) {
     TreeMap<Long, Message> roomMessages = rooms.computeIfAbsent(room, _ -> new TreeMap<>());
     long seq = roomMessages.isEmpty() ? 1 : roomMessages.lastKey() + 1;
     roomMessages.put(
@@ -50,7 +54,7 @@ final class MemorySearchStore implements SearchStore {
             UUID.randomUUID(),
             "text",
             text,
-            Instant.EPOCH));
+            time));
     changes.signal();
   }
 

@@ -291,7 +291,7 @@ class SearchReplicasIT {
           });
 
       assertThatThrownBy(
-              () -> relay.query("paused", HitQuery.newest(List.of(), new MessageId(1), 1)))
+              () -> relay.query("paused", HitQuery.highestIds(List.of(), new MessageId(1), 1)))
           .hasMessage("paused did not reply");
     } finally {
       resume.release();

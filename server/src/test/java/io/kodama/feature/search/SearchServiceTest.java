@@ -11,6 +11,7 @@ import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.feature.search.index.SearchQuery;
 import io.kodama.feature.search.index.SearchQueryParser;
 import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
+import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
@@ -21,7 +22,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -88,6 +91,43 @@ class SearchServiceTest {
               return text.toString();
             })
         .toList();
+  }
+
+  @Test
+  void shouldPageByTimeThenId() throws IOException {
+    Random random = new Random(1);
+    for (int i = 0; i < 300; i++) {
+      store.append(
+          i % 2 == 0 ? ROOM : OTHER, "launch " + i, Instant.ofEpochSecond(random.nextInt(-5, 30)));
+    }
+    List<String> expected =
+        store.rooms.values().stream()
+            .flatMap(room -> room.values().stream())
+            .sorted(
+                Comparator.comparing(Message::timestamp)
+                    .thenComparing(Message::messageId)
+                    .reversed())
+            .map(Message::content)
+            .toList();
+    withIndexed(
+        List.of(),
+        search -> {
+          List<String> found = new ArrayList<>();
+          String cursor = null;
+          do {
+            Page page =
+                search.search(MemorySearchStore.ANN, parse("launch"), Order.NEWEST, cursor, 7);
+            found.addAll(texts(page));
+            cursor = page.nextCursor();
+          } while (cursor != null);
+          assertThat(found).isEqualTo(expected);
+          assertThat(
+                  texts(
+                      search.search(
+                          MemorySearchStore.ANN, parse("launch"), Order.NEWEST, "5003", 7)))
+              .as("a cursor of 0.3.0")
+              .containsExactly("launch 2", "launch 0");
+        });
   }
 
   @Test

@@ -33,7 +33,7 @@ class OnlineMigrationIT {
       VALUES (1, '', '', 1, '', '', now(), '{2}');
       INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
       VALUES (1, 1, 1, 1, gen_random_uuid(), 'text', '@all', now());
-      INSERT INTO mentions (room_id, seq, user_id, message_id) VALUES (1, 1, 0, 1);
+      INSERT INTO mentions (room_id, seq, user_id, message_id) VALUES (1, 1, 0, 1), (1, 1, 2, 1);
       INSERT INTO message_changes (room_id, seq, replies) SELECT 1, n, ARRAY[1, 1000 + n, 5, 1] FROM generate_series(1, 300) n;
       INSERT INTO message_changes (room_id, seq, thread_seq) SELECT 1, 1000 + n, n FROM generate_series(1, 300) n;
       INSERT INTO thread_followers SELECT 1, 1, n, true, n FROM generate_series(1, 300) n
@@ -110,7 +110,9 @@ class OnlineMigrationIT {
     assertThat(query(threads + "(2, 6)")).containsExactlyInAnyOrder("1", "2", "200", "250", "300");
     assertThat(query(GROUP_MEMBERSHIPS)).containsExactly("2");
     assertThat(query("SELECT user_id FROM user_erasures")).containsExactly("2");
-    assertThat(query("SELECT author_id FROM mentions WHERE sent_at IS NOT NULL"))
+    assertThat(query("SELECT n.user_id FROM mentions n JOIN messages ON sent_at = accepted_at"))
+        .contains("2");
+    assertThat(query("SELECT author_id FROM mentions WHERE user_id = 0 AND sent_at IS NOT NULL"))
         .containsExactly("1");
   }
 

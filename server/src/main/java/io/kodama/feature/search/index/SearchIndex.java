@@ -22,8 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface SearchIndex extends AutoCloseable {
 
-  /** The position of a candidate message. */
-  record Hit(RoomId roomId, long seq, MessageId messageId) {}
+  /**
+   * The position of a candidate message.
+   *
+   * @param millis the message's time, if the hits are ordered by it
+   */
+  record Hit(RoomId roomId, long seq, MessageId messageId, @Nullable Long millis) {}
 
   /**
    * The criteria of a search.
@@ -63,9 +67,12 @@ public interface SearchIndex extends AutoCloseable {
   /**
    * Returns the candidates for any of the selections, newest first.
    *
-   * @param before the exclusive upper bound for message IDs
+   * @param before the message ID of the exclusive upper bound
+   * @param beforeMillis its time. If null, only IDs are compared and ordered.
    */
-  List<Hit> searchNewest(List<Criteria> selections, MessageId before, int limit) throws IOException;
+  List<Hit> searchNewest(
+      List<Criteria> selections, MessageId before, @Nullable Long beforeMillis, int limit)
+      throws IOException;
 
   /**
    * Returns the most relevant of the newest candidates, best first. Whole words and rare terms rank

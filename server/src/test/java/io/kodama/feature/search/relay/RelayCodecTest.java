@@ -39,16 +39,16 @@ class RelayCodecTest {
         {"selections": [{"rooms": [{"value": 1}], "phrases": [{"text": "花見", "mode": "QUOTED"}],
           "excluded": [], "from": null, "not_from": [{"value": 2}], "start": "1970-01-01T00:00:00Z",
           "end": null, "has": ["LINK"], "has_not": []}],
-         "by_relevance": true, "bound": {"value": 9223372036854775807}, "skip": 3, "limit": 4}
+         "by_relevance": true, "bound": {"value": 9223372036854775807}, "bound_millis": null, "skip": 3, "limit": 4}
         """);
   }
 
   @Test
   void shouldKeepReplyFormat() throws IOException {
     assertFormat(
-        new SearchRelay.Reply(List.of(new Hit(new RoomId(1), 2, new MessageId(3))), true),
+        new SearchRelay.Reply(List.of(new Hit(new RoomId(1), 2, new MessageId(3), 4L)), true),
         """
-        {"hits": [{"room_id": {"value": 1}, "seq": 2, "message_id": {"value": 3}}], "complete": true}
+        {"hits": [{"room_id": {"value": 1}, "seq": 2, "message_id": {"value": 3}, "millis": 4}], "complete": true}
         """);
   }
 

@@ -78,8 +78,14 @@ final class LuceneIndex implements SearchIndex {
   /** The number of newest candidates that are ranked by relevance. */
   private static final int MAX_RANKED_CANDIDATES = 2_000;
 
-  private static final Sort NEWEST_FIRST =
+  private static final Sort BY_ID =
       new Sort(LongField.newSortField(MessageDocuments.ID, true, SortedNumericSelector.Type.MIN));
+
+  /** Differs from the index's order only for imported messages, so Lucene skips most documents. */
+  private static final Sort BY_TIME =
+      new Sort(
+          LongField.newSortField(MessageDocuments.TIME, true, SortedNumericSelector.Type.MIN),
+          BY_ID.getSort()[0]);
 
   private final Path folder;
   private final Directory directory;
@@ -112,7 +118,7 @@ final class LuceneIndex implements SearchIndex {
     Directory directory =
         new NRTCachingDirectory(FSDirectory.open(folder), CACHED_SEGMENT_MB, SEGMENT_CACHE_MB);
     IndexWriterConfig config = new IndexWriterConfig();
-    config.setIndexSort(NEWEST_FIRST);
+    config.setIndexSort(BY_ID);
     config.setRAMBufferSizeMB(BUFFER_MB);
     config.setMaxFullFlushMergeWaitMillis(0);
     config.setCommitOnClose(false);
@@ -140,17 +146,25 @@ final class LuceneIndex implements SearchIndex {
   }
 
   @Override
-  public List<Hit> searchNewest(List<Criteria> selections, MessageId before, int limit)
+  public List<Hit> searchNewest(
+      List<Criteria> selections, MessageId before, @Nullable Long beforeMillis, int limit)
       throws IOException {
     Query query = LuceneQueries.of(selections);
-    return search(searcher -> newest(searcher, query, before.value(), limit));
+    if (beforeMillis == null) {
+      return search(searcher -> newest(searcher, query, before.value(), limit));
+    }
+    FieldDoc after =
+        new FieldDoc(Integer.MAX_VALUE, Float.NaN, new Object[] {beforeMillis, before.value()});
+    return search(
+        searcher ->
+            searcher.search(query, new TopFieldCollectorManager(BY_TIME, limit, after, 1))
+                .scoreDocs);
   }
 
   private static ScoreDoc[] newest(IndexSearcher searcher, Query query, long before, int limit)
       throws IOException {
     FieldDoc after = new FieldDoc(Integer.MAX_VALUE, Float.NaN, new Object[] {before});
-    return searcher.search(query, new TopFieldCollectorManager(NEWEST_FIRST, limit, after, 1))
-        .scoreDocs;
+    return searcher.search(query, new TopFieldCollectorManager(BY_ID, limit, after, 1)).scoreDocs;
   }
 
   @Override
@@ -224,7 +238,10 @@ final class LuceneIndex implements SearchIndex {
                   readValue(
                       leaf.reader().getNumericDocValues(MessageDocuments.ROOM_VALUE), leafDoc)),
               readValue(leaf.reader().getNumericDocValues(MessageDocuments.SEQ), leafDoc),
-              new MessageId(readValue(ids, leafDoc))));
+              new MessageId(readValue(ids, leafDoc)),
+              doc instanceof FieldDoc sorted && sorted.fields.length > 1
+                  ? (Long) sorted.fields[0]
+                  : null));
     }
     return hits;
   }
